@@ -80,6 +80,23 @@ class CommittedTimesIT {
         assertWindows("100", "200", "300");
     }
 
+    /** The instances do not trust each other's times while both run. */
+    @Test
+    void rollingChangeOfTheRoutesEndsItsWait(@TempDir Path second) throws Exception {
+        Consumer<StreamsBuilder> before = builder -> finalResults(
+                delayed(builder.stream("in"), Duration.ofSeconds(2)).repartition());
+        Consumer<StreamsBuilder> after =
+                before.andThen(builder -> builder.stream("in").to("released"));
+        try (KafkaStreams old = rig.start(Mode.MEMBER, before, "heartbeat.interval.ms", 100)) {
+            Rig.catchUp(old);
+            KafkaStreams next =
+                    rig.start(Mode.MEMBER, after, "heartbeat.interval.ms", 100, "state.dir", second.toString());
+            assertThat(next.await(KafkaStreams.State.RUNNING, Rig.TIMEOUT)).isTrue();
+        }
+
+        assertWindows("100", "200");
+    }
+
     /** The second task reads only from memory, so it has no offset with which to commit its time. */
     @Test
     void readerDoesNotWaitForATaskWithoutOffsets() {
@@ -115,7 +132,7 @@ class CommittedTimesIT {
                         log.committedMetadata("app", log.committedOffsets("app").keySet())
                                 .values())
                 .flatExtracting(text -> CommitMetadata.decode(text).emittedMs().keySet())
-                .contains("#held", hashed("final postponed"), hashed("paid joined")));
+                .contains("#held", "#routes", hashed("final postponed"), hashed("paid joined")));
     }
 
     /** Processes the orders with {@code exchange=local}, and continues with a thread for each task. */

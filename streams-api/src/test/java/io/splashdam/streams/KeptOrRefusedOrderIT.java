@@ -364,8 +364,8 @@ class KeptOrRefusedOrderIT {
         StreamsBuilder server = new StreamsBuilder();
         server.stream("requests").repartition().to("responses");
         var both = List.of(
-                new OrderPlan.Application("client", client.build().unwrap(ProcessorTopology.class)),
-                new OrderPlan.Application("server", server.build().unwrap(ProcessorTopology.class)));
+                new OrderPlan.Application("client", client.build().unwrap(ProcessorTopology.class), false),
+                new OrderPlan.Application("server", server.build().unwrap(ProcessorTopology.class), false));
 
         assertThat(new OrderPlan("client", true, both).gaps()).hasSize(1);
         assertThat(new OrderPlan("client", false, both).gaps()).isEmpty();

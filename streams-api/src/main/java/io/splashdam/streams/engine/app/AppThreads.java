@@ -126,6 +126,7 @@ public final class AppThreads {
         ChangeCheck changes = context.changes(topology);
         changes.verify();
         context.chosenExchange().set(changes.exchange());
+        context.others().forEach(other -> other.context().findExchange(other.topology()));
         boolean isInGroup = context.isInGroup(topology);
 
         StateDirectory opened = Objects.requireNonNull(directory);

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param clock the wall clock of punctuations and commits
  * @param waitsForCluster true if the instance connects to {@code bootstrap.servers}, which need not respond yet
- * @param chosenExchange is set when the start has read the exchange of the last run
+ * @param chosenExchange is set by the start of this application, or of an earlier one in its pipeline
  * @param pipeline the other applications of its pipeline, which are set before the start; null if it runs alone
  */
 public record InstanceContext(
@@ -127,11 +127,18 @@ public record InstanceContext(
         return Objects.requireNonNullElseGet(chosenExchange.get(), () -> settings.exchange(logClient));
     }
 
-    /** Describes the application for the plans of others. Before its start, the exchange of its last run is unknown. */
-    private OrderPlan.Application asMember(ProcessorTopology topology) {
-        return chosenExchange.get() != null || settings.exchange().isPresent()
-                ? new OrderPlan.Application(applicationId(), topology, exchange() == ExchangeMode.LOCAL)
-                : new OrderPlan.Application(applicationId(), topology);
+    /** Finds the exchange that the start will choose. Other applications need it to understand the commits of this one. */
+    void findExchange(ProcessorTopology topology) {
+        if (chosenExchange.get() != null
+                || settings.exchange().isPresent()
+                || topology.repartitions().isEmpty()) {
+            return;
+        }
+        logClient.retain();
+        try (logClient) {
+            ChangeCheck check = changes(FoundSources.soFar(topology, settings, logClient::topics));
+            chosenExchange.compareAndSet(null, check.exchange());
+        }
     }
 
     /** Returns true if a pipeline runs the application, and therefore its connectors. */
@@ -157,7 +164,10 @@ public record InstanceContext(
             AppSettings others = other.context().settings();
             if (others.keepsOrder(other.context().exchange(), other.topology())) {
                 all.put(
-                        other.context().asMember(FoundSources.soFar(other.topology(), others, logClient::topics)),
+                        new OrderPlan.Application(
+                                others.applicationId(),
+                                FoundSources.soFar(other.topology(), others, logClient::topics),
+                                other.context().exchange() == ExchangeMode.LOCAL),
                         others);
             }
         }

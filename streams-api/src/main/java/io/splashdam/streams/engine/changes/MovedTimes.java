@@ -7,6 +7,7 @@ import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.time.CommitMetadata;
 import io.splashdam.streams.engine.time.DownstreamTimes;
 import io.splashdam.streams.engine.time.OperatorTimes;
+import io.splashdam.streams.engine.time.Routes;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -53,6 +54,11 @@ final class MovedTimes {
     void moveTo(String store, String topic, boolean isRepartition) {
         for (int number = logClient.partitionCount(topic) - 1; number >= 0; number--) {
             TopicPartition partition = new TopicPartition(topic, number);
+            CommitMetadata before = metadata(partition);
+            // The topic may have been unused since a run with the same routes, in which the store held other records.
+            if (isRepartition && Routes.of(before) != Routes.NONE) {
+                changed.put(partition, Routes.outdated(before));
+            }
             // A missing offset of an input must be left to auto.offset.reset.
             if (isRepartition || offsets.containsKey(partition)) {
                 add(partition, "", times(store, number));
@@ -85,11 +91,14 @@ final class MovedTimes {
         if (times.isEmpty() || "".equals(committed.get(partition))) {
             return;
         }
-        CommitMetadata metadata =
-                changed.getOrDefault(partition, CommitMetadata.decode(committed.getOrDefault(partition, "")));
+        CommitMetadata metadata = metadata(partition);
         Map<String, Long> entries = new TreeMap<>(metadata.emittedMs());
         times.forEach((entry, timeMs) -> entries.merge(owner + entry, timeMs, Math::max));
         changed.put(partition, metadata.withEntries(entries));
+    }
+
+    private CommitMetadata metadata(TopicPartition partition) {
+        return changed.getOrDefault(partition, CommitMetadata.decode(committed.getOrDefault(partition, "")));
     }
 
     /** Commits the offsets that have got times. Their positions stay as they are. */

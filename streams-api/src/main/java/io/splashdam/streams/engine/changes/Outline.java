@@ -4,6 +4,7 @@ import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.time.OrderPlan.Application;
+import io.splashdam.streams.engine.time.Routes;
 import io.splashdam.streams.engine.topology.OperatorSpec;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
  * Describes an application for those that wait for its progress, and do not have its code. Immutable.
  *
  * <pre>
- *   upstream=importer   repartitions=by-product   sub-topologies=0,1   local=false
+ *   upstream=importer   repartitions=by-product   sub-topologies=0,1   local=false   routes=2816503142
  *   0.inputs=orders     0.extracted=orders        0.outputs=by-product   0.tasks=4   0.timed=true
  * </pre>
  */
@@ -49,7 +50,8 @@ record Outline(String id, StoreDefinition recorded) {
             fields.put(number + ".outputs", text(outputs));
             fields.put(number + ".tasks", count.toString());
             fields.put("local", String.valueOf(order.part(number).application().isLocal()));
-            fields.put(number + ".timed", String.valueOf(order.limitsTime(order.part(number))));
+            fields.put("routes", String.valueOf(order.part(number).application().routes()));
+            fields.put(number + ".timed", String.valueOf(order.commitsTimes(order.part(number))));
         });
         Stream<String> writers = order.mergedTopics().stream()
                 .flatMap(topic -> order.awaitedWriters(topic).stream())
@@ -115,7 +117,7 @@ record Outline(String id, StoreDefinition recorded) {
                 id,
                 ProcessorTopology.outline(parts, list("repartitions")),
                 Boolean.parseBoolean(recorded.get("local")),
-                false,
+                recorded.get("routes").isEmpty() ? Routes.NONE : Long.parseLong(recorded.get("routes")),
                 taskCounts);
     }
 
@@ -130,6 +132,7 @@ record Outline(String id, StoreDefinition recorded) {
         List<TopologyNode> nodes = List.of(
                 new SourceNode("source", topics, null, null, null),
                 new ProcessorNode("observer", List.of("source"), observer, List.of()));
-        return new Application("", ProcessorTopology.outline(List.of(new SubTopology(0, nodes, List.of())), List.of()));
+        return new Application(
+                "", ProcessorTopology.outline(List.of(new SubTopology(0, nodes, List.of())), List.of()), false);
     }
 }

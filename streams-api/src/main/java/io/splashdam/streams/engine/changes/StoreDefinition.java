@@ -73,7 +73,7 @@ public record StoreDefinition(Map<String, String> fields) {
     /** The placement of the records that joins look up in a table. */
     static final String LOOKUPS = "partitioning.of.joins";
 
-    /** The repartition topics directly before a store whose operators have times, or {@link #NONE}. Offsets keep these times. */
+    /** The repartition topics directly before a store whose operators have times or hold records, or {@link #NONE}. Offsets keep these times. */
     static final String REPARTITIONS = "repartitions";
 
     /** The number of tasks of a store without a changelog. Other stores have it in their changelogs. */

@@ -55,7 +55,7 @@ record StoreMeaning(
             fields.put(StoreDefinition.EMIT, emitStrategy(serdes));
             fields.putAll(serdes.windows().isEmpty() ? ofEarlierTables() : Map.of());
         }
-        if (!serdes.windows().isEmpty() || serdes.release() == StoreSerdes.Release.BY_EVENT_TIME) {
+        if (!serdes.windows().isEmpty() || serdes.release() != StoreSerdes.Release.AT_ONCE) {
             String topics =
                     topicsOfTask().filter(topology::isRepartition).sorted().collect(Collectors.joining(","));
             fields.put(StoreDefinition.REPARTITIONS, topics.isEmpty() ? StoreDefinition.NONE : topics);

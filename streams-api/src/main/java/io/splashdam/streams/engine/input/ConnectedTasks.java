@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.input;
 
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.time.GroupClock;
 import io.splashdam.streams.engine.time.Merge;
@@ -97,6 +98,23 @@ public final class ConnectedTasks {
     /** Returns true if the time of the tasks depends on what other tasks commit, also while no record waits. */
     boolean followsWriters() {
         return clock != null && queues.stream().anyMatch(RecordQueue::isSplit);
+    }
+
+    /** Returns true if later tasks need a commit to learn the time of these. Tasks without a clock remove the times of earlier runs. */
+    boolean hasUncommittedTimes(long nowMs) {
+        return clock != null
+                ? clock.hasUncommitted(nowMs)
+                : queues.stream().anyMatch(queue -> queue.clock().isOutdated(Set.of()));
+    }
+
+    /** Notes the times for a commit. Returns the partitions whose offsets have to be committed with them. */
+    List<TopicPartition> commitTimes(long nowMs) {
+        return clock != null
+                ? clock.onCommit(nowMs)
+                : queues.stream()
+                        .filter(queue -> queue.clock().commitTimes(Map.of()))
+                        .map(RecordQueue::partition)
+                        .toList();
     }
 
     /** Processes the next record of a lane that {@link #next} has returned. */

@@ -25,7 +25,6 @@ import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -259,18 +258,15 @@ public final class RecordDispatcher {
 
     /** Returns true if later tasks need a commit to learn the time of these. */
     public boolean hasUncommittedTimes() {
-        return clocks().anyMatch(clock -> clock.hasUncommitted(context.nowMs()));
+        return groups.stream().anyMatch(group -> group.hasUncommittedTimes(context.nowMs()));
     }
 
     /** Adds the offsets to {@link #nextOffsets} whose times have changed. */
     public void commitTimes() {
-        clocks().flatMap(clock -> clock.onCommit(context.nowMs()).stream())
+        groups.stream()
+                .flatMap(group -> group.commitTimes(context.nowMs()).stream())
                 .forEach(partition -> nextOffsets.put(
                         partition, Objects.requireNonNull(queues.get(partition)).position()));
-    }
-
-    private Stream<GroupClock> clocks() {
-        return groups.stream().flatMap(group -> Stream.ofNullable(group.clock()));
     }
 
     /**

@@ -10,6 +10,7 @@ import io.splashdam.streams.engine.time.Frontier;
 import io.splashdam.streams.engine.time.MergeState;
 import io.splashdam.streams.engine.time.PipelineGraph.Part;
 import io.splashdam.streams.engine.time.Promise;
+import io.splashdam.streams.engine.time.Routes;
 import io.splashdam.streams.engine.time.UpstreamProgress;
 import io.splashdam.streams.engine.time.UpstreamProgress.Committed;
 import io.splashdam.streams.engine.time.UpstreamProgress.Input;
@@ -166,6 +167,7 @@ final class WriterProgress {
                                 commit.offset(),
                                 metadata.partitionTimeMs(),
                                 MergeState.decodeOfTask(metadata.order()),
+                                Routes.of(metadata),
                                 calls != null && calls.isOrdered()));
             }
         }));
@@ -220,6 +222,7 @@ final class WriterProgress {
                 beginningOffsets.computeIfAbsent(partition, logClient::beginningOffset),
                 WatermarkInput.NONE,
                 MergeState.NONE,
+                Routes.NONE,
                 false);
     }
 }

@@ -180,21 +180,26 @@ public final class GroupClock {
 
     /** Returns true if later tasks need a commit to learn the time of these. */
     public boolean hasUncommitted(long nowMs) {
-        if (outputs.isEmpty() || inputs.isEmpty()) {
+        if (inputs.isEmpty() || !knowsTimes()) {
             return false;
+        }
+        Map<Long, WriterTime> times = times();
+        if (inputs.stream().anyMatch(input -> input.isOutdated(times.keySet()))) {
+            return true;
         }
         Map<Long, WriterTime> committed = inputs.get(0).outputTimes();
         boolean isDue = Math.abs(nowMs - committedAtMs) >= IDLE_INTERVAL_MS;
-        return times().entrySet().stream().anyMatch(output -> {
-            WriterTime before = committed.get(output.getKey());
+        return times.entrySet().stream().anyMatch(output -> {
+            WriterTime before = committed.getOrDefault(output.getKey(), WriterTime.UNKNOWN);
             WriterTime now = output.getValue();
-            return before == null || (!now.equals(before) && (isDue || !before.isIdle() || !now.isIdle()));
+            return !now.equals(before) && (isDue || !before.isIdle() || !now.isIdle());
         });
     }
 
     /** Passes the times of the outputs to the inputs. Returns those whose offsets have to be committed with them. */
     public List<TopicPartition> onCommit(long nowMs) {
         Map<Long, WriterTime> times = times();
+        boolean knowsTimes = knowsTimes();
         // Released records and the end of a hold advance the times of operators, although no offset changes.
         Set<TaskId> advanced = upstreamFirst.stream()
                 .filter(task -> task.operatorTimes().hasChanged())
@@ -202,7 +207,9 @@ public final class GroupClock {
                 .collect(Collectors.toSet());
         List<TopicPartition> changed = new ArrayList<>();
         for (PartitionClock input : inputs) {
-            if (input.onCommit(times)
+            boolean hasNewTimes = knowsTimes && input.commitTimes(times);
+            if (input.commitHold()
+                    || hasNewTimes
                     || advanced.contains(
                             new TaskId(input.subTopology(), input.partition().partition()))) {
                 changed.add(input.partition());
@@ -216,10 +223,11 @@ public final class GroupClock {
      * A task keeps its committed times until it knows its writers, because later tasks would otherwise stop their time. The
      * first record of this run makes these times invalid, because it may be held.
      */
+    private boolean knowsTimes() {
+        return logicalTimeMs != Long.MIN_VALUE || inputs.stream().allMatch(PartitionClock::knowsWriters);
+    }
+
     private Map<Long, WriterTime> times() {
-        if (logicalTimeMs == Long.MIN_VALUE && inputs.stream().anyMatch(input -> !input.knowsWriters())) {
-            return inputs.get(0).outputTimes();
-        }
         Map<Long, WriterTime> times = new HashMap<>();
         for (Output output : outputs) {
             boolean isIdle = output.task.clock().isIdle();

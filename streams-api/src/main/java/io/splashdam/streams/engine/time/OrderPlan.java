@@ -47,23 +47,14 @@ public final class OrderPlan {
     /**
      * An application of the pipeline. Its sources have the topics of their patterns, and the default extractor.
      *
-     * @param isLocal true if it is known to have {@code exchange=local}
-     * @param isPlanKnown false if it is started separately, or if the exchange of its repartitionings is only assumed
+     * @param isLocal true if it has {@code exchange=local}
+     * @param routes see {@link Routes}
      * @param taskCounts by sub-topology; empty if they follow from the topology
      */
     public record Application(
-            String id,
-            ProcessorTopology topology,
-            boolean isLocal,
-            boolean isPlanKnown,
-            Map<Integer, Integer> taskCounts) {
+            String id, ProcessorTopology topology, boolean isLocal, long routes, Map<Integer, Integer> taskCounts) {
         public Application(String id, ProcessorTopology topology, boolean isLocal) {
-            this(id, topology, isLocal, true, Map.of());
-        }
-
-        /** Creates an application whose exchange is unknown. */
-        public Application(String id, ProcessorTopology topology) {
-            this(id, topology, false, topology.repartitions().isEmpty(), Map.of());
+            this(id, topology, isLocal, Routes.hash(topology, isLocal), Map.of());
         }
 
         /** Returns true if the application is started separately, so that its operators are unknown. */
@@ -187,15 +178,21 @@ public final class OrderPlan {
     private void findPositionedOutputs(Part writer) {
         writer.subTopology().sinks().forEach(sink -> {
             String topic = sink.topic();
-            boolean isForOthers = graph.readers(writer.application().logTopic(topic)).stream()
-                    .filter(reader -> !reader.application().equals(writer.application()))
-                    .anyMatch(reader -> reader.subTopology().sources().stream()
-                            .anyMatch(source ->
-                                    source.topics().contains(topic) && needsPositions(reader, source, topic)));
-            if (isForOthers || awaitedWriters.containsKey(topic)) {
+            if (isOrderedForOthers(writer.application(), writer.application().logTopic(topic))
+                    || awaitedWriters.containsKey(topic)) {
                 withPositions.add(topic);
             }
         });
+    }
+
+    /** Returns true if another application than its writer needs the order of a topic, which has its name in the log. */
+    boolean isOrderedForOthers(Application writer, String topic) {
+        return !writer.isRepartition(topic)
+                && graph.readers(topic).stream()
+                        .filter(reader -> !reader.application().equals(writer))
+                        .anyMatch(reader -> reader.subTopology().sources().stream()
+                                .anyMatch(source ->
+                                        source.topics().contains(topic) && needsPositions(reader, source, topic)));
     }
 
     /** Plans sub-topologies that take their records in one order. */
@@ -224,9 +221,7 @@ public final class OrderPlan {
         boolean isSequenced = !calls.calls().isEmpty()
                 || written.getOrDefault(false, Set.of()).stream().anyMatch(withPositions::contains);
         withPositions.removeAll(exchanges);
-        boolean isTimed =
-                together.stream().flatMap(part -> graph.upstream(part).stream()).anyMatch(this::limitsTime)
-                        && !orderedNodes.isEmpty();
+        boolean isTimed = together.stream().anyMatch(this::commitsTimes) && !orderedNodes.isEmpty();
         // A single exchange keeps the order in batches too, which read their keys ahead.
         if (isSequenced || isTimed || exchanges.size() > 1) {
             exchanges.stream()
@@ -248,8 +243,23 @@ public final class OrderPlan {
         }
     }
 
+    /** Returns true if a part of any application commits a {@link WriterTime} for each topic that it writes with positions. */
+    public boolean commitsTimes(Part part) {
+        // A separately started application need not know all applications before it.
+        return part.application().isOutline()
+                ? limitsTime(part)
+                : graph.upstream(part).stream().anyMatch(this::limitsTime);
+    }
+
+    /** Returns the hash that the tasks commit, or {@link Routes#NONE} if none of them has times to commit. */
+    long routes() {
+        return timed.isEmpty()
+                ? Routes.NONE
+                : part(timed.iterator().next()).application().routes();
+    }
+
     /** Returns true if a part has watermarks, or a node whose records later operators wait for. */
-    public boolean limitsTime(Part part) {
+    private boolean limitsTime(Part part) {
         return part.subTopology().sources().stream().anyMatch(source -> source.watermarks() != null)
                 || part.subTopology().nodes().stream().anyMatch(node -> holdsStreamTime(part, node));
     }

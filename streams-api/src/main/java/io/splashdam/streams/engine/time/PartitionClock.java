@@ -6,6 +6,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.kstream.Watermarks;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,11 @@ public final class PartitionClock {
 
     /** The times of the task's outputs that the offset is committed with; see {@link GroupClock}. */
     private Map<Long, WriterTime> outputTimes = Map.of();
+
+    /** The {@link Routes} for which {@link #outputTimes} were found. */
+    private long committedRoutes = Routes.NONE;
+
+    private long plannedRoutes = Routes.NONE;
 
     /** Tells the time of the thread that reads the partition. */
     public interface WallClock {
@@ -76,6 +82,7 @@ public final class PartitionClock {
 
     /** Makes a task follow this partition. Watermarks come from a source or pass a repartition topic, and holds pass all topics. */
     public void connect(TaskClock task, String source, OrderPlan plan) {
+        plannedRoutes = plan.routes();
         if (watermark != null) {
             task.addInput(watermark);
         }
@@ -97,6 +104,7 @@ public final class PartitionClock {
     public void resume(CommitMetadata metadata) {
         partitionTimeMs = metadata.partitionTimeMs();
         outputTimes = MergeState.decodeOfTask(metadata.order()).times();
+        committedRoutes = Routes.of(metadata);
         if (watermark != null) {
             watermark.onRead(partitionTimeMs, wallClock.nowMs());
         }
@@ -110,6 +118,7 @@ public final class PartitionClock {
     /** Adds what {@link #resume} needs besides {@link #partitionTimeMs} and {@link #outputTimes}. */
     public CommitMetadata addEntries(CommitMetadata metadata) {
         CommitMetadata all = committedHeldMs == HeldTimes.NOTHING ? metadata : metadata.with(HELD, committedHeldMs);
+        all = committedRoutes == Routes.NONE ? all : all.with(Routes.ENTRY, committedRoutes);
         return hasWriters() && order.extractsTimestamps()
                 ? all.with(WRITTEN, extractedHold.writtenMs()).with(SAFE, extractedHold.safeMs())
                 : all;
@@ -156,11 +165,25 @@ public final class PartitionClock {
         return outputTimes;
     }
 
-    /** Notes the times of the outputs and the hold of the writers for a commit. Returns true if they have changed. */
-    boolean onCommit(Map<Long, WriterTime> times) {
-        long heldMs = writers.heldToCommitMs();
-        boolean hasChanged = !outputTimes.equals(times) || heldMs != committedHeldMs;
+    /** Returns true if the committed times are those of other outputs or routes. Outputs are given by {@link WriterTime#key}. */
+    public boolean isOutdated(Set<Long> outputs) {
+        // Without outputs, a missing hash needs no commit. The partition may not even have an offset.
+        boolean needsRoutes = committedRoutes != Routes.NONE || !outputs.isEmpty();
+        return !outputTimes.keySet().equals(outputs) || (needsRoutes && committedRoutes != plannedRoutes);
+    }
+
+    /** Notes the present times of the outputs for a commit. Returns true if the offset has to be committed with them. */
+    public boolean commitTimes(Map<Long, WriterTime> times) {
+        boolean hasChanged = !outputTimes.equals(times) || isOutdated(times.keySet());
         outputTimes = times;
+        committedRoutes = plannedRoutes;
+        return hasChanged;
+    }
+
+    /** Notes the hold of the writers for a commit. Returns true if it has changed. */
+    boolean commitHold() {
+        long heldMs = writers.heldToCommitMs();
+        boolean hasChanged = heldMs != committedHeldMs;
         committedHeldMs = heldMs;
         return hasChanged;
     }

@@ -207,12 +207,21 @@ public final class PipelineGraph {
     }
 
     private boolean waitsForItself(String topic, Part reader, Predicate<Part> isLocal) {
+        return awaited(topic, reader, isLocal).contains(reader);
+    }
+
+    /** Returns the writers of a topic, and the parts before them on whose progress their promises to a reader depend. */
+    Set<Part> awaited(String topic, Part reader) {
+        return awaited(topic, reader, any -> false);
+    }
+
+    private Set<Part> awaited(String topic, Part reader, Predicate<Part> isLocal) {
         List<Part> cycle = cycle(reader);
         Function<Part, Stream<Part>> awaited = part -> Stream.concat(
                 cycle.contains(part)
                         ? part.inputs().stream().flatMap(input -> writersBefore(input, part).stream())
                         : writersOf(part),
                 isLocal.test(part) ? neighbors(part) : Stream.empty());
-        return Reachable.from(writersBefore(topic, reader), awaited).contains(reader);
+        return Reachable.from(writersBefore(topic, reader), awaited);
     }
 }

@@ -9,13 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
  * Derives the frontiers of writers from what they have committed. A writer sends no messages for that, and one that has
- * nothing to do need not run, except to commit its first time for a topic.
+ * nothing to do need not run, except to commit its times after a change (ADR 126).
  *
  * <p>A task promises the position of the last record that it has committed. If it has committed all records of its
  * inputs, it also promises what their writers promise. Producers outside of the pipeline promise everything.
@@ -47,9 +46,10 @@ public final class UpstreamProgress {
     /**
      * A committed offset and its metadata.
      *
+     * @param routes see {@link Routes#of}
      * @param hasOpenCalls true if records before the offset still wait for asynchronous calls that need order
      */
-    public record Committed(long offset, long partitionTimeMs, MergeState state, boolean hasOpenCalls) {}
+    public record Committed(long offset, long partitionTimeMs, MergeState state, long routes, boolean hasOpenCalls) {}
 
     /**
      * What the log has answered. The ends must have been read after the commits, so that they include all results of
@@ -90,35 +90,39 @@ public final class UpstreamProgress {
     }
 
     /**
-     * Returns what the tasks that write a topic promise a reader that merges them, by {@link Part#writer}. A task that has
-     * yet to commit its time for the topic has {@link Promise#NONE} (ADR 126).
+     * Returns what the tasks that write a topic promise a reader that merges them, by {@link Part#writer}. They have {@link
+     * Promise#NONE} while it is unknown what is held before the topic (ADR 126).
      *
      * @param topic the name in the log
      */
     public Map<Long, Promise> promises(String topic, Part reader) {
         Map<Long, Promise> promises = derivePromises(topic, reader);
-        for (Part writer : graph.writersBefore(topic, reader)) {
-            tasksWithoutTime(writer, topic).forEach(number -> promises.put(writer.writer(number), Promise.NONE));
+        if (graph.writersBefore(topic, reader).stream().anyMatch(writer -> lacksTime(writer, topic))
+                || graph.awaited(topic, reader).stream().anyMatch(this::isOutdated)) {
+            promises.replaceAll((writer, promise) -> Promise.NONE);
         }
         return promises;
     }
 
-    /** An earlier topology or exchange has committed no time for a new topic, although its tasks may still hold records. */
-    private IntStream tasksWithoutTime(Part writer, String topic) {
-        if (!writer.application().isPlanKnown() || ownUpstream(writer).noneMatch(plan::limitsTime)) {
-            return IntStream.empty();
+    /** Returns true if the commits of a part do not fit its present plan. Its tasks may hold records that these commits omit. */
+    private boolean isOutdated(Part part) {
+        OrderPlan.Application application = part.application();
+        return inputsOf(part).stream().anyMatch(input -> Routes.differ(committed(input).routes, application.routes()))
+                || part.outputs().stream()
+                        .anyMatch(topic -> plan.isOrderedForOthers(application, topic) && lacksTime(part, topic));
+    }
+
+    private boolean lacksTime(Part writer, String topic) {
+        if (!plan.commitsTimes(writer)) {
+            return false;
         }
         // Tasks that exchange records in memory commit their times together.
-        boolean readsMemory = !writer.inputs().stream().allMatch(writer.application()::readsFromLog);
-        if (readsMemory
-                && committedTimes(graph.repartitionedInto(writer).stream(), topic)
-                        .findAny()
-                        .isPresent()) {
-            return IntStream.empty();
-        }
-        List<Task> ofWriter = tasksOf(writer);
-        return IntStream.range(0, ofWriter.size())
-                .filter(number -> !ofWriter.get(number).times.containsKey(WriterTime.key(topic)));
+        return writer.inputs().stream().allMatch(writer.application()::readsFromLog)
+                ? tasksOf(writer).stream().anyMatch(task -> !task.times.containsKey(WriterTime.key(topic)))
+                : !tasksOf(writer).isEmpty()
+                        && committedTimes(graph.repartitionedInto(writer).stream(), topic)
+                                .findAny()
+                                .isEmpty();
     }
 
     /** Returns the parts that may commit the times of a writer. Behind an exchange in memory, a task has no offsets of its own. */
@@ -173,7 +177,8 @@ public final class UpstreamProgress {
     }
 
     private Committed committed(Input input) {
-        return round.commits.getOrDefault(input, new Committed(0, WatermarkInput.NONE, MergeState.NONE, false));
+        return round.commits.getOrDefault(
+                input, new Committed(0, WatermarkInput.NONE, MergeState.NONE, Routes.NONE, false));
     }
 
     private List<Task> tasksOf(Part part) {

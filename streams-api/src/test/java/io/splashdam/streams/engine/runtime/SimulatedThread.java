@@ -70,9 +70,9 @@ public final class SimulatedThread {
             return pipeline.get(id);
         }
 
+        /** Returns the tasks without an order. */
         public TaskPlan plan(LogClient log) {
-            return TaskPlan.of(topology(), log::partitionCount, exchange)
-                    .withOrder(order(id, exchange, pipeline), log::partitionCount);
+            return TaskPlan.of(topology(), log::partitionCount, exchange);
         }
 
         @Override
@@ -188,13 +188,14 @@ public final class SimulatedThread {
         engine.close();
     }
 
-    public static OrderPlan order(String id, ExchangeMode exchange, Map<String, ProcessorTopology> pipeline) {
+    /** @param exchanges by application; the default is {@code packed} */
+    public static OrderPlan order(
+            String id, Map<String, ExchangeMode> exchanges, Map<String, ProcessorTopology> pipeline) {
         List<OrderPlan.Application> all = pipeline.entrySet().stream()
-                .map(each -> each.getKey().equals(id)
-                        ? new OrderPlan.Application(id, each.getValue(), exchange == ExchangeMode.LOCAL)
-                        : new OrderPlan.Application(each.getKey(), each.getValue()))
+                .map(each -> new OrderPlan.Application(
+                        each.getKey(), each.getValue(), exchanges.get(each.getKey()) == ExchangeMode.LOCAL))
                 .toList();
-        return new OrderPlan(id, exchange == ExchangeMode.LOCAL, all);
+        return new OrderPlan(id, exchanges.get(id) == ExchangeMode.LOCAL, all);
     }
 
     /** Creates a task without an engine. It has empty stores and no caches, and all its sinks write to {@code outputs}. */

@@ -187,10 +187,18 @@ final class Deployment {
         }
     }
 
+    /** Plans the order, which depends on the exchanges of all applications. Called before the first step. */
+    void connect(List<Deployment> pipeline) {
+        Map<String, ExchangeMode> exchanges = new HashMap<>();
+        pipeline.forEach(each -> exchanges.put(each.application.id(), each.application.exchange()));
+        plan = plan.withOrder(
+                SimulatedThread.order(application.id(), exchanges, application.pipeline()), log::partitionCount);
+    }
+
     /** Crashes all instances. They start again with {@code processing.order=arrival}. */
     void switchToArrival() {
         instances.stream().filter(instance -> instance.thread != null).forEach(this::crash);
-        plan = TaskPlan.of(application.topology(), log::partitionCount, application.exchange());
+        plan = application.plan(log);
     }
 
     private void crash(Instance instance) {

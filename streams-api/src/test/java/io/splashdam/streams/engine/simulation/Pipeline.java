@@ -67,8 +67,9 @@ record Pipeline(
     /** Returns the exchanges with which the start of an application is not refused. */
     List<ExchangeMode> exchanges(String id) {
         return Stream.of(ExchangeMode.PACKED, ExchangeMode.LOCAL)
-                .filter(exchange ->
-                        SimulatedThread.order(id, exchange, applications).gaps().isEmpty())
+                .filter(exchange -> SimulatedThread.order(id, Map.of(id, exchange), applications)
+                        .gaps()
+                        .isEmpty())
                 .toList();
     }
 
@@ -82,7 +83,7 @@ record Pipeline(
     }
 
     boolean hasHolds(String id) {
-        return SimulatedThread.order(id, ExchangeMode.PACKED, applications).hasHoldsBeforeJoins();
+        return SimulatedThread.order(id, Map.of(), applications).hasHoldsBeforeJoins();
     }
 
     /** Returns true if an application reads the topic as a table. */

@@ -67,6 +67,7 @@ final class Simulation {
         for (String id : pipeline.applications().keySet()) {
             deployments.add(new Deployment(id, pipeline, values, log, calls, random, clock));
         }
+        deployments.forEach(each -> each.connect(deployments));
     }
 
     /** Returns the number of results that have been compared. */

@@ -1,0 +1,36 @@
+package io.splashdam.streams.engine.time;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Held;
+import io.splashdam.streams.kstream.Repartitioned;
+import io.splashdam.streams.kstream.Watermarks;
+import java.time.Duration;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+class RoutesTest {
+    /** With another hash, the instances of two releases would wait for each other during an upgrade. */
+    @Test
+    void hashIsThatOfTheFirstRelease() {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream(Pattern.compile("in.*"), Consumed.as("source").withWatermarks(Watermarks.ascending()))
+                .filter((key, value) -> true)
+                .repartition(Repartitioned.as("moved"))
+                .delay(Duration.ofSeconds(1), Held.as("waiting"))
+                .to("out");
+        ProcessorTopology topology = builder.build().unwrap(ProcessorTopology.class);
+
+        String routes = "in.* watermarks>moved-repartition,moved-repartition>out,waiting-store>out";
+        assertThat(Routes.hash(topology, false)).isEqualTo(Integer.toUnsignedLong(routes.hashCode()));
+        assertThat(Routes.hash(topology, true)).isEqualTo(Integer.toUnsignedLong((routes + " local").hashCode()));
+    }
+
+    @Test
+    void commitWithoutAHashFitsEachPlan() {
+        assertThat(Routes.differ(Routes.of(CommitMetadata.NONE), 7)).isFalse();
+    }
+}
