@@ -66,7 +66,7 @@ class CommittedTimesIT {
         assertWindows("100", "200");
     }
 
-    /** The time that the hold has postponed does not move with the store, so the next record closes the windows. */
+    /** The time that the hold has postponed moves with the store, so the windows close without a further record. */
     @Test
     void heldRecordReachesItsWindowBehindANewRepartitioning() throws Exception {
         scaleOut(builder -> {
@@ -74,10 +74,44 @@ class CommittedTimesIT {
             orders.to("released");
             finalResults(isScaledOut ? orders.repartition() : orders);
         });
-        Rig.eventually(() -> assertThat(rig.lines.values("released")).contains("100"));
-        rig.lines.writeByKey("in", "k", "400", 400);
 
-        assertWindows("100", "200", "300");
+        assertWindows("100", "200");
+    }
+
+    @Test
+    void postponedTimeMovesIntoALocalExchange() throws Exception {
+        Consumer<StreamsBuilder> topology = builder -> finalResults(
+                delayed(builder.stream("in"), Duration.ofSeconds(1)).repartition());
+        try (KafkaStreams app = rig.start(Mode.EMBEDDED, topology, "exchange", "packed")) {
+            Rig.catchUp(app);
+        }
+
+        rig.start(Mode.EMBEDDED, topology, "exchange", "local");
+
+        assertWindows("100", "200");
+    }
+
+    /** The orders lag by more than a day, so the join has given up the window of time 400, which its store still has. */
+    @Test
+    void lookupStaysLateBehindANewRepartitioning() throws Exception {
+        List<Long> timesMs = List.of(400L, Duration.ofDays(1).toMillis() + 1_000);
+        timesMs.forEach(timeMs -> rig.lines.writeByKey("payments", "k", " paid", timeMs));
+        try (KafkaStreams app =
+                rig.start(Mode.EMBEDDED, builder -> join(builder.stream("in"), builder.stream("payments")))) {
+            Rig.catchUp(app);
+        }
+        timesMs.forEach(timeMs -> rig.lines.writeByKey("in", "k", "" + timeMs, timeMs));
+
+        // A commit before the lookup would calculate the limit again.
+        Rig.catchUp(rig.start(
+                Mode.EMBEDDED,
+                builder -> join(
+                        builder.<String, String>stream("in").repartition(),
+                        builder.<String, String>stream("payments").repartition()),
+                "commit.interval.ms",
+                1_000));
+
+        assertThat(rig.lines.values("out")).contains("86401000 paid").noneMatch(result -> result.startsWith("400"));
     }
 
     /** The instances do not trust each other's times while both run. */

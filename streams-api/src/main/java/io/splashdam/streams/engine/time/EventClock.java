@@ -102,7 +102,7 @@ public final class EventClock {
     /** Makes the time that holds have postponed survive a restart. */
     public void keepPostponed(OperatorTimes kept, String name) {
         kept.keepAside(
-                name + " postponed",
+                name + OperatorTimes.POSTPONED,
                 () -> postponedMs > timeMs ? postponedMs : WatermarkInput.NONE,
                 committedMs -> postponedMs = Math.max(postponedMs, committedMs));
     }

@@ -23,6 +23,12 @@ public final class OperatorTimes {
     /** Follows the name of a store in the name of the time up to which it has emitted final results. */
     public static final String EMITTED = " emitted";
 
+    /** Follows the name of a store in the name of the {@link JoinLimit} of a join with its windows. */
+    public static final String JOINED = " joined";
+
+    /** Follows the name of a store in the name of the time that holds have postponed. */
+    static final String POSTPONED = " postponed";
+
     /** The operators of one store whose times follow it to other tasks. A cogroup has one for each input. */
     private static final int MAX_MOVED_PER_STORE = 64;
 
@@ -68,7 +74,9 @@ public final class OperatorTimes {
     public static List<String> entries(String store) {
         return Stream.concat(
                         Stream.of(store + EMITTED),
-                        Stream.iterate(store, name -> name + "+").limit(MAX_MOVED_PER_STORE))
+                        Stream.of(store, store + POSTPONED, store + JOINED)
+                                .flatMap(first -> Stream.iterate(first, name -> name + "+")
+                                        .limit(MAX_MOVED_PER_STORE)))
                 .map(OperatorTimes::entry)
                 .toList();
     }

@@ -9,6 +9,7 @@ import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.streams.engine.time.JoinLimit;
+import io.splashdam.streams.engine.time.OperatorTimes;
 
 /** Reads a table of windows or sessions by its windowed keys. Owned by the task's thread. */
 final class WindowedLookup implements TableView.Lookup {
@@ -33,7 +34,7 @@ final class WindowedLookup implements TableView.Lookup {
         this.limit = progress.clock()
                 .addJoinLimit(context.name(), store.time(), shape.retentionMs(), context.isOrderOfTime());
         progress.operatorTimes()
-                .keepAside(progress.storedName(store.name()) + " joined", limit::limitMs, limit::resume);
+                .keepAside(progress.storedName(store.name()) + OperatorTimes.JOINED, limit::limitMs, limit::resume);
         store.time().keepForJoin(limit::limitMs);
         this.isLimitChecked = context.isOrderOfTime();
     }
