@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The reader of an ordered topic neither loses records nor stalls when offsets, topics and settings change. */
 class OrderFaultsIT {
@@ -177,8 +178,9 @@ class OrderFaultsIT {
         assertThat(seen).containsExactly("a");
     }
 
-    @Test
-    void offsetOfAQuietPartitionIsCommittedAgainBeforeItExpires() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"time", "arrival"})
+    void offsetOfAQuietPartitionIsCommittedAgainBeforeItExpires(String order) throws Exception {
         AtomicLong aheadMs = new AtomicLong();
         Time time = (Time) Proxy.newProxyInstance(
                 Time.class.getClassLoader(),
@@ -187,7 +189,8 @@ class OrderFaultsIT {
         StreamsBuilder builder = new StreamsBuilder();
         throughMid(null).accept(builder);
         rig.lines.writeByKey("in", "k", "a", 10);
-        Properties settings = rig.settings("bootstrap.servers", rig.bootstrap(), "exchange", "local");
+        Properties settings =
+                rig.settings("bootstrap.servers", rig.bootstrap(), "exchange", "local", "processing.order", order);
         try (KafkaStreams app = new KafkaStreams(builder.build(), settings, time)) {
             app.start();
             Rig.catchUp(app);

@@ -38,7 +38,7 @@ final class TaskExecutor {
     /** How long rows wait for a commit before they are sent without it. */
     private static final long LINGER_MS = 200;
 
-    /** Without a group member, the offset of a quiet partition expires. Later tasks would then wait for its records. */
+    /** Without a group member, the offset of a quiet partition expires. Its records would then count as unread. */
     private static final long RENEW_OFFSETS_MS = 3_600_000;
 
     private final ProcessorTopology topology;
@@ -156,7 +156,11 @@ final class TaskExecutor {
     }
 
     private void renewOffsetsIfDue() {
-        if (Math.abs(nowMs - renewedMs) >= RENEW_OFFSETS_MS && !registry.order().equals(OrderPlan.ARRIVAL)) {
+        if (renewedMs == 0 && registry.order().equals(OrderPlan.ARRIVAL)) {
+            // As in Kafka Streams, a start alone commits nothing.
+            renewedMs = nowMs;
+        }
+        if (Math.abs(nowMs - renewedMs) >= RENEW_OFFSETS_MS) {
             renewOffsets();
         }
     }

@@ -22,8 +22,13 @@ public final class PartitionerSample {
     private final Set<Hash> candidates = EnumSet.allOf(Hash.class);
     private final Set<Integer> keyHashes = new HashSet<>();
     private int records;
+
+    /** The number of records whose key the application would write differently. */
+    private int withOtherBytes;
+
     private volatile boolean isOpen = true;
 
+    /** Is set after the last change of the other fields. */
     private volatile @Nullable Hash recognized;
 
     private enum Hash {
@@ -66,28 +71,37 @@ public final class PartitionerSample {
         return isOpen;
     }
 
-    /** Adds a key as its producer wrote it. */
-    synchronized void add(byte[] produced, int partition, int partitions) {
+    /** Adds a key in both forms of {@link InputKeys}. */
+    synchronized void add(byte[] produced, byte[] rewritten, int partition, int partitions) {
         if (!isOpen) {
             return;
         }
         candidates.removeIf(hash -> hash.partition(produced, partitions) != partition);
         keyHashes.add(Arrays.hashCode(produced));
         records++;
+        withOtherBytes += Arrays.equals(produced, rewritten) ? 0 : 1;
         if (keyHashes.size() >= KEYS && candidates.size() == 1) {
             recognized = candidates.iterator().next();
         }
         isOpen = recognized == null && !candidates.isEmpty() && records < MAX_RECORDS;
     }
 
-    /** Returns true if both partitioners are recognized, and differ. */
+    /** Returns true if both partitioners are recognized, and use different hashes or hash different bytes. */
     boolean contradicts(PartitionerSample other) {
-        return recognized != null && other.recognized != null && recognized != other.recognized;
+        return recognized != null
+                && other.recognized != null
+                && (recognized != other.recognized || hasOtherFormThan(other) || other.hasOtherFormThan(this));
+    }
+
+    /** Some keys with other bytes prove nothing, because both producers may escape the same rare characters. */
+    private boolean hasOtherFormThan(PartitionerSample other) {
+        return withOtherBytes == records && other.withOtherBytes == 0;
     }
 
     @Override
     public String toString() {
         Hash hash = recognized;
-        return "the producer of " + topic + " uses " + (hash == null ? "an unknown partitioner" : hash.text);
+        return "the producer of " + topic + (withOtherBytes > 0 ? " serializes keys differently and" : "") + " uses "
+                + (hash == null ? "an unknown partitioner" : hash.text);
     }
 }
