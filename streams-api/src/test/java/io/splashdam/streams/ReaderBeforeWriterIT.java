@@ -172,6 +172,21 @@ class ReaderBeforeWriterIT {
     }
 
     @Test
+    void writerThatHasCaughtUpHasCommittedTheTimesOfAllStages() throws Exception {
+        run(
+                builder -> held(builder.stream("in"))
+                        .repartition()
+                        .repartition()
+                        .repartition()
+                        .to("released"),
+                PACKED);
+
+        reader("app").start();
+
+        assertWindows("200");
+    }
+
+    @Test
     void writerCommitsItsTimeForANewEmptyPartition() throws Exception {
         Consumer<StreamsBuilder> writer = builder -> {
             KStream<String, String> orders = builder.stream("in");

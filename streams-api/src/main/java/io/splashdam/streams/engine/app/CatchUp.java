@@ -6,6 +6,7 @@ import io.splashdam.streams.engine.commit.EndOffsetCheck;
 import io.splashdam.streams.engine.commit.OpenCallsCheck;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.runtime.StreamThread;
+import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -43,16 +44,22 @@ public record CatchUp(Lifecycle app) {
         // Without a loop, a record passes each of these topics at most once. The limit ends the wait on a live input.
         Set<String> between = topicsBetween(resolved);
         long rounds = hasLoop(resolved) ? Long.MAX_VALUE : between.size();
-        // Watermarks pass a topic without records.
-        boolean hasWatermarks = resolved.hasWatermarks();
+        // Watermarks and holds pass a topic without records. Readers wait until each stage has committed them (ADR
+        // 126).
+        OrderPlan order = app.started().planned().order();
+        boolean isTimed = resolved.hasWatermarks()
+                || resolved.subTopologies().stream().anyMatch(part -> order.isTimed(part.id()));
+        if (isTimed && !awaitThreads(StreamThread::followWriters, deadlineNs)) {
+            return false;
+        }
         EndOffsetCheck previous = null;
         for (long round = 0; round < rounds; round++) {
             EndOffsetCheck next = check(between);
-            if (previous != null && next.hasSameEnds(previous) && (!hasWatermarks || round >= between.size())) {
+            if (previous != null && next.hasSameEnds(previous) && (!isTimed || round >= between.size())) {
                 break;
             }
             if (!awaitCommitted(next, deadlineNs)
-                    || (hasWatermarks
+                    || (isTimed
                             && !(awaitThreads(StreamThread::followWriters, deadlineNs)
                                     && awaitCommitted(next, deadlineNs)))
                     || (round >= between.size() && System.nanoTime() - deadlineNs > 0)) {
