@@ -12,7 +12,10 @@ import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.processor.api.ContextualProcessor;
+import io.splashdam.streams.processor.api.Record;
 import io.splashdam.streams.serde.JsonSerde;
+import io.splashdam.streams.state.Stores;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -123,7 +126,7 @@ class EqualKeysIT {
     void topicsThatWerePlacedByDifferentBytesAreNotJoined() throws Exception {
         rig.client.createTopic("compact", 3, Map.of());
         for (int i = 0; i < SHOPS; i++) {
-            rig.lines.writeByKey("compact", "{\"town\":\"Ulm\",\"number\":" + i + "}", "order", 2_000);
+            rig.lines.writeByKey("compact", "{\"town\":\"Ulm\",\"number\":" + (SHOPS + i) + "}", "order", 2_000);
         }
 
         KafkaStreams app = rig.start(
@@ -131,7 +134,7 @@ class EqualKeysIT {
                 builder -> write(
                         builder.stream("compact", BY_SHOP).join(builder.table("plans", BY_SHOP), String::concat)));
 
-        assertThat(Rig.failureOf(app)).hasStackTraceContaining("One key has two forms");
+        assertThat(Rig.failureOf(app)).hasStackTraceContaining("on other bytes than the application writes");
     }
 
     @Test
@@ -169,6 +172,30 @@ class EqualKeysIT {
         KafkaStreams app = rig.start(Mode.EMBEDDED, EqualKeysIT::count);
 
         assertThat(Rig.failureOf(app)).hasStackTraceContaining("One key has two forms");
+    }
+
+    @Test
+    void formsOfAReplacedKeyDoNotMatter() throws Exception {
+        rig.lines.writeByKey("orders", "{\"town\": \"Ulm\", \"number\": 1}", "order", 2_000);
+
+        Rig.catchUp(rig.start(
+                Mode.EMBEDDED,
+                builder ->
+                        write(builder
+                                .addStateStore(
+                                        Stores.keyValueStoreBuilder(Stores.inMemoryKeyValueStore("seen"), TEXT, TEXT))
+                                .stream("orders", BY_SHOP)
+                                .selectKey((shop, order) -> order)
+                                .process(
+                                        () -> new ContextualProcessor<String, String, String, String>() {
+                                            @Override
+                                            public void process(Record<String, String> order) {
+                                                context().forward(order);
+                                            }
+                                        },
+                                        "seen"))));
+
+        assertThat(rig.lines.values("out")).hasSize(SHOPS + 1);
     }
 
     @Test

@@ -45,6 +45,14 @@ final class SortingGenerator extends JsonGeneratorDelegate {
                 .without(SerializationFeature.INDENT_OUTPUT);
     }
 
+    /** Some serializers assign their value to the enclosing container, which would make a list look like a set. */
+    @Override
+    public void assignCurrentValue(Object value) {
+        if (currentValue() == null) {
+            super.assignCurrentValue(value);
+        }
+    }
+
     @Override
     public void writeEndObject() throws IOException {
         sortIf(currentValue() instanceof Map || currentValue() instanceof ObjectNode);

@@ -13,6 +13,7 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.SerializationFeature;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -113,6 +114,16 @@ class JsonSerdeTest {
         List<T> copy = new ArrayList<>(elements);
         Collections.shuffle(copy, random);
         return new LinkedHashSet<>(copy);
+    }
+
+    @Test
+    void listOfUnwrappedSetsKeepsItsOrderInAKey() {
+        var mapper = JsonSerde.newMapper().enable(SerializationFeature.WRITE_SINGLE_ELEM_ARRAYS_UNWRAPPED);
+        var keys = JsonSerde.of(Object.class, mapper).forKeys().serializer();
+
+        assertThat(keys.serialize("t", List.of(Set.of(9), Set.of(1))))
+                .asString(UTF_8)
+                .isEqualTo("[9,1]");
     }
 
     record Tags(Set<Set<String>> sets, Map<String, Integer> map, List<String> list) {}

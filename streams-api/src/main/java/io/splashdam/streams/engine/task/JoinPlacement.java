@@ -6,6 +6,7 @@ import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.RowPartitioner;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.topology.Copartition;
+import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Reachable;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
@@ -87,20 +89,29 @@ final class JoinPlacement {
             return List.of();
         }
         List<PartitionCheck> checks = new ArrayList<>();
-        for (String name :
-                Reachable.from(List.of(parent), each -> keepsRecords(each) ? Stream.empty() : parentsOf(each))) {
-            if (nodes.get(name) instanceof SourceNode source) {
-                for (String topic : source.topics()) {
-                    if (leadingToJoins.contains(child.name())) {
-                        check(source, topic).ifPresent(checks::add);
-                    }
-                    if (partitions.tasks() > 1 && !topology.isRepartition(topic) && part.reachesStoreByKey(source)) {
-                        checkOfForms(source, topic).ifPresent(checks::add);
-                    }
-                }
+        if (leadingToJoins.contains(child.name())) {
+            for (SourceNode source : sourcesBefore(parent, this::keepsRecords)) {
+                source.topics().forEach(topic -> check(source, topic).ifPresent(checks::add));
+            }
+        }
+        for (SourceNode source : sourcesBefore(parent, name -> keepsRecords(name) || changesKeys(name))) {
+            if (partitions.tasks() > 1 && part.reachesStoreByKey(source)) {
+                source.topics().forEach(topic -> checkOfForms(source, topic).ifPresent(checks::add));
             }
         }
         return checks;
+    }
+
+    private List<SourceNode> sourcesBefore(String node, Predicate<String> endsSearch) {
+        return Reachable.from(List.of(node), each -> endsSearch.test(each) ? Stream.empty() : parentsOf(each)).stream()
+                .map(nodes::get)
+                .filter(SourceNode.class::isInstance)
+                .map(SourceNode.class::cast)
+                .toList();
+    }
+
+    private boolean changesKeys(String name) {
+        return nodes.get(name) instanceof ProcessorNode node && node.operator().orderUse() == OrderUse.CHANGES_KEYS;
     }
 
     private boolean keepsRecords(String name) {
@@ -129,7 +140,7 @@ final class JoinPlacement {
 
     private Optional<PartitionCheck> checkOfForms(SourceNode source, String topic) {
         return Optional.of(keys(source, topic))
-                .filter(keys -> keys.codec() != null)
+                .filter(keys -> keys.codec() != null && !topology.isRepartition(topic))
                 .map(partitions.forms()::check);
     }
 

@@ -49,7 +49,7 @@ interface PartitionCheck {
         public @Nullable String problem(Origin origin) {
             byte[] key = own.isOpen() ? keys.produced(origin) : null;
             if (key != null) {
-                own.add(key, origin.partition().partition(), partitions);
+                own.add(key, keys.rewritten(key), origin.partition().partition(), partitions);
             }
             for (int i = 0; i < others.size(); i++) {
                 if (own.contradicts(others.get(i))) {

@@ -101,7 +101,7 @@ public final class PartitionerSample {
     @Override
     public String toString() {
         Hash hash = recognized;
-        return "the producer of " + topic + (withOtherBytes > 0 ? " serializes keys differently and" : "") + " uses "
-                + (hash == null ? "an unknown partitioner" : hash.text);
+        return "the producer of " + topic + " uses " + (hash == null ? "an unknown partitioner" : hash.text)
+                + (withOtherBytes > 0 ? ", on other bytes than the application writes for these keys" : "");
     }
 }
