@@ -134,6 +134,8 @@ class SameEverywhereIT {
                 feed(producer, phase % 2 == 0 ? "right" : "left", phase, records / PHASES, random);
                 awaitProcessed(app, topology, config.applicationId(), logClient);
             }
+            // Offsets are committed with open calls (ADR 100), for which close waits only five seconds.
+            assertThat(app.awaitCaughtUp(Duration.ofSeconds(60))).isTrue();
         }
         return read(bootstrap);
     }
@@ -184,7 +186,7 @@ class SameEverywhereIT {
                     .toList();
             consumer.assign(partitions);
             consumer.seekToBeginning(partitions);
-            Map<org.apache.kafka.common.TopicPartition, Long> ends = consumer.endOffsets(partitions);
+            Map<org.apache.kafka.common.TopicPartition, Long> ends = highWatermarks(bootstrap, partitions);
             while (partitions.stream().anyMatch(partition -> consumer.position(partition) < ends.get(partition))) {
                 for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(100))) {
                     values.computeIfAbsent(record.key(), any -> new ArrayList<>())
@@ -193,6 +195,15 @@ class SameEverywhereIT {
             }
         }
         return values;
+    }
+
+    /** Apache Kafka writes the markers of the last transaction after it has confirmed the commit, so the last stable offset can lag. */
+    private static Map<org.apache.kafka.common.TopicPartition, Long> highWatermarks(
+            String bootstrap, List<org.apache.kafka.common.TopicPartition> partitions) {
+        try (var consumer = new KafkaConsumer<>(
+                Map.of("bootstrap.servers", bootstrap), new StringDeserializer(), new StringDeserializer())) {
+            return consumer.endOffsets(partitions);
+        }
     }
 
     private static Map<String, String> last(Map<String, List<String>> values) {
