@@ -22,7 +22,7 @@ final class JsonCodec<T> implements CodecSerde<T> {
     private final ObjectMapper mapper;
     private final ObjectReader reader;
     private final ObjectWriter writer;
-    private final boolean sorts;
+    private final boolean isOfKeys;
 
     /** Reads the same objects faster, but does not explain failures. Null with a mapper of the application. */
     private final @Nullable ObjectReader quickReader;
@@ -33,12 +33,12 @@ final class JsonCodec<T> implements CodecSerde<T> {
     /** Null until it is needed. */
     private @Nullable JsonCodec<T> ofKeys;
 
-    JsonCodec(Class<T> type, ObjectMapper mapper, boolean hasDefaultRules, boolean sorts) {
-        this.sorts = sorts;
+    JsonCodec(Class<T> type, ObjectMapper mapper, boolean hasDefaultRules, boolean isOfKeys) {
+        this.isOfKeys = isOfKeys;
         this.type = type;
         this.mapper = mapper;
         this.reader = mapper.readerFor(type);
-        this.writer = sorts ? SortingGenerator.configure(mapper.writerFor(type)) : mapper.writerFor(type);
+        this.writer = isOfKeys ? SortingGenerator.configure(mapper.writerFor(type)) : mapper.writerFor(type);
         this.quickReader = hasDefaultRules
                 ? reader.withAttribute(RecordReader.ALLOWED, true).with(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
                 : null;
@@ -48,7 +48,7 @@ final class JsonCodec<T> implements CodecSerde<T> {
     @Override
     public synchronized JsonCodec<T> forKeys() {
         if (ofKeys == null) {
-            ofKeys = sorts ? this : new JsonCodec<>(type, mapper, quickReader != null, true);
+            ofKeys = isOfKeys ? this : new JsonCodec<>(type, mapper, quickReader != null, true);
         }
         return ofKeys;
     }
@@ -57,7 +57,7 @@ final class JsonCodec<T> implements CodecSerde<T> {
     public void serialize(T value, ByteSink into) {
         SerdeMeter meter = SerdeMeter.enter();
         try {
-            byte[] bytes = sorts ? SortingGenerator.write(writer, value) : writer.writeValueAsBytes(value);
+            byte[] bytes = isOfKeys ? SortingGenerator.write(writer, value) : writer.writeValueAsBytes(value);
             into.write(bytes, 0, bytes.length);
         } catch (JsonProcessingException e) {
             throw new SerializationException("A " + type.getName() + " cannot be written as JSON: " + reason(e), e);
@@ -80,7 +80,7 @@ final class JsonCodec<T> implements CodecSerde<T> {
 
     private T readQuickly(ObjectReader quick, byte[] bytes, int at, int length) {
         try {
-            return quick.readValue(bytes, at, length);
+            return parse(quick, bytes, at, length);
         } catch (IOException | RuntimeException e) {
             return read(bytes, at, length);
         }
@@ -88,7 +88,7 @@ final class JsonCodec<T> implements CodecSerde<T> {
 
     private T read(byte[] bytes, int at, int length) {
         try {
-            return reader.readValue(bytes, at, length);
+            return parse(reader, bytes, at, length);
         } catch (JsonProcessingException e) {
             if (e instanceof MismatchedInputException mismatch
                     && e.getOriginalMessage().contains("FAIL_ON_NULL_FOR_PRIMITIVES")) {
@@ -98,6 +98,15 @@ final class JsonCodec<T> implements CodecSerde<T> {
             throw unreadable(reason(e), e);
         } catch (IOException e) {
             throw unreadable(e.getMessage(), e);
+        }
+    }
+
+    private T parse(ObjectReader chosen, byte[] bytes, int at, int length) throws IOException {
+        if (!isOfKeys) {
+            return chosen.readValue(bytes, at, length);
+        }
+        try (var parser = new ExactDoubles(chosen.createParser(bytes, at, length))) {
+            return chosen.readValue(parser);
         }
     }
 

@@ -126,6 +126,20 @@ class JsonSerdeTest {
                 .isEqualTo("[9,1]");
     }
 
+    @Test
+    void numberInAKeyIsNotRounded() {
+        for (Class<?> type : List.of(JsonNode.class, Object.class, double[].class)) {
+            var keys = JsonSerde.of(type).forKeys().deserializer();
+
+            assertThatThrownBy(() -> keys.deserialize("t", "[12345678901234567.10]".getBytes(UTF_8)))
+                    .hasMessageContainingAll("12345678901234567.10", "BigDecimal");
+            assertThatThrownBy(() -> keys.deserialize("t", "[1] 2".getBytes(UTF_8)))
+                    .hasMessageContaining("Trailing");
+            assertThat(keys.deserialize("t", "[0.10, -0.0, 7, 1e23, 0.30000000000000004]".getBytes(UTF_8)))
+                    .isNotNull();
+        }
+    }
+
     record Tags(Set<Set<String>> sets, Map<String, Integer> map, List<String> list) {}
 
     @Test

@@ -1,0 +1,42 @@
+package io.splashdam.streams.serde;
+
+import com.fasterxml.jackson.core.JsonParseException;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.util.JsonParserDelegate;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.MathContext;
+
+/** Refuses to round a number to a double, because two different keys could then become one (ADR 127). */
+final class ExactDoubles extends JsonParserDelegate {
+    ExactDoubles(JsonParser parser) {
+        super(parser);
+    }
+
+    @Override
+    public Number getNumberValue() throws IOException {
+        Number number = super.getNumberValue();
+        return number instanceof Double ? getDoubleValue() : number;
+    }
+
+    @Override
+    public double getDoubleValue() throws IOException {
+        double near = super.getDoubleValue();
+        if (!isNaN() && !hasAllDigits(near, new BigDecimal(getText()).stripTrailingZeros())) {
+            throw new JsonParseException(
+                    this,
+                    "the number " + getText() + " in a key would be rounded to " + near
+                            + "; use a key class with a BigDecimal, or read the keys as strings");
+        }
+        return near;
+    }
+
+    private static boolean hasAllDigits(double near, BigDecimal exact) {
+        return Double.isFinite(near)
+                && (BigDecimal.valueOf(near).compareTo(exact) == 0
+                        || new BigDecimal(near)
+                                        .round(new MathContext(exact.precision()))
+                                        .compareTo(exact)
+                                == 0);
+    }
+}
