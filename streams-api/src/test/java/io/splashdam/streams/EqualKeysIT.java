@@ -1,5 +1,6 @@
 package io.splashdam.streams;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +12,7 @@ import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.kstream.Repartitioned;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.processor.api.ContextualProcessor;
 import io.splashdam.streams.processor.api.Record;
@@ -23,23 +25,42 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.serialization.Serializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Equal keys meet in stores and joins, however their JSON was written (ADR 127). */
+@ParameterizedClass(name = "serde of the application: {0}")
+@ValueSource(booleans = {false, true})
 class EqualKeysIT {
     private static final int SHOPS = 20;
     private static final Serde<String> TEXT = Serdes.String();
-    private static final Serde<Shop> SHOP = JsonSerde.of(Shop.class);
-    private static final Consumed<Shop, String> BY_SHOP = Consumed.with(SHOP, TEXT);
 
+    private final Set<String> serializedTopics = ConcurrentHashMap.newKeySet();
+    private final Serde<Shop> shops;
+    private final Consumed<Shop, String> byShop;
     private Rig rig;
+
+    EqualKeysIT(boolean isOfApplication) {
+        Serde<Shop> json = JsonSerde.of(Shop.class);
+        Serializer<Shop> recording = (topic, shop) -> {
+            serializedTopics.add(topic);
+            return json.serializer().serialize(topic, shop);
+        };
+        shops = isOfApplication
+                ? Serdes.serdeFrom(
+                        recording, (topic, bytes) -> json.deserializer().deserialize(topic, bytes))
+                : json;
+        byShop = Consumed.with(shops, TEXT);
+    }
 
     record Shop(String town, int number) {}
 
@@ -57,7 +78,7 @@ class EqualKeysIT {
         for (String topic : List.of("plans", "orders")) {
             rig.client.createTopic(topic, 3, Map.of("cleanup.policy", "compact"));
             for (int i = 0; i < SHOPS; i++) {
-                rig.lines.writeByKey(topic, "{\"number\": " + i + ", \"town\": \"Ulm\"}", topic, 1_000);
+                rig.lines.writeByKey(topic, likePython(i), topic, 1_000);
             }
         }
     }
@@ -89,19 +110,18 @@ class EqualKeysIT {
     @ValueSource(strings = {"table", "global", "repartitioned"})
     void keyThatAFunctionHasReadFindsAKeyThatNoneHasRead(String kind) throws Exception {
         Rig.catchUp(rig.start(Mode.EMBEDDED, builder -> {
-            KStream<Shop, String> orders =
-                    builder.stream("orders", BY_SHOP).filter((shop, order) -> shop.number() >= 0);
+            KStream<Shop, String> orders = builder.stream("orders", byShop).filter((shop, order) -> shop.number() >= 0);
             write(
                     switch (kind) {
-                        case "table" -> orders.join(builder.table("plans", BY_SHOP), String::concat);
+                        case "table" -> orders.join(builder.table("plans", byShop), String::concat);
                         case "global" ->
-                            orders.join(builder.globalTable("plans", BY_SHOP), (shop, order) -> shop, String::concat);
+                            orders.join(builder.globalTable("plans", byShop), (shop, order) -> shop, String::concat);
                         default ->
                             orders.repartition()
                                     .join(
                                             builder.stream(
                                                             "plans",
-                                                            BY_SHOP.withTimestampExtractor((record, previous) -> 0L))
+                                                            byShop.withTimestampExtractor((record, previous) -> 0L))
                                                     .repartition()
                                                     .toTable(),
                                             String::concat);
@@ -115,11 +135,45 @@ class EqualKeysIT {
     void keysThatWerePlacedByOtherBytesAreNotJoinedWithARepartitioning() throws Exception {
         KafkaStreams app = rig.start(
                 Mode.EMBEDDED,
-                builder -> write(builder.stream("orders", BY_SHOP)
+                builder -> write(builder.stream("orders", byShop)
                         .selectKey((shop, order) -> shop)
-                        .join(builder.table("plans", BY_SHOP), String::concat, Joined.with(SHOP, TEXT, TEXT))));
+                        .join(builder.table("plans", byShop), String::concat, Joined.with(shops, TEXT, TEXT))));
 
         assertThat(Rig.failureOf(app)).hasStackTraceContaining("Put repartition()");
+        assertThat(serializedTopics)
+                .as("subjects that a check may have registered")
+                .doesNotContain("plans", "orders");
+    }
+
+    @Test
+    void repartitioningWithAnotherSerdeIsNotJoined() throws Exception {
+        rig.client.createTopic("compact", 3, Map.of());
+        for (int i = 0; i < SHOPS; i++) {
+            rig.lines.writeByKey("compact", "{\"town\":\"Ulm\",\"number\":" + i + "}", "plan", 500);
+        }
+
+        KafkaStreams app = rig.start(Mode.EMBEDDED, builder -> joinWithKeysLikePython(builder, "compact"));
+
+        assertThat(Rig.failureOf(app)).hasStackTraceContaining("of topic compact");
+    }
+
+    @Test
+    void repartitioningWithTheBytesOfTheProducerIsJoined() throws Exception {
+        Rig.catchUp(rig.start(Mode.EMBEDDED, builder -> joinWithKeysLikePython(builder, "plans")));
+
+        assertThat(rig.lines.values("out")).hasSize(SHOPS);
+    }
+
+    private void joinWithKeysLikePython(StreamsBuilder builder, String table) {
+        Serde<Shop> likePython =
+                Serdes.serdeFrom((topic, shop) -> likePython(shop.number()).getBytes(UTF_8), shops.deserializer());
+        write(builder.stream("orders", byShop)
+                .repartition(Repartitioned.with(likePython, TEXT))
+                .join(builder.table(table, byShop), String::concat));
+    }
+
+    private static String likePython(int number) {
+        return "{\"number\": " + number + ", \"town\": \"Ulm\"}";
     }
 
     @Test
@@ -131,8 +185,8 @@ class EqualKeysIT {
 
         KafkaStreams app = rig.start(
                 Mode.EMBEDDED,
-                builder -> write(
-                        builder.stream("compact", BY_SHOP).join(builder.table("plans", BY_SHOP), String::concat)));
+                builder ->
+                        write(builder.stream("compact", byShop).join(builder.table("plans", byShop), String::concat)));
 
         assertThat(Rig.failureOf(app)).hasStackTraceContaining("on other bytes than the application writes");
     }
@@ -141,19 +195,19 @@ class EqualKeysIT {
     void repartitioningOfRewrittenKeysCannotBeRemoved() throws Exception {
         try (KafkaStreams app = rig.start(
                 Mode.EMBEDDED,
-                builder -> builder.stream("orders", BY_SHOP)
+                builder -> builder.stream("orders", byShop)
                         .repartition()
                         .groupByKey()
                         .count(Materialized.as("counts")))) {
             Rig.catchUp(app);
         }
 
-        assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, EqualKeysIT::count)).hasMessageContaining("store counts");
+        assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, this::count)).hasMessageContaining("store counts");
     }
 
     @Test
     void queryFindsAKeyInThePartitionThatItsProducerChose() throws Exception {
-        KafkaStreams app = rig.start(Mode.EMBEDDED, EqualKeysIT::count);
+        KafkaStreams app = rig.start(Mode.EMBEDDED, this::count);
         Rig.catchUp(app);
 
         for (int i = 0; i < SHOPS; i++) {
@@ -161,15 +215,15 @@ class EqualKeysIT {
         }
     }
 
-    private static void count(StreamsBuilder builder) {
-        builder.stream("orders", BY_SHOP).groupByKey().count(Materialized.as("counts"));
+    private void count(StreamsBuilder builder) {
+        builder.stream("orders", byShop).groupByKey().count(Materialized.as("counts"));
     }
 
     @Test
     void keyInTwoFormsIsNotCounted() throws Exception {
         rig.lines.writeByKey("orders", "{\"town\": \"Ulm\", \"number\": 1}", "order", 2_000);
 
-        KafkaStreams app = rig.start(Mode.EMBEDDED, EqualKeysIT::count);
+        KafkaStreams app = rig.start(Mode.EMBEDDED, this::count);
 
         assertThat(Rig.failureOf(app)).hasStackTraceContaining("One key has two forms");
     }
@@ -184,7 +238,7 @@ class EqualKeysIT {
                         write(builder
                                 .addStateStore(
                                         Stores.keyValueStoreBuilder(Stores.inMemoryKeyValueStore("seen"), TEXT, TEXT))
-                                .stream("orders", BY_SHOP)
+                                .stream("orders", byShop)
                                 .selectKey((shop, order) -> order)
                                 .process(
                                         () -> new ContextualProcessor<String, String, String, String>() {
@@ -201,7 +255,7 @@ class EqualKeysIT {
     @Test
     void topicWithOtherBytesForItsKeysIsNoChangelog() throws Exception {
         var builder = new StreamsBuilder();
-        write(builder.stream("orders", BY_SHOP).join(builder.table("plans", BY_SHOP), String::concat));
+        write(builder.stream("orders", byShop).join(builder.table("plans", byShop), String::concat));
         Properties settings = rig.settings("topology.optimization", "all");
 
         KafkaStreams app = rig.start(Mode.EMBEDDED, builder.build(settings), settings);

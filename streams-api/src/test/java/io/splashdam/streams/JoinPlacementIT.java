@@ -114,6 +114,20 @@ class JoinPlacementIT {
         assertThat(Rig.failureOf(app)).hasStackTraceContaining("the producer of plans uses CRC32");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void resultOfAForeignKeyJoinLiesWhereItsLeftTableDoes(boolean isRepartitioned) throws Exception {
+        KafkaStreams app = rig.start(Mode.EMBEDDED, builder -> {
+            KTable<String, String> paid = builder.<String, String>table("plans")
+                    .join(builder.<String, String>table("payments"), (shop, plan) -> shop, BOTH);
+            (isRepartitioned ? regroupedOrders(builder) : builder.<String, String>stream("orders"))
+                    .leftJoin(paid, BOTH)
+                    .to("out");
+        });
+
+        assertThat(Rig.failureOf(app)).hasStackTraceContaining(isRepartitioned ? "of topic plans" : "plans uses CRC32");
+    }
+
     @Test
     void twoTopicsWithTheSameForeignPartitionerAreJoined() throws Exception {
         SHOPS.forEach(shop -> rig.lines.write(new TopicPartition("keyed", crc32(shop)), shop, "order", 70_000));

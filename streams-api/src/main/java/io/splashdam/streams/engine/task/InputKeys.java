@@ -4,24 +4,35 @@ import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.operator.Origin;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.operator.UnreadableRecord;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
-import io.splashdam.streams.engine.serde.RegistrySerde;
 import io.splashdam.streams.errors.TopologyException;
 import java.util.Arrays;
-import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Provides the keys of an input topic as their producer wrote them, and as the application writes them (ADR 127).
  *
- * @param codec null for standard serdes, which write what they read, and for serdes that must not get additional calls
+ * @param writer null if the topology does not show how these keys are written
  */
-record InputKeys(String topic, @Nullable Codec<?> codec) {
-    static InputKeys of(String topic, Serde<?> serde) {
-        Codec<?> codec = Codecs.forTopic(serde, topic);
-        boolean isOwn = RegistrySerde.of(serde) != null || !(codec.usesHeaders() || Codecs.isStandard(codec));
-        return new InputKeys(topic, isOwn ? Codecs.forStore(serde, topic) : null);
+record InputKeys(String topic, Codec<?> reader, @Nullable Codec<?> writer) {
+    /**
+     * Returns the bytes of a key for a check, or null if its serde fails. The operator that needs the bytes reports such
+     * a failure to the application's handlers.
+     */
+    static byte @Nullable [] bytes(Field key, Codec<?> codec) {
+        try {
+            return key.hasBytes(codec) || key.get() != null ? key.toArray(codec, new ByteSink(32)) : null;
+        } catch (Exception e) {
+            return null;
+        }
+    }
+
+    /** Returns true if the application may write other bytes than the producer. */
+    boolean areRewritten() {
+        return writer != null && !Codecs.isStandard(reader);
     }
 
     /** Returns null unless the origin is a record of this topic that has a key. */
@@ -29,18 +40,24 @@ record InputKeys(String topic, @Nullable Codec<?> codec) {
         return origin.hasRecord() && origin.topic().equals(topic) ? origin.rawKey() : null;
     }
 
-    byte[] rewritten(byte[] produced) {
-        if (codec == null) {
-            return produced;
+    /** Returns null if the application's bytes are unknown. */
+    byte @Nullable [] rewritten(byte[] produced) {
+        try {
+            return writer == null
+                    ? null
+                    : bytes(Field.of(Field.of(produced, reader).get()), writer);
+        } catch (UnreadableRecord e) {
+            // The deserializer may need the record's headers.
+            return null;
         }
-        Field key = Field.of(Field.of(produced, codec).get());
-        return key.isNull() ? produced : key.toArray(codec, new ByteSink(produced.length));
     }
 
     /** Stops the application if a restore from this topic, which copies bytes, would store a row under another key. */
-    void expectRestorable(String table, @Nullable Origin origin) {
+    void expectRestorable(String table, Row row) {
+        Origin origin = row.origin();
         byte[] key = origin == null ? null : produced(origin);
-        if (key != null && !Arrays.equals(key, rewritten(key))) {
+        byte[] stored = key == null || writer == null ? null : bytes(row.key(), writer);
+        if (stored != null && !Arrays.equals(key, stored)) {
             throw new OperatorFailure(
                     table,
                     origin,

@@ -1,10 +1,14 @@
 package io.splashdam.streams.engine.task;
 
+import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.operator.KeyPrefixPartitioner;
 import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.RowPartitioner;
+import io.splashdam.streams.engine.operator.foreignkey.SubscriptionResponse;
+import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.serde.RegistrySerde;
 import io.splashdam.streams.engine.topology.Copartition;
 import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import io.splashdam.streams.engine.topology.ProcessorNode;
@@ -38,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 final class JoinPlacement {
     private final ProcessorTopology topology;
     private final DefaultSerdes serdes;
+    private final String applicationId;
     private final TaskBuilder.Partitions partitions;
     private final Map<String, TopologyNode> nodes = new HashMap<>();
     private final List<Copartition> copartitions;
@@ -48,10 +53,11 @@ final class JoinPlacement {
     /** The topics with windowed keys that are joined with a windowed aggregation, directly or through each other. */
     private final Set<String> meetingWindows;
 
-    JoinPlacement(ProcessorTopology topology, DefaultSerdes serdes, TaskBuilder.Partitions partitions) {
+    JoinPlacement(ProcessorTopology topology, TaskBuilder.Environment environment) {
         this.topology = topology;
-        this.serdes = serdes;
-        this.partitions = partitions;
+        this.serdes = environment.serdes();
+        this.applicationId = environment.applicationId();
+        this.partitions = environment.partitions();
         topology.subTopologies().forEach(part -> part.nodes().forEach(node -> nodes.put(node.name(), node)));
         this.copartitions = topology.copartitions();
         List<String> joins = new ArrayList<>(topology.joinInputs().keySet());
@@ -85,18 +91,22 @@ final class JoinPlacement {
      * stored, held or looked up, so that a filter can remove others before.
      */
     List<PartitionCheck> checks(SubTopology part, String parent, TopologyNode child) {
-        if (!keepsRecords(child.name())) {
+        if (!(child instanceof ProcessorNode keeper && keepsRecords(child.name()))) {
             return List.of();
         }
         List<PartitionCheck> checks = new ArrayList<>();
         if (leadingToJoins.contains(child.name())) {
             for (SourceNode source : sourcesBefore(parent, this::keepsRecords)) {
-                source.topics().forEach(topic -> check(source, topic).ifPresent(checks::add));
+                keys(part, source, keeper)
+                        .forEach(keys -> checkOfJoins(source, keys).ifPresent(checks::add));
             }
         }
         for (SourceNode source : sourcesBefore(parent, name -> keepsRecords(name) || changesKeys(name))) {
             if (partitions.tasks() > 1 && part.reachesStoreByKey(source)) {
-                source.topics().forEach(topic -> checkOfForms(source, topic).ifPresent(checks::add));
+                keys(part, source, keeper)
+                        .filter(InputKeys::areRewritten)
+                        .map(partitions.forms()::check)
+                        .forEach(checks::add);
             }
         }
         return checks;
@@ -119,29 +129,36 @@ final class JoinPlacement {
                 && (!node.stores().isEmpty() || node.operator().isAsynchronous());
     }
 
-    private Optional<PartitionCheck> check(SourceNode source, String topic) {
+    private Optional<PartitionCheck> checkOfJoins(SourceNode source, InputKeys keys) {
+        String topic = keys.topic();
         boolean ignoresWindow = meetingWindows.contains(topic);
-        int windowBytes = ignoresWindow ? windowBytes(source.keySerde()) : 0;
-        if (topology.isRepartition(topic) || hasPartitioner(topic) || (ignoresWindow && windowBytes == 0)) {
+        if (hasPartitioner(topic) || (ignoresWindow && windowBytes(source.keySerde()) == 0)) {
             return Optional.empty();
         }
-        InputKeys keys = keys(source, topic);
-        List<Copartition> joins = copartitions.stream()
-                .filter(join -> join.topics().contains(topic))
+        // The responses of a foreign-key join return to the partition of their left row, so they stand for that table.
+        List<Copartition> joins = Reachable.from(
+                        List.of(topic),
+                        each -> joinsOf(each)
+                                .flatMap(join -> join.topics().stream())
+                                .filter(this::hasResponses))
+                .stream()
+                .flatMap(this::joinsOf)
                 .toList();
         return joins.stream()
                 .<PartitionCheck>flatMap(join -> join.topics().stream()
                         .filter(this::isHashed)
-                        .map(other -> new PartitionCheck.WithRepartitioning(
-                                keys, join.operator(), partitions.hashed().applyAsInt(other), windowBytes)))
+                        .flatMap(this::sinksOf)
+                        .map(sink -> new PartitionCheck.WithRepartitioning(
+                                topic, ignoresWindow, join.operator(), repartitioning(sink))))
                 .findFirst()
                 .or(() -> withInputs(keys, joins));
     }
 
-    private Optional<PartitionCheck> checkOfForms(SourceNode source, String topic) {
-        return Optional.of(keys(source, topic))
-                .filter(keys -> keys.codec() != null && !topology.isRepartition(topic))
-                .map(partitions.forms()::check);
+    private PartitionCheck.Repartitioning repartitioning(SinkNode sink) {
+        return new PartitionCheck.Repartitioning(
+                Codecs.forTopic(keySerde(sink, sink.keySerde()), applicationId + "-" + sink.topic()),
+                meetingWindows.contains(sink.topic()) ? windowBytes(sink.keySerde()) : 0,
+                partitions.hashed().applyAsInt(sink.topic()));
     }
 
     private Optional<PartitionCheck> withInputs(InputKeys keys, List<Copartition> joins) {
@@ -157,8 +174,59 @@ final class JoinPlacement {
                         keys, partitions.tasks(), partitions.sample(keys.topic()), others));
     }
 
-    InputKeys keys(SourceNode source, String topic) {
-        return InputKeys.of(topic, serdes.key(RequiredSerdes.user(topology, source.name()), source.keySerde()));
+    /** Returns the keys of a source's input topics, which an operator keeps. */
+    private Stream<InputKeys> keys(SubTopology part, SourceNode source, ProcessorNode keeper) {
+        return source.topics().stream()
+                .filter(topic -> !topology.isRepartition(topic))
+                .map(topic -> {
+                    Serde<?> serde = keySerde(source, source.keySerde());
+                    Codec<?> reader = Codecs.forTopic(serde, topic);
+                    if (!reader.usesHeaders() || RegistrySerde.of(serde) != null) {
+                        return new InputKeys(topic, reader, Codecs.forStore(serde, topic));
+                    }
+                    // A serde of the application may register a schema, so it gets only a call that a store makes too.
+                    Optional<Codec<?>> writer = keeper.stores().stream()
+                            .filter(store -> !keeper.operator().isCustom()
+                                    && part.storesByKey().contains(store)
+                                    && hasKeysOf(source, store))
+                            .findFirst()
+                            .map(store -> storedKeys(source, store));
+                    return new InputKeys(topic, reader, writer.orElse(null));
+                });
+    }
+
+    /** Returns the keys of a source whose topic is the changelog of a table, if the table may write other bytes. */
+    Optional<InputKeys> restoredKeys(SubTopology part, String node) {
+        for (StoreSpec store : part.stores()) {
+            String topic = store.sourceTopic();
+            if (topic != null
+                    && nodes.get(node) instanceof SourceNode source
+                    && source.topics().contains(topic)) {
+                Codec<?> reader = Codecs.forTopic(keySerde(source, source.keySerde()), topic);
+                return Optional.of(new InputKeys(topic, reader, storedKeys(source, store.name())))
+                        .filter(InputKeys::areRewritten);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean hasKeysOf(SourceNode source, String store) {
+        Serde<?> stored = orDefault(topology.storeSerdes(store).key());
+        Serde<?> read = orDefault(source.keySerde());
+        return stored != null && read != null && Codecs.identity(stored).equals(Codecs.identity(read));
+    }
+
+    private Codec<?> storedKeys(SourceNode source, String store) {
+        return Codecs.forStore(
+                keySerde(source, topology.storeSerdes(store).key()), topology.storeTopic(applicationId, store));
+    }
+
+    private Serde<?> keySerde(TopologyNode node, @Nullable Serde<?> chosen) {
+        return serdes.key(RequiredSerdes.user(topology, node.name()), chosen);
+    }
+
+    private @Nullable Serde<?> orDefault(@Nullable Serde<?> chosen) {
+        return chosen != null ? chosen : serdes.key();
     }
 
     private boolean isHashed(String topic) {
@@ -167,10 +235,21 @@ final class JoinPlacement {
 
     /** Returns true if a function chooses the partitions. It may, for example, copy a small table to all of them. */
     private boolean hasPartitioner(String topic) {
-        return nodes.values().stream()
-                .anyMatch(node -> node instanceof SinkNode sink
-                        && sink.topic().equals(topic)
-                        && sink.partitioner() instanceof RowPartitioner);
+        return sinksOf(topic).anyMatch(sink -> sink.partitioner() instanceof RowPartitioner);
+    }
+
+    private boolean hasResponses(String topic) {
+        return sinksOf(topic).anyMatch(sink -> sink.valueSerde() instanceof SubscriptionResponse.MessageSerde);
+    }
+
+    private Stream<SinkNode> sinksOf(String topic) {
+        return topology.subTopologies().stream()
+                .flatMap(part -> part.sinks().stream())
+                .filter(sink -> sink.topic().equals(topic));
+    }
+
+    private Stream<Copartition> joinsOf(String topic) {
+        return copartitions.stream().filter(join -> join.topics().contains(topic));
     }
 
     private Set<String> topicsMeetingWindows() {
@@ -247,7 +326,7 @@ final class JoinPlacement {
     }
 
     private int windowBytes(@Nullable Serde<?> chosen) {
-        Serde<?> serde = chosen != null ? chosen : serdes.key();
+        Serde<?> serde = orDefault(chosen);
         return serde == null ? 0 : Codecs.windowBytes(serde);
     }
 }

@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.task;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.streams.engine.operator.Origin;
+import io.splashdam.streams.engine.operator.Row;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -39,13 +40,14 @@ public final class KeyForms {
             private int records;
 
             @Override
-            public @Nullable String problem(Origin origin) {
+            public @Nullable String problem(Row row, Origin origin) {
                 byte[] key = records < MAX_RECORDS ? keys.produced(origin) : null;
                 if (key == null) {
                     return null;
                 }
                 records++;
-                return add(new Form(keys.topic(), key), ByteBuffer.wrap(keys.rewritten(key)));
+                byte[] rewritten = keys.rewritten(key);
+                return rewritten == null ? null : add(new Form(keys.topic(), key), ByteBuffer.wrap(rewritten));
             }
         };
     }

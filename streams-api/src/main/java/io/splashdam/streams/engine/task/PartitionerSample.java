@@ -26,6 +26,8 @@ public final class PartitionerSample {
     /** The number of records whose key the application would write differently. */
     private int withOtherBytes;
 
+    private int withSameBytes;
+
     private volatile boolean isOpen = true;
 
     /** Is set after the last change of the other fields. */
@@ -72,14 +74,18 @@ public final class PartitionerSample {
     }
 
     /** Adds a key in both forms of {@link InputKeys}. */
-    synchronized void add(byte[] produced, byte[] rewritten, int partition, int partitions) {
+    synchronized void add(byte[] produced, byte @Nullable [] rewritten, int partition, int partitions) {
         if (!isOpen) {
             return;
         }
         candidates.removeIf(hash -> hash.partition(produced, partitions) != partition);
         keyHashes.add(Arrays.hashCode(produced));
         records++;
-        withOtherBytes += Arrays.equals(produced, rewritten) ? 0 : 1;
+        if (Arrays.equals(produced, rewritten)) {
+            withSameBytes++;
+        } else if (rewritten != null) {
+            withOtherBytes++;
+        }
         if (keyHashes.size() >= KEYS && candidates.size() == 1) {
             recognized = candidates.iterator().next();
         }
@@ -95,7 +101,7 @@ public final class PartitionerSample {
 
     /** Some keys with other bytes prove nothing, because both producers may escape the same rare characters. */
     private boolean hasOtherFormThan(PartitionerSample other) {
-        return withOtherBytes == records && other.withOtherBytes == 0;
+        return withOtherBytes == records && other.withSameBytes == other.records;
     }
 
     @Override

@@ -139,7 +139,7 @@ public final class TaskBuilder {
         this.order = environment.order().plan();
         this.stages = order.stages(part.id());
         this.callPaths = new CallPaths(topology);
-        this.placement = new JoinPlacement(topology, environment.serdes(), environment.partitions());
+        this.placement = new JoinPlacement(topology, environment);
     }
 
     /**
@@ -259,7 +259,7 @@ public final class TaskBuilder {
         return row -> {
             Origin origin = row.origin();
             for (PartitionCheck check : checks) {
-                String problem = origin == null || meter.hasMisplacedRecords() ? null : check.problem(origin);
+                String problem = origin == null || meter.hasMisplacedRecords() ? null : check.problem(row, origin);
                 if (problem != null && isRefused) {
                     throw new OperatorFailure(child.name(), origin, new TopologyException(problem));
                 } else if (problem != null) {
@@ -272,18 +272,12 @@ public final class TaskBuilder {
 
     /** Checks the keys of a table that uses its input as its changelog. */
     private Output.@Nullable Edge restorable(String parent, TopologyNode child, Output.@Nullable Edge next) {
-        InputKeys keys = part.sources().stream()
-                .filter(source -> source.name().equals(parent))
-                .flatMap(source -> source.topics().stream()
-                        .filter(topic -> part.stores().stream().anyMatch(store -> topic.equals(store.sourceTopic())))
-                        .map(topic -> placement.keys(source, topic)))
-                .findFirst()
-                .orElse(null);
-        if (keys == null || keys.codec() == null) {
+        InputKeys keys = placement.restoredKeys(part, parent).orElse(null);
+        if (keys == null) {
             return next;
         }
         return row -> {
-            keys.expectRestorable(child.name(), row.origin());
+            keys.expectRestorable(child.name(), row);
             return next == null ? row : next.pass(row);
         };
     }
