@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.Serializer;
@@ -165,11 +166,42 @@ class EqualKeysIT {
     }
 
     private void joinWithKeysLikePython(StreamsBuilder builder, String table) {
-        Serde<Shop> likePython =
-                Serdes.serdeFrom((topic, shop) -> likePython(shop.number()).getBytes(UTF_8), shops.deserializer());
         write(builder.stream("orders", byShop)
-                .repartition(Repartitioned.with(likePython, TEXT))
+                .repartition(Repartitioned.with(likePython(), TEXT))
                 .join(builder.table(table, byShop), String::concat));
+    }
+
+    @Test
+    void topicsWithEqualBytesAreJoinedThroughDifferentSerdes() throws Exception {
+        Rig.catchUp(rig.start(
+                Mode.EMBEDDED,
+                builder -> write(builder.table("orders", byShop)
+                        .join(builder.table("plans", Consumed.with(likePython(), TEXT)), String::concat)
+                        .toStream())));
+
+        assertThat(rig.lines.values("out")).hasSize(SHOPS);
+    }
+
+    /** A second call would lack the headers, which a deserializer may need. */
+    @Test
+    void checksDoNotDeserializeKeysAgain() throws Exception {
+        var calls = new AtomicInteger();
+        Serde<Shop> counting = Serdes.serdeFrom(shops.serializer(), (topic, bytes) -> {
+            calls.addAndGet(topic.equals("orders") ? 1 : 0);
+            return shops.deserializer().deserialize(topic, bytes);
+        });
+
+        Rig.catchUp(rig.start(
+                Mode.EMBEDDED,
+                builder -> builder.stream("orders", Consumed.with(counting, TEXT))
+                        .groupByKey()
+                        .count()));
+
+        assertThat(calls).hasValue(SHOPS);
+    }
+
+    private Serde<Shop> likePython() {
+        return Serdes.serdeFrom((topic, shop) -> likePython(shop.number()).getBytes(UTF_8), shops.deserializer());
     }
 
     private static String likePython(int number) {

@@ -133,6 +133,11 @@ public final class Origin {
         return key == null ? null : key.copyOfBytes();
     }
 
+    /** Returns the key as the source has deserialized it, or null if only its bytes are known. */
+    public @Nullable Object keyObject() {
+        return key == null ? null : key.object();
+    }
+
     /** Returns a copy of the value's bytes, or null if there are none. */
     public byte @Nullable [] rawValue() {
         return value == null ? null : value.copyOfBytes();

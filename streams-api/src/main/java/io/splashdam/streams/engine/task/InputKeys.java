@@ -4,10 +4,7 @@ import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.operator.Origin;
-import io.splashdam.streams.engine.operator.Row;
-import io.splashdam.streams.engine.operator.UnreadableRecord;
 import io.splashdam.streams.engine.serde.Codec;
-import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.errors.TopologyException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -15,9 +12,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Provides the keys of an input topic as their producer wrote them, and as the application writes them (ADR 127).
  *
- * @param writer null if the topology does not show how these keys are written
+ * @param writer null if the keys are only copied, or if the topology does not show how they are written
+ * @param writerName is equal for inputs whose writers give a key the same bytes
  */
-record InputKeys(String topic, Codec<?> reader, @Nullable Codec<?> writer) {
+record InputKeys(String topic, @Nullable Codec<?> writer, String writerName) {
     /**
      * Returns the bytes of a key for a check, or null if its serde fails. The operator that needs the bytes reports such
      * a failure to the application's handlers.
@@ -30,34 +28,20 @@ record InputKeys(String topic, Codec<?> reader, @Nullable Codec<?> writer) {
         }
     }
 
-    /** Returns true if the application may write other bytes than the producer. */
-    boolean areRewritten() {
-        return writer != null && !Codecs.isStandard(reader);
-    }
-
     /** Returns null unless the origin is a record of this topic that has a key. */
     byte @Nullable [] produced(Origin origin) {
         return origin.hasRecord() && origin.topic().equals(topic) ? origin.rawKey() : null;
     }
 
     /** Returns null if the application's bytes are unknown. */
-    byte @Nullable [] rewritten(byte[] produced) {
-        try {
-            return writer == null
-                    ? null
-                    : bytes(Field.of(Field.of(produced, reader).get()), writer);
-        } catch (UnreadableRecord e) {
-            // The deserializer may need the record's headers.
-            return null;
-        }
+    byte @Nullable [] rewritten(Origin origin) {
+        return writer == null ? null : bytes(Field.of(origin.keyObject()), writer);
     }
 
     /** Stops the application if a restore from this topic, which copies bytes, would store a row under another key. */
-    void expectRestorable(String table, Row row) {
-        Origin origin = row.origin();
-        byte[] key = origin == null ? null : produced(origin);
-        byte[] stored = key == null || writer == null ? null : bytes(row.key(), writer);
-        if (stored != null && !Arrays.equals(key, stored)) {
+    void expectRestorable(String table, @Nullable Origin origin) {
+        byte[] stored = origin == null ? null : rewritten(origin);
+        if (origin != null && stored != null && !Arrays.equals(origin.rawKey(), stored)) {
             throw new OperatorFailure(
                     table,
                     origin,

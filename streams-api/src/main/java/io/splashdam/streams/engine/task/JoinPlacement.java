@@ -22,6 +22,7 @@ import io.splashdam.streams.engine.topology.TopologyNode;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.Windowed;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -104,7 +105,7 @@ final class JoinPlacement {
         for (SourceNode source : sourcesBefore(parent, name -> keepsRecords(name) || changesKeys(name))) {
             if (partitions.tasks() > 1 && part.reachesStoreByKey(source)) {
                 keys(part, source, keeper)
-                        .filter(InputKeys::areRewritten)
+                        .filter(keys -> keys.writer() != null && !meetsPartitioner(keys.topic()))
                         .map(partitions.forms()::check)
                         .forEach(checks::add);
             }
@@ -135,23 +136,41 @@ final class JoinPlacement {
         if (hasPartitioner(topic) || (ignoresWindow && windowBytes(source.keySerde()) == 0)) {
             return Optional.empty();
         }
-        // The responses of a foreign-key join return to the partition of their left row, so they stand for that table.
-        List<Copartition> joins = Reachable.from(
-                        List.of(topic),
-                        each -> joinsOf(each)
-                                .flatMap(join -> join.topics().stream())
-                                .filter(this::hasResponses))
-                .stream()
-                .flatMap(this::joinsOf)
-                .toList();
-        return joins.stream()
-                .<PartitionCheck>flatMap(join -> join.topics().stream()
-                        .filter(this::isHashed)
-                        .flatMap(this::sinksOf)
-                        .map(sink -> new PartitionCheck.WithRepartitioning(
-                                topic, ignoresWindow, join.operator(), repartitioning(sink))))
+        List<String> partners = partnersOf(topic);
+        return partners.stream()
+                .filter(this::isHashed)
+                .flatMap(this::sinksOf)
                 .findFirst()
-                .or(() -> withInputs(keys, joins));
+                .<PartitionCheck>map(sink -> new PartitionCheck.WithRepartitioning(
+                        topic, ignoresWindow, joinBetween(topic, sink.topic()), repartitioning(sink)))
+                .or(() -> withInputs(keys, partners));
+    }
+
+    /**
+     * Returns the topics that must have a key in the same partition as this topic. The responses of a foreign-key join
+     * return to the partition of their left row, so they stand for that table.
+     */
+    private List<String> partnersOf(String topic) {
+        return Reachable.from(
+                        List.of(topic),
+                        each -> each.equals(topic) || hasResponses(each)
+                                ? joinsOf(each).flatMap(join -> join.topics().stream())
+                                : Stream.empty())
+                .stream()
+                .filter(each -> !each.equals(topic) && !hasResponses(each))
+                .toList();
+    }
+
+    /** Names a join of a topic, preferably one with this partner. */
+    private String joinBetween(String topic, String partner) {
+        return joinsOf(topic)
+                .max(Comparator.comparing(join -> join.topics().contains(partner)))
+                .orElseThrow()
+                .operator();
+    }
+
+    private boolean meetsPartitioner(String topic) {
+        return partnersOf(topic).stream().anyMatch(this::hasPartitioner);
     }
 
     private PartitionCheck.Repartitioning repartitioning(SinkNode sink) {
@@ -161,13 +180,9 @@ final class JoinPlacement {
                 partitions.hashed().applyAsInt(sink.topic()));
     }
 
-    private Optional<PartitionCheck> withInputs(InputKeys keys, List<Copartition> joins) {
-        List<PartitionerSample> others = joins.stream()
-                .flatMap(join -> join.topics().stream())
-                .filter(other -> !other.equals(keys.topic()))
-                .distinct()
-                .map(partitions::sample)
-                .toList();
+    private Optional<PartitionCheck> withInputs(InputKeys keys, List<String> partners) {
+        List<PartitionerSample> others =
+                partners.stream().map(partitions::sample).toList();
         return others.isEmpty() || partitions.tasks() < 2
                 ? Optional.empty()
                 : Optional.of(new PartitionCheck.WithInputs(
@@ -178,21 +193,23 @@ final class JoinPlacement {
     private Stream<InputKeys> keys(SubTopology part, SourceNode source, ProcessorNode keeper) {
         return source.topics().stream()
                 .filter(topic -> !topology.isRepartition(topic))
-                .map(topic -> {
-                    Serde<?> serde = keySerde(source, source.keySerde());
-                    Codec<?> reader = Codecs.forTopic(serde, topic);
-                    if (!reader.usesHeaders() || RegistrySerde.of(serde) != null) {
-                        return new InputKeys(topic, reader, Codecs.forStore(serde, topic));
-                    }
-                    // A serde of the application may register a schema, so it gets only a call that a store makes too.
-                    Optional<Codec<?>> writer = keeper.stores().stream()
-                            .filter(store -> !keeper.operator().isCustom()
-                                    && part.storesByKey().contains(store)
-                                    && hasKeysOf(source, store))
-                            .findFirst()
-                            .map(store -> storedKeys(source, store));
-                    return new InputKeys(topic, reader, writer.orElse(null));
-                });
+                .map(topic -> keys(part, source, topic, keeper));
+    }
+
+    private InputKeys keys(SubTopology part, SourceNode source, String topic, ProcessorNode keeper) {
+        Serde<?> serde = keySerde(source, source.keySerde());
+        Codec<?> reader = Codecs.forTopic(serde, topic);
+        if (!reader.usesHeaders() || RegistrySerde.of(serde) != null) {
+            return new InputKeys(
+                    topic, Codecs.isStandard(reader) ? null : Codecs.forStore(serde, topic), Codecs.identity(serde));
+        }
+        // A serde of the application may register a schema, so it gets only a call that a store makes too.
+        return keeper.stores().stream()
+                .filter(store ->
+                        !keeper.operator().isCustom() && part.storesByKey().contains(store) && hasKeysOf(source, store))
+                .findFirst()
+                .map(store -> storedKeys(source, topic, store))
+                .orElse(new InputKeys(topic, null, ""));
     }
 
     /** Returns the keys of a source whose topic is the changelog of a table, if the table may write other bytes. */
@@ -203,8 +220,9 @@ final class JoinPlacement {
                     && nodes.get(node) instanceof SourceNode source
                     && source.topics().contains(topic)) {
                 Codec<?> reader = Codecs.forTopic(keySerde(source, source.keySerde()), topic);
-                return Optional.of(new InputKeys(topic, reader, storedKeys(source, store.name())))
-                        .filter(InputKeys::areRewritten);
+                return Codecs.isStandard(reader)
+                        ? Optional.empty()
+                        : Optional.of(storedKeys(source, topic, store.name()));
             }
         }
         return Optional.empty();
@@ -216,9 +234,10 @@ final class JoinPlacement {
         return stored != null && read != null && Codecs.identity(stored).equals(Codecs.identity(read));
     }
 
-    private Codec<?> storedKeys(SourceNode source, String store) {
-        return Codecs.forStore(
-                keySerde(source, topology.storeSerdes(store).key()), topology.storeTopic(applicationId, store));
+    private InputKeys storedKeys(SourceNode source, String topic, String store) {
+        Serde<?> serde = keySerde(source, topology.storeSerdes(store).key());
+        String changelog = topology.storeTopic(applicationId, store);
+        return new InputKeys(topic, Codecs.forStore(serde, changelog), changelog);
     }
 
     private Serde<?> keySerde(TopologyNode node, @Nullable Serde<?> chosen) {

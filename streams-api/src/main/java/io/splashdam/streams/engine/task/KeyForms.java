@@ -46,7 +46,7 @@ public final class KeyForms {
                     return null;
                 }
                 records++;
-                byte[] rewritten = keys.rewritten(key);
+                byte[] rewritten = keys.rewritten(origin);
                 return rewritten == null ? null : add(new Form(keys.topic(), key), ByteBuffer.wrap(rewritten));
             }
         };

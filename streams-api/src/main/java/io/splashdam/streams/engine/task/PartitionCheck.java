@@ -61,7 +61,7 @@ interface PartitionCheck {
                     : row.key();
             int expected = other.partition(key, row.headers());
             int read = origin.partition().partition();
-            if (expected == read || expected < 0) {
+            if (expected == read || expected < 0 || origin.rawKey() == null) {
                 return null;
             }
             return "A record is in partition " + read + " of topic " + topic + ", but operator " + join
@@ -80,7 +80,12 @@ interface PartitionCheck {
         public @Nullable String problem(Row row, Origin origin) {
             byte[] key = own.isOpen() ? keys.produced(origin) : null;
             if (key != null) {
-                own.add(key, keys.rewritten(key), origin.partition().partition(), partitions);
+                own.add(
+                        key,
+                        keys.rewritten(origin),
+                        keys.writerName(),
+                        origin.partition().partition(),
+                        partitions);
             }
             for (int i = 0; i < others.size(); i++) {
                 if (own.contradicts(others.get(i))) {

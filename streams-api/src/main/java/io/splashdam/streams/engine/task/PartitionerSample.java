@@ -27,6 +27,7 @@ public final class PartitionerSample {
     private int withOtherBytes;
 
     private int withSameBytes;
+    private final Set<String> writerNames = new HashSet<>();
 
     private volatile boolean isOpen = true;
 
@@ -74,12 +75,14 @@ public final class PartitionerSample {
     }
 
     /** Adds a key in both forms of {@link InputKeys}. */
-    synchronized void add(byte[] produced, byte @Nullable [] rewritten, int partition, int partitions) {
+    synchronized void add(
+            byte[] produced, byte @Nullable [] rewritten, String writerName, int partition, int partitions) {
         if (!isOpen) {
             return;
         }
         candidates.removeIf(hash -> hash.partition(produced, partitions) != partition);
         keyHashes.add(Arrays.hashCode(produced));
+        writerNames.add(writerName);
         records++;
         if (Arrays.equals(produced, rewritten)) {
             withSameBytes++;
@@ -101,7 +104,9 @@ public final class PartitionerSample {
 
     /** Some keys with other bytes prove nothing, because both producers may escape the same rare characters. */
     private boolean hasOtherFormThan(PartitionerSample other) {
-        return withOtherBytes == records && other.withSameBytes == other.records;
+        return writerNames.equals(other.writerNames)
+                && withOtherBytes == records
+                && other.withSameBytes == other.records;
     }
 
     @Override

@@ -277,7 +277,7 @@ public final class TaskBuilder {
             return next;
         }
         return row -> {
-            keys.expectRestorable(child.name(), row);
+            keys.expectRestorable(child.name(), row.origin());
             return next == null ? row : next.pass(row);
         };
     }
