@@ -47,14 +47,18 @@ class SourceTopicAsChangelogIT {
     }
 
     @Test
-    void optimizationCanBeSwitchedOnButNotOff() throws InterruptedException {
+    void optimizationCanBeSwitchedOnWithAConfirmationButNotOff() throws InterruptedException {
         try (Splashdam splashdam = Splashdam.inMemory()) {
             splashdam.client().createTopicIfAbsent("people", 1, Map.of());
             splashdam.client().createTopicIfAbsent("inhabitants", 1, Map.of());
             move(splashdam, "ada", "oslo");
             run(Embedded.on(splashdam), "state", StreamsConfig.NO_OPTIMIZATION);
             move(splashdam, "ada", "rome");
-            run(Embedded.on(splashdam), "state");
+            assertThatThrownBy(() -> run(Embedded.on(splashdam), "state"))
+                    .hasStackTraceContaining("would be rebuilt from its input")
+                    .hasStackTraceContaining("state.changes.accept=cities@input");
+            run(Embedded.on(splashdam), "state", StreamsConfig.NO_OPTIMIZATION);
+            run(Embedded.on(splashdam), "state", StreamsConfig.OPTIMIZE, "cities@input");
 
             move(splashdam, "ada", "lima");
             assertThatThrownBy(() -> run(Embedded.on(splashdam), "state", StreamsConfig.NO_OPTIMIZATION))
@@ -91,7 +95,8 @@ class SourceTopicAsChangelogIT {
         run(log, stateDirectory, StreamsConfig.REUSE_KTABLE_SOURCE_TOPICS);
     }
 
-    private void run(LogConnection log, String stateDirectory, String optimization) throws InterruptedException {
+    private void run(LogConnection log, String stateDirectory, String optimization, String... accepted)
+            throws InterruptedException {
         StreamsBuilder builder = new StreamsBuilder();
         builder.table("people", Consumed.with(STRING, STRING), Materialized.as("cities"))
                 .groupBy((name, city) -> KeyValue.pair(city, name), Grouped.with(STRING, STRING))
@@ -100,7 +105,9 @@ class SourceTopicAsChangelogIT {
                 .to("inhabitants");
         Properties settings = new Properties();
         settings.put(StreamsConfig.TOPOLOGY_OPTIMIZATION_CONFIG, optimization);
-        StreamsConfig config = StreamsConfig.of("census").with("state.dir", temp.resolve(stateDirectory));
+        StreamsConfig config = StreamsConfig.of("census")
+                .with("state.dir", temp.resolve(stateDirectory))
+                .with("state.changes.accept", String.join(",", accepted));
         try (KafkaStreams app = new KafkaStreams(builder.build(settings), config, log)) {
             app.start();
             assertThat(app.awaitCaughtUp(Duration.ofSeconds(60)))

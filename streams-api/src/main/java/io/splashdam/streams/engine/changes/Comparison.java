@@ -99,6 +99,15 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
         }
         boolean isSame = changes.isEmpty() && !before.isGivenUp();
         boolean isPresent = store.has(StoreDefinition.CHANGELOG, StoreDefinition.OWN) ? hasChangelog : before.isKnown();
+        if (isFromInput
+                && before.get(StoreDefinition.CHANGELOG).equals(StoreDefinition.OWN)
+                && stored.hasData(storedName)) {
+            String problem =
+                    "would be rebuilt from its input instead of its changelog, because of topology.optimization."
+                            + " It would lose the rows that the input no longer has, and those whose keys the producer serializes"
+                            + " differently than the application";
+            return change(store, StateChange.Outcome.CHANGED, problem, store.name() + "@input");
+        }
         if (isFromInput || (isSame && isPresent)) {
             return change(store, StateChange.Outcome.KEPT, "", "");
         }

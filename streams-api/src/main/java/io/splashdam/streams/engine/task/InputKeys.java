@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.task;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.OperatorFailure;
@@ -16,6 +18,13 @@ import org.jspecify.annotations.Nullable;
  * @param writerName is equal for inputs whose writers give a key the same bytes
  */
 record InputKeys(String topic, @Nullable Codec<?> writer, String writerName) {
+    private static final int MAX_BYTES_SHOWN = 200;
+
+    /** Shows the bytes of a key in a message. */
+    static String text(byte[] key) {
+        return new String(key, 0, Math.min(key.length, MAX_BYTES_SHOWN), UTF_8).replaceAll("\\p{Cntrl}", "?");
+    }
+
     /**
      * Returns the bytes of a key for a check, or null if its serde fails. The operator that needs the bytes reports such
      * a failure to the application's handlers.
@@ -41,14 +50,16 @@ record InputKeys(String topic, @Nullable Codec<?> writer, String writerName) {
     /** Stops the application if a restore from this topic, which copies bytes, would store a row under another key. */
     void expectRestorable(String table, @Nullable Origin origin) {
         byte[] stored = origin == null ? null : rewritten(origin);
-        if (origin != null && stored != null && !Arrays.equals(origin.rawKey(), stored)) {
+        byte[] key = origin == null ? null : produced(origin);
+        if (key != null && stored != null && !Arrays.equals(key, stored)) {
             throw new OperatorFailure(
                     table,
                     origin,
                     new TopologyException(
                             "The producer of topic " + topic
-                                    + " serializes keys differently than the application, so a table would lose rows with this topic as its"
-                                    + " changelog. Leave reuse.ktable.source.topics out of topology.optimization, and run splashdam reset"));
+                                    + " writes a key as " + text(key) + ", but the application as " + text(stored)
+                                    + ", so a table would lose rows with this topic as its"
+                                    + " changelog. Set topology.optimization to none, or to a list without reuse.ktable.source.topics, and run splashdam reset"));
         }
     }
 }

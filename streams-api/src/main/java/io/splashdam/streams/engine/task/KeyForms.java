@@ -1,7 +1,5 @@
 package io.splashdam.streams.engine.task;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.Row;
 import java.nio.ByteBuffer;
@@ -20,7 +18,6 @@ public final class KeyForms {
 
     private static final int MAX_BYTES = 2 << 20;
     private static final int ENTRY_BYTES = 150;
-    private static final int MAX_BYTES_SHOWN = 200;
 
     private final Map<ByteBuffer, Form> byRewrittenKey = new HashMap<>();
     private long bytes;
@@ -29,8 +26,7 @@ public final class KeyForms {
     private record Form(String topic, byte[] key) {
         @Override
         public String toString() {
-            return new String(key, 0, Math.min(key.length, MAX_BYTES_SHOWN), UTF_8).replaceAll("\\p{Cntrl}", "?")
-                    + " in topic " + topic;
+            return InputKeys.text(key) + " in topic " + topic;
         }
     }
 
