@@ -4,10 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Field;
-import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.serde.Codec;
-import io.splashdam.streams.errors.TopologyException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -47,19 +45,17 @@ record InputKeys(String topic, @Nullable Codec<?> writer, String writerName) {
         return writer == null ? null : bytes(Field.of(origin.keyObject()), writer);
     }
 
-    /** Stops the application if a restore from this topic, which copies bytes, would store a row under another key. */
-    void expectRestorable(String table, @Nullable Origin origin) {
-        byte[] stored = origin == null ? null : rewritten(origin);
-        byte[] key = origin == null ? null : produced(origin);
-        if (key != null && stored != null && !Arrays.equals(key, stored)) {
-            throw new OperatorFailure(
-                    table,
-                    origin,
-                    new TopologyException(
-                            "The producer of topic " + topic
-                                    + " writes a key as " + text(key) + ", but the application as " + text(stored)
-                                    + ", so a table would lose rows with this topic as its"
-                                    + " changelog. Set topology.optimization to none, or to a list without reuse.ktable.source.topics, and run splashdam reset"));
+    /** Returns a message if a restore from this topic, which copies bytes, would store a row under another key. */
+    @Nullable
+    String problemOfRestore(Origin origin) {
+        byte[] key = produced(origin);
+        byte[] stored = rewritten(origin);
+        if (key == null || stored == null || Arrays.equals(key, stored)) {
+            return null;
         }
+        return "The producer of topic " + topic + " writes a key as " + text(key) + ", but the application as "
+                + text(stored)
+                + ", so a table would lose rows with this topic as its changelog. Set topology.optimization to none,"
+                + " or to a list without reuse.ktable.source.topics, and run splashdam reset";
     }
 }

@@ -12,13 +12,13 @@ import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that a record of an input topic is in the same partition as the other records with its key (ADRs 125 and 127). */
+/** Checks that a record of an input topic will meet the other records with its key (ADRs 125 and 127). */
 interface PartitionCheck {
     String REPARTITION_ALL =
             "Put repartition() after each of these inputs (for a table: stream().repartition().toTable())."
                     + " Then process the input again with splashdam reset";
 
-    /** Returns a message if the record shows that partners are in other partitions, and otherwise null. */
+    /** Returns a message if the record shows that equal keys can miss each other, and otherwise null. */
     @Nullable
     String problem(Row row, Origin origin);
 

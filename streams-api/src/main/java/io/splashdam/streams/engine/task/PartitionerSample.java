@@ -104,9 +104,9 @@ public final class PartitionerSample {
 
     /** Some keys with other bytes prove nothing, because both producers may escape the same rare characters. */
     private boolean hasOtherFormThan(PartitionerSample other) {
-        return writerNames.equals(other.writerNames)
-                && withOtherBytes == records
-                && other.withSameBytes == other.records;
+        return withOtherBytes == records
+                && other.withSameBytes == other.records
+                && writerNames.equals(other.writerNames);
     }
 
     @Override

@@ -31,6 +31,7 @@ import io.splashdam.streams.engine.topology.CallStore;
 import io.splashdam.streams.engine.topology.FlushStages;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
@@ -244,40 +245,36 @@ public final class TaskBuilder {
                                 operator,
                                 meter.of(topologyNode.name()),
                                 isGuarded,
-                                checked(
-                                        parent,
-                                        topologyNode,
-                                        restorable(parent, topologyNode, edge(parent, topologyNode)))));
+                                checkedEdge(parent, topologyNode)));
     }
 
-    private Output.@Nullable Edge checked(String parent, TopologyNode child, Output.@Nullable Edge next) {
-        List<PartitionCheck> checks = placement.checks(part, parent, child);
+    /** A program that has moved from Kafka Streams unchanged gets warnings instead of failures. */
+    private Output.@Nullable Edge checkedEdge(String parent, TopologyNode child) {
+        List<PartitionCheck> ofRestore = placement.restoredKeys(part, parent).stream()
+                .<PartitionCheck>map(keys -> (row, origin) -> keys.problemOfRestore(origin))
+                .toList();
+        Output.Edge restorable =
+                checked(child, ofRestore, context.isOrderOfTime() || !Profile.isKafkaStreams(), edge(parent, child));
+        return checked(child, placement.checks(part, parent, child), context.isOrderOfTime(), restorable);
+    }
+
+    private Output.@Nullable Edge checked(
+            TopologyNode child, List<PartitionCheck> checks, boolean isRefused, Output.@Nullable Edge next) {
         if (checks.isEmpty()) {
             return next;
         }
-        boolean isRefused = context.isOrderOfTime();
         return row -> {
             Origin origin = row.origin();
             for (PartitionCheck check : checks) {
-                String problem = origin == null || meter.hasMisplacedRecords() ? null : check.problem(row, origin);
+                String problem = origin == null || (!isRefused && meter.hasMisplacedRecords())
+                        ? null
+                        : check.problem(row, origin);
                 if (problem != null && isRefused) {
                     throw new OperatorFailure(child.name(), origin, new TopologyException(problem));
                 } else if (problem != null) {
                     meter.onMisplacedRecord(problem);
                 }
             }
-            return next == null ? row : next.pass(row);
-        };
-    }
-
-    /** Checks the keys of a table that uses its input as its changelog. */
-    private Output.@Nullable Edge restorable(String parent, TopologyNode child, Output.@Nullable Edge next) {
-        InputKeys keys = placement.restoredKeys(part, parent).orElse(null);
-        if (keys == null) {
-            return next;
-        }
-        return row -> {
-            keys.expectRestorable(child.name(), row.origin());
             return next == null ? row : next.pass(row);
         };
     }
