@@ -23,6 +23,7 @@ import io.splashdam.streams.kstream.Window;
 import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.kstream.WindowedSerdes;
 import io.splashdam.streams.processor.StreamPartitioner;
+import io.splashdam.streams.serde.JsonSerde;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -126,6 +127,34 @@ class JoinPlacementIT {
         });
 
         assertThat(Rig.failureOf(app)).hasStackTraceContaining(isRepartitioned ? "of topic plans" : "plans uses CRC32");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EMBEDDED, local", "EMBEDDED, packed", "MEMBER, packed"})
+    void repartitioningsWithDifferentBytesAreRefused(Mode mode, String exchange) throws Exception {
+        KafkaStreams app = rig.start(
+                mode, builder -> joinWithRepartitionedPlans(builder, JsonSerde.of(String.class)), "exchange", exchange);
+
+        assertThat(Rig.failureOf(app)).hasStackTraceContaining("different key serdes");
+    }
+
+    @Test
+    void repartitioningsWithDifferentSerdesButEqualBytesAreJoined() throws Exception {
+        run(builder -> joinWithRepartitionedPlans(
+                builder,
+                Serdes.serdeFrom((topic, key) -> TEXT.serializer().serialize(topic, key), TEXT.deserializer())));
+
+        assertAllJoined("order plan");
+    }
+
+    private static void joinWithRepartitionedPlans(StreamsBuilder builder, Serde<String> keys) {
+        regroupedOrders(builder)
+                .leftJoin(
+                        builder.<String, String>stream("plans")
+                                .repartition(Repartitioned.with(keys, TEXT))
+                                .toTable(),
+                        BOTH)
+                .to("out");
     }
 
     @Test

@@ -184,7 +184,9 @@ class RandomChangesIT {
         try {
             run(id, change, change.before, results, false);
         } catch (StreamsException e) {
-            if (!change.isByCrc || !change.hasForeignKeyJoin()) {
+            boolean hashesOtherBytes = change.before.operators.stream()
+                    .anyMatch(operator -> operator.kind() == Kind.FOREIGN_KEY_JOIN && operator.get(Option.KEYS) != 0);
+            if (!(change.isByCrc || hashesOtherBytes) || !change.hasForeignKeyJoin()) {
                 throw e;
             }
             // The join would miss its partners even without a change (ADR 125).

@@ -100,6 +100,9 @@ final class JoinPlacement {
             for (SourceNode source : sourcesBefore(parent, this::keepsRecords)) {
                 keys(part, source, keeper)
                         .forEach(keys -> checkOfJoins(source, keys).ifPresent(checks::add));
+                source.topics().stream()
+                        .filter(this::isHashed)
+                        .forEach(topic -> checkOfSerdes(source, topic).ifPresent(checks::add));
             }
         }
         for (SourceNode source : sourcesBefore(parent, name -> keepsRecords(name) || changesKeys(name))) {
@@ -141,9 +144,18 @@ final class JoinPlacement {
                 .filter(this::isHashed)
                 .flatMap(this::sinksOf)
                 .findFirst()
-                .<PartitionCheck>map(sink -> new PartitionCheck.WithRepartitioning(
-                        topic, ignoresWindow, joinBetween(topic, sink.topic()), repartitioning(sink)))
+                .map(sink -> withRepartitioning(topic, sink, PartitionCheck.OTHER_PRODUCER))
                 .or(() -> withInputs(keys, partners));
+    }
+
+    /** Two repartitionings place a key alike only if their serdes write the same bytes. */
+    private Optional<PartitionCheck> checkOfSerdes(SourceNode source, String topic) {
+        return partnersOf(topic).stream()
+                .filter(this::isHashed)
+                .flatMap(this::sinksOf)
+                .filter(sink -> !Codecs.isSame(orDefault(sink.keySerde()), orDefault(source.keySerde())))
+                .findFirst()
+                .map(sink -> withRepartitioning(topic, sink, PartitionCheck.OTHER_SERDE));
     }
 
     /**
@@ -173,11 +185,13 @@ final class JoinPlacement {
         return partnersOf(topic).stream().anyMatch(this::hasPartitioner);
     }
 
-    private PartitionCheck.Repartitioning repartitioning(SinkNode sink) {
-        return new PartitionCheck.Repartitioning(
-                Codecs.forTopic(keySerde(sink, sink.keySerde()), applicationId + "-" + sink.topic()),
+    private PartitionCheck withRepartitioning(String topic, SinkNode sink, String remedy) {
+        var other = new PartitionCheck.Repartitioning(
+                Codecs.forTopic(keySerde(sink, sink.keySerde()), topicInLog(sink.topic())),
                 meetingWindows.contains(sink.topic()) ? windowBytes(sink.keySerde()) : 0,
                 partitions.hashed().applyAsInt(sink.topic()));
+        return new PartitionCheck.WithRepartitioning(
+                topicInLog(topic), meetingWindows.contains(topic), joinBetween(topic, sink.topic()), other, remedy);
     }
 
     private Optional<PartitionCheck> withInputs(InputKeys keys, List<String> partners) {
@@ -246,6 +260,10 @@ final class JoinPlacement {
 
     private @Nullable Serde<?> orDefault(@Nullable Serde<?> chosen) {
         return chosen != null ? chosen : serdes.key();
+    }
+
+    private String topicInLog(String topic) {
+        return topology.isRepartition(topic) ? applicationId + "-" + topic : topic;
     }
 
     private boolean isHashed(String topic) {

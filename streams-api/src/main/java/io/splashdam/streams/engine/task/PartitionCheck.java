@@ -12,11 +12,18 @@ import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that a record of an input topic will meet the other records with its key (ADRs 125 and 127). */
+/** Checks that a record will meet the other records with its key (ADRs 125 and 127). */
 interface PartitionCheck {
     String REPARTITION_ALL =
             "Put repartition() after each of these inputs (for a table: stream().repartition().toTable())."
                     + " Then process the input again with splashdam reset";
+    String OTHER_PRODUCER =
+            "The producer uses another partitioner or serializes keys differently, or partitions have been added. Put repartition() between"
+                    + " the topic and the join (for a table: stream().repartition().toTable()), or write to a new topic"
+                    + " with the partitioner of Kafka's Java client (in librdkafka: partitioner=murmur2_random) and the application's serde (for JSON: JsonSerde.forKeys()).";
+    String OTHER_SERDE =
+            "The two inputs are repartitioned with different key serdes. Give both the same one, with Repartitioned,"
+                    + " Grouped, Joined or Materialized.";
 
     /** Returns a message if the record shows that equal keys can miss each other, and otherwise null. */
     @Nullable
@@ -49,7 +56,7 @@ interface PartitionCheck {
      * @param ignoresWindow true if the keys of the topic have windows that are not hashed
      * @param join how messages name the join
      */
-    record WithRepartitioning(String topic, boolean ignoresWindow, String join, Repartitioning other)
+    record WithRepartitioning(String topic, boolean ignoresWindow, String join, Repartitioning other, String remedy)
             implements PartitionCheck {
         @Override
         public @Nullable String problem(Row row, Origin origin) {
@@ -66,10 +73,7 @@ interface PartitionCheck {
             }
             return "A record is in partition " + read + " of topic " + topic + ", but operator " + join
                     + " joins it with repartitioned records, and those with its key go to partition " + expected
-                    + ". The producer uses another partitioner or serializes keys differently, or partitions have been added. Put repartition() between"
-                    + " the topic and the join (for a table: stream().repartition().toTable()), or write to a new topic"
-                    + " with the partitioner of Kafka's Java client (in librdkafka: partitioner=murmur2_random) and the application's serde (for JSON: JsonSerde.forKeys())."
-                    + " Then process the input again with splashdam reset";
+                    + ". " + remedy + " Then process the input again with splashdam reset";
         }
     }
 
