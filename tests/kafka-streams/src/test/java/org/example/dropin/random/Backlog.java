@@ -59,14 +59,14 @@ public final class Backlog {
 
     /** Generates the topology and the input. */
     public Backlog(long seed) {
-        this(seed, Restart.NONE);
+        this(seed, Restart.NONE, Map.of());
     }
 
-    Backlog(long seed, Restart restart) {
+    Backlog(long seed, Restart restart, Map<String, String> ofRun) {
         choices = new Choices(seed);
         parts = new Parts(choices, KEYS, true);
         parts.restart = restart;
-        topology = parts.topology();
+        topology = parts.topology(settings(ofRun));
         generateInput();
     }
 

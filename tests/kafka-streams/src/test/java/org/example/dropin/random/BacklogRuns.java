@@ -84,7 +84,7 @@ public final class BacklogRuns {
         /** Runs the topology on an embedded broker. */
         public static Map<String, List<String>> embedded(
                 long seed, Map<String, String> settings, BooleanSupplier isConsumed, Splashdam broker) {
-            Backlog backlog = new Backlog(seed);
+            Backlog backlog = new Backlog(seed, Restart.NONE, settings);
             Map<String, List<String>> results = run(backlog, settings, isConsumed, broker);
             results.putAll(backlog.calls());
             return results;
@@ -105,7 +105,7 @@ public final class BacklogRuns {
                 Runnable addInput,
                 boolean isChanged) {
             Map<Integer, Set<String>> memories = new ConcurrentHashMap<>();
-            Backlog original = new Backlog(seed, new Restart(memories, 0, 0));
+            Backlog original = new Backlog(seed, new Restart(memories, 0, 0), settings);
             run(original, settings, isConsumed, broker);
             run(original, settings, isConsumed, broker);
             addInput.run();
@@ -115,7 +115,8 @@ public final class BacklogRuns {
                     new Restart(
                             memories,
                             random.nextInt(Math.max(1, original.streamCount())),
-                            isChanged ? 1 + random.nextInt(8) : 0));
+                            isChanged ? 1 + random.nextInt(8) : 0),
+                    settings);
             try {
                 return run(changed, settings, isConsumed, broker);
             } catch (StartFailure e) {

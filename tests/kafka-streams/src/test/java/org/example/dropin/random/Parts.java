@@ -126,8 +126,8 @@ final class Parts {
         return settings;
     }
 
-    /** Generates the topology. */
-    Topology topology() {
+    /** Generates the topology with {@link #settings()}, or with a changed copy of them. */
+    Topology topology(Properties settings) {
         Map<String, Runnable> steps = new TreeMap<>(new StreamSteps(this, choices, functions).all());
         steps.putAll(new TableSteps(this, choices, functions).all());
         steps.putAll(new AggregationSteps(this, choices, functions).all());
@@ -144,7 +144,7 @@ final class Parts {
         }
         addSinks();
         recordedSources.forEach(calls::end);
-        return builder.build(settings());
+        return builder.build(settings);
     }
 
     /** Returns true if the time of a commit determines which changes a table forwards. */

@@ -76,7 +76,7 @@ public final class RandomProgram {
 
     private Topology topology() {
         try {
-            Topology topology = parts.topology();
+            Topology topology = parts.topology(parts.settings());
             transcript.add(topology.describe().toString());
             return topology;
         } finally {

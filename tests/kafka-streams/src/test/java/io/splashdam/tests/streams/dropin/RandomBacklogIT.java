@@ -219,25 +219,47 @@ class RandomBacklogIT {
                 + " -Drandom.seeds=1 -Drandom.first=" + seed;
     }
 
+    /** Follows the advice of each justified refusal, so that the results of such a topology are compared too. */
     private Map<String, List<String>> run(Mode mode, long seed, Backlog backlog) throws Exception {
-        try {
-            return run(mode, seed, backlog, false);
-        } catch (InvocationTargetException e) {
-            // A cycle whose order an operator observes is refused with a packed exchange, or if it has a topic of the
-            // user.
-            if (!String.valueOf(e.getCause()).matches("(?s).*leads? back to (their|the) tasks.*")) {
-                throw e;
+        Map<String, String> remedies = new HashMap<>();
+        while (true) {
+            try {
+                return run(mode, seed, backlog, remedies);
+            } catch (InvocationTargetException e) {
+                Map<String, String> remedy = remedy(mode, String.valueOf(e.getCause()));
+                if (remedies.keySet().containsAll(remedy.keySet())) {
+                    throw e;
+                }
+                remedies.putAll(remedy);
             }
-            return run(mode, seed, backlog, true);
         }
     }
 
-    private Map<String, List<String>> run(Mode mode, long seed, Backlog backlog, boolean isOrderRefused)
+    /** Returns the setting that avoids a refusal, or no setting if the failure is not expected. */
+    private static Map<String, String> remedy(Mode mode, String failure) {
+        // A cycle whose order an operator observes is refused with a packed exchange, or if it has a topic of the user.
+        if (failure.matches("(?s).*leads? back to (their|the) tasks.*")) {
+            return Map.of("processing.order", "arrival");
+        }
+        // An input without tags cannot restore a store whose keys have tags. The relocated jar only warns (ADR 127).
+        if (mode != Mode.RELOCATED_OVER_TCP
+                && failure.matches("(?s).*a key as (k\\d+), but the application as ~\\1, .* as its changelog.*")) {
+            return Map.of("topology.optimization", "merge.repartition.topics,single.store.self.join");
+        }
+        return Map.of();
+    }
+
+    private Map<String, List<String>> run(Mode mode, long seed, Backlog backlog, Map<String, String> remedies)
             throws Exception {
         Path directory = state.resolve(seed + "-" + mode);
         Map<String, String> settings = new HashMap<>(settings(mode, seed));
         settings.put("state.dir", directory.toString());
-        if (isOrderRefused || (mode != Mode.APACHE && differsOnPurpose(backlog, settings.get("exchange")))) {
+        if (mode == Mode.APACHE && backlog.input().size() > 1000) {
+            // On a busy machine, Kafka Streams would spend most of a long run in its commits.
+            settings.put("commit.interval.ms", "500");
+        }
+        settings.putAll(remedies);
+        if (mode != Mode.APACHE && differsOnPurpose(backlog, settings.get("exchange"))) {
             settings.put("processing.order", "arrival");
         }
         boolean isInterrupted = mode == Mode.CHANGED || mode == Mode.RESTARTED;
