@@ -7,12 +7,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.Joined;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.Repartitioned;
+import io.splashdam.streams.kstream.StreamJoined;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.processor.api.ContextualProcessor;
 import io.splashdam.streams.processor.api.Record;
@@ -208,8 +210,9 @@ class EqualKeysIT {
         return "{\"number\": " + number + ", \"town\": \"Ulm\"}";
     }
 
-    @Test
-    void topicsThatWerePlacedByDifferentBytesAreNotJoined() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"stream and table", "tables", "streams"})
+    void topicsThatWerePlacedByDifferentBytesAreNotJoined(String inputs) throws Exception {
         rig.client.createTopic("compact", 3, Map.of());
         for (int i = 0; i < SHOPS; i++) {
             rig.lines.writeByKey("compact", "{\"town\":\"Ulm\",\"number\":" + (SHOPS + i) + "}", "order", 2_000);
@@ -217,8 +220,22 @@ class EqualKeysIT {
 
         KafkaStreams app = rig.start(
                 Mode.EMBEDDED,
-                builder ->
-                        write(builder.stream("compact", byShop).join(builder.table("plans", byShop), String::concat)));
+                builder -> write(
+                        switch (inputs) {
+                            case "tables" ->
+                                builder.table("compact", byShop)
+                                        .join(builder.table("plans", byShop), String::concat)
+                                        .toStream();
+                            case "streams" ->
+                                builder.stream("compact", byShop)
+                                        .join(
+                                                builder.stream("plans", byShop),
+                                                String::concat,
+                                                JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofMinutes(1)),
+                                                StreamJoined.with(shops, TEXT, TEXT));
+                            default ->
+                                builder.stream("compact", byShop).join(builder.table("plans", byShop), String::concat);
+                        }));
 
         assertThat(Rig.failureOf(app)).hasStackTraceContaining("on other bytes than the application writes");
     }

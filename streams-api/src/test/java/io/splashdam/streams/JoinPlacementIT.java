@@ -27,6 +27,7 @@ import io.splashdam.streams.serde.JsonSerde;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -145,6 +146,24 @@ class JoinPlacementIT {
                 Serdes.serdeFrom((topic, key) -> TEXT.serializer().serialize(topic, key), TEXT.deserializer())));
 
         assertAllJoined("order plan");
+    }
+
+    @Test
+    void twoInstancesOfASerdeThatNormalizesKeysAreJoined() throws Exception {
+        run(builder -> normalized(builder, "orders")
+                .leftJoin(normalized(builder, "plans").toTable(), BOTH)
+                .selectKey((shop, both) -> shop.toLowerCase(Locale.ROOT))
+                .to("out"));
+
+        assertAllJoined("order plan");
+    }
+
+    /** Reading changes these keys, as Jackson changes the offset of a time to UTC. */
+    private static KStream<String, String> normalized(StreamsBuilder builder, String input) {
+        Serde<String> keys = Serdes.serdeFrom(
+                (topic, key) -> key.getBytes(UTF_8),
+                (topic, bytes) -> new String(bytes, UTF_8).toUpperCase(Locale.ROOT));
+        return builder.<String, String>stream(input).repartition(Repartitioned.with(keys, TEXT));
     }
 
     private static void joinWithRepartitionedPlans(StreamsBuilder builder, Serde<String> keys) {

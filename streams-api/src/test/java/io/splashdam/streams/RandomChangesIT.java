@@ -191,6 +191,9 @@ class RandomChangesIT {
             }
             // The join would miss its partners even without a change (ADR 125).
             assertThat(e).hasStackTraceContaining("joins it with repartitioned records");
+            if (!change.isByCrc) {
+                assertThat(e).hasStackTraceContaining("different key serdes");
+            }
             return "misplaced";
         }
         run(id, change, change.before, results, false);

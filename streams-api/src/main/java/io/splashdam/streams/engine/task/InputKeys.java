@@ -13,9 +13,8 @@ import org.jspecify.annotations.Nullable;
  * Provides the keys of an input topic as their producer wrote them, and as the application writes them (ADR 127).
  *
  * @param writer null if the keys are only copied, or if the topology does not show how they are written
- * @param writerName is equal for inputs whose writers give a key the same bytes
  */
-record InputKeys(String topic, @Nullable Codec<?> writer, String writerName) {
+record InputKeys(String topic, @Nullable Codec<?> writer) {
     private static final int MAX_BYTES_SHOWN = 200;
 
     /** Shows the bytes of a key in a message. */
@@ -41,15 +40,15 @@ record InputKeys(String topic, @Nullable Codec<?> writer, String writerName) {
     }
 
     /** Returns null if the application's bytes are unknown. */
-    byte @Nullable [] rewritten(Origin origin) {
-        return writer == null ? null : bytes(Field.of(origin.keyObject()), writer);
+    byte @Nullable [] rewritten(@Nullable Object key) {
+        return writer == null ? null : bytes(Field.of(key), writer);
     }
 
     /** Returns a message if a restore from this topic, which copies bytes, would store a row under another key. */
     @Nullable
     String problemOfRestore(Origin origin) {
         byte[] key = produced(origin);
-        byte[] stored = rewritten(origin);
+        byte[] stored = rewritten(origin.keyObject());
         if (key == null || stored == null || Arrays.equals(key, stored)) {
             return null;
         }

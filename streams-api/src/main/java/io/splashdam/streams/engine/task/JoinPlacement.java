@@ -9,6 +9,7 @@ import io.splashdam.streams.engine.operator.foreignkey.SubscriptionResponse;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.RegistrySerde;
+import io.splashdam.streams.engine.task.PartitionCheck.Repartitioning;
 import io.splashdam.streams.engine.topology.Copartition;
 import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import io.splashdam.streams.engine.topology.ProcessorNode;
@@ -144,7 +145,7 @@ final class JoinPlacement {
                 .filter(this::isHashed)
                 .flatMap(this::sinksOf)
                 .findFirst()
-                .map(sink -> withRepartitioning(topic, sink, PartitionCheck.OTHER_PRODUCER))
+                .map(sink -> withRepartitioning(topic, null, sink))
                 .or(() -> withInputs(keys, partners));
     }
 
@@ -155,7 +156,7 @@ final class JoinPlacement {
                 .flatMap(this::sinksOf)
                 .filter(sink -> !Codecs.isSame(orDefault(sink.keySerde()), orDefault(source.keySerde())))
                 .findFirst()
-                .map(sink -> withRepartitioning(topic, sink, PartitionCheck.OTHER_SERDE));
+                .map(sink -> withRepartitioning(topic, repartitioning(source, source.keySerde(), topic), sink));
     }
 
     /**
@@ -185,13 +186,20 @@ final class JoinPlacement {
         return partnersOf(topic).stream().anyMatch(this::hasPartitioner);
     }
 
-    private PartitionCheck withRepartitioning(String topic, SinkNode sink, String remedy) {
-        var other = new PartitionCheck.Repartitioning(
-                Codecs.forTopic(keySerde(sink, sink.keySerde()), topicInLog(sink.topic())),
-                meetingWindows.contains(sink.topic()) ? windowBytes(sink.keySerde()) : 0,
-                partitions.hashed().applyAsInt(sink.topic()));
+    private PartitionCheck withRepartitioning(String topic, @Nullable Repartitioning own, SinkNode partner) {
         return new PartitionCheck.WithRepartitioning(
-                topicInLog(topic), meetingWindows.contains(topic), joinBetween(topic, sink.topic()), other, remedy);
+                topicInLog(topic),
+                meetingWindows.contains(topic),
+                joinBetween(topic, partner.topic()),
+                own,
+                repartitioning(partner, partner.keySerde(), partner.topic()));
+    }
+
+    private Repartitioning repartitioning(TopologyNode node, @Nullable Serde<?> keys, String topic) {
+        return new Repartitioning(
+                Codecs.forTopic(keySerde(node, keys), topicInLog(topic)),
+                meetingWindows.contains(topic) ? windowBytes(keys) : 0,
+                partitions.hashed().applyAsInt(topic));
     }
 
     private Optional<PartitionCheck> withInputs(InputKeys keys, List<String> partners) {
@@ -200,7 +208,7 @@ final class JoinPlacement {
         return others.isEmpty() || partitions.tasks() < 2
                 ? Optional.empty()
                 : Optional.of(new PartitionCheck.WithInputs(
-                        keys, partitions.tasks(), partitions.sample(keys.topic()), others));
+                        keys, partitions.tasks(), partitions.sample(keys.topic()), new ArrayList<>(others)));
     }
 
     /** Returns the keys of a source's input topics, which an operator keeps. */
@@ -214,8 +222,7 @@ final class JoinPlacement {
         Serde<?> serde = keySerde(source, source.keySerde());
         Codec<?> reader = Codecs.forTopic(serde, topic);
         if (!reader.usesHeaders() || RegistrySerde.of(serde) != null) {
-            return new InputKeys(
-                    topic, Codecs.isStandard(reader) ? null : Codecs.forStore(serde, topic), Codecs.identity(serde));
+            return new InputKeys(topic, Codecs.isStandard(reader) ? null : Codecs.forStore(serde, topic));
         }
         // A serde of the application may register a schema, so it gets only a call that a store makes too.
         return keeper.stores().stream()
@@ -223,7 +230,7 @@ final class JoinPlacement {
                         !keeper.operator().isCustom() && part.storesByKey().contains(store) && hasKeysOf(source, store))
                 .findFirst()
                 .map(store -> storedKeys(source, topic, store))
-                .orElse(new InputKeys(topic, null, ""));
+                .orElse(new InputKeys(topic, null));
     }
 
     /** Returns the keys of a source whose topic is the changelog of a table, if the table may write other bytes. */
@@ -251,7 +258,7 @@ final class JoinPlacement {
     private InputKeys storedKeys(SourceNode source, String topic, String store) {
         Serde<?> serde = keySerde(source, topology.storeSerdes(store).key());
         String changelog = topology.storeTopic(applicationId, store);
-        return new InputKeys(topic, Codecs.forStore(serde, changelog), changelog);
+        return new InputKeys(topic, Codecs.forStore(serde, changelog));
     }
 
     private Serde<?> keySerde(TopologyNode node, @Nullable Serde<?> chosen) {

@@ -42,7 +42,7 @@ public final class KeyForms {
                     return null;
                 }
                 records++;
-                byte[] rewritten = keys.rewritten(origin);
+                byte[] rewritten = keys.rewritten(origin.keyObject());
                 return rewritten == null ? null : add(new Form(keys.topic(), key), ByteBuffer.wrap(rewritten));
             }
         };

@@ -55,9 +55,14 @@ interface PartitionCheck {
      *
      * @param ignoresWindow true if the keys of the topic have windows that are not hashed
      * @param join how messages name the join
+     * @param own the repartitioning that writes the topic; null for an input topic
      */
-    record WithRepartitioning(String topic, boolean ignoresWindow, String join, Repartitioning other, String remedy)
-            implements PartitionCheck {
+    record WithRepartitioning(
+            String topic,
+            boolean ignoresWindow,
+            String join,
+            @Nullable Repartitioning own,
+            Repartitioning other) implements PartitionCheck {
         @Override
         public @Nullable String problem(Row row, Origin origin) {
             if (!origin.hasRecord() || !origin.topic().equals(topic)) {
@@ -71,30 +76,40 @@ interface PartitionCheck {
             if (expected == read || expected < 0 || origin.rawKey() == null) {
                 return null;
             }
+            // Reading can change a key, such as the order of a set. Two serdes are therefore compared on the same
+            // object.
+            if (own != null && own.partition(Field.of(key.get()), row.headers()) == expected) {
+                return null;
+            }
+            String remedy = own == null ? OTHER_PRODUCER : OTHER_SERDE;
             return "A record is in partition " + read + " of topic " + topic + ", but operator " + join
                     + " joins it with repartitioned records, and those with its key go to partition " + expected
                     + ". " + remedy + " Then process the input again with splashdam reset";
         }
     }
 
-    /** Compares the partitioner of a topic with those of the other inputs, as soon as the first keys have shown them. */
-    record WithInputs(InputKeys keys, int partitions, PartitionerSample own, List<PartitionerSample> others)
+    /**
+     * Compares the partitioner of a topic with those of the other inputs, as soon as the first keys have shown them.
+     *
+     * @param pending the samples of the other inputs; the check removes those that agree
+     */
+    record WithInputs(InputKeys keys, int partitions, PartitionerSample own, List<PartitionerSample> pending)
             implements PartitionCheck {
         @Override
         public @Nullable String problem(Row row, Origin origin) {
             byte[] key = own.isOpen() ? keys.produced(origin) : null;
             if (key != null) {
-                own.add(
-                        key,
-                        keys.rewritten(origin),
-                        keys.writerName(),
-                        origin.partition().partition(),
-                        partitions);
+                Object object = origin.keyObject();
+                own.add(object, key, keys.rewritten(object), origin.partition().partition(), partitions);
             }
-            for (int i = 0; i < others.size(); i++) {
-                if (own.contradicts(others.get(i))) {
-                    return "Two joined topics have equal keys in different partitions: " + own + ", but "
-                            + others.get(i) + ". " + REPARTITION_ALL;
+            for (int i = pending.size() - 1; i >= 0 && own.isRecognized(); i--) {
+                PartitionerSample other = pending.get(i);
+                if (other.isRecognized()) {
+                    if (own.contradicts(other, keys)) {
+                        return "Two joined topics have equal keys in different partitions: " + own + ", but " + other
+                                + ". " + REPARTITION_ALL;
+                    }
+                    pending.remove(i);
                 }
             }
             return null;

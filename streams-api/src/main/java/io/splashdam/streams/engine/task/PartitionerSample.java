@@ -27,7 +27,8 @@ public final class PartitionerSample {
     private int withOtherBytes;
 
     private int withSameBytes;
-    private final Set<String> writerNames = new HashSet<>();
+    private @Nullable Object lastKey;
+    private byte @Nullable [] lastRewritten;
 
     private volatile boolean isOpen = true;
 
@@ -76,13 +77,14 @@ public final class PartitionerSample {
 
     /** Adds a key in both forms of {@link InputKeys}. */
     synchronized void add(
-            byte[] produced, byte @Nullable [] rewritten, String writerName, int partition, int partitions) {
+            @Nullable Object key, byte[] produced, byte @Nullable [] rewritten, int partition, int partitions) {
         if (!isOpen) {
             return;
         }
         candidates.removeIf(hash -> hash.partition(produced, partitions) != partition);
         keyHashes.add(Arrays.hashCode(produced));
-        writerNames.add(writerName);
+        lastKey = key;
+        lastRewritten = rewritten;
         records++;
         if (Arrays.equals(produced, rewritten)) {
             withSameBytes++;
@@ -95,18 +97,27 @@ public final class PartitionerSample {
         isOpen = recognized == null && !candidates.isEmpty() && records < MAX_RECORDS;
     }
 
-    /** Returns true if both partitioners are recognized, and use different hashes or hash different bytes. */
-    boolean contradicts(PartitionerSample other) {
-        return recognized != null
-                && other.recognized != null
-                && (recognized != other.recognized || hasOtherFormThan(other) || other.hasOtherFormThan(this));
+    /** Returns true if the partitioner is known. The sample then no longer changes. */
+    boolean isRecognized() {
+        return recognized != null;
+    }
+
+    /**
+     * Returns true if two recognized partitioners use different hashes or hash different bytes. The bytes are comparable
+     * only if the application writes the keys of both topics alike, which is tried with one key of each.
+     */
+    boolean contradicts(PartitionerSample other, InputKeys keys) {
+        boolean formsDiffer = hasOtherFormThan(other) || other.hasOtherFormThan(this);
+        return recognized != other.recognized || (formsDiffer && isRewrittenLike(keys) && other.isRewrittenLike(keys));
+    }
+
+    private boolean isRewrittenLike(InputKeys keys) {
+        return Arrays.equals(lastRewritten, keys.rewritten(lastKey));
     }
 
     /** Some keys with other bytes prove nothing, because both producers may escape the same rare characters. */
     private boolean hasOtherFormThan(PartitionerSample other) {
-        return withOtherBytes == records
-                && other.withSameBytes == other.records
-                && writerNames.equals(other.writerNames);
+        return withOtherBytes == records && other.withSameBytes == other.records;
     }
 
     @Override

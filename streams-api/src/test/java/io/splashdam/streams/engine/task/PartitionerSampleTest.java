@@ -14,7 +14,7 @@ class PartitionerSampleTest {
 
         for (int i = 0; i < partitions.length(); i++) {
             byte[] key = ("key" + i).getBytes(UTF_8);
-            sample.add(key, key, "", partitions.charAt(i) - '0', 4);
+            sample.add("key" + i, key, key, partitions.charAt(i) - '0', 4);
         }
 
         assertThat(sample.toString()).contains("FNV-1a");
