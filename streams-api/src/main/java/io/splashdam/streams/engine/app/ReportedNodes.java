@@ -2,7 +2,6 @@ package io.splashdam.streams.engine.app;
 
 import io.splashdam.broker.console.InstanceReport.Kind;
 import io.splashdam.broker.console.InstanceReport.Node;
-import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.topology.CallSite;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -35,8 +34,7 @@ record ReportedNodes(ProcessorTopology topology, List<Node> nodes) {
                 part.id(),
                 node.parents(),
                 topics(node).stream()
-                        .map(topic ->
-                                topology.isRepartition(topic) ? ExchangeMode.physical(applicationId, topic) : topic)
+                        .map(topic -> topology.logTopic(applicationId, topic))
                         .toList(),
                 node instanceof ProcessorNode processor ? processor.stores() : List.of(),
                 call.method(),

@@ -32,7 +32,7 @@ public enum ExchangeMode {
 
     /** Returns the name that a topic of the topology has in the log. */
     public String topic(ProcessorTopology topology, String applicationId, String topic) {
-        return hasTopics() && topology.isRepartition(topic) ? physical(applicationId, topic) : topic;
+        return hasTopics() ? topology.logTopic(applicationId, topic) : topic;
     }
 
     /** Returns the name of a repartition topic in the log. */

@@ -51,6 +51,12 @@ public record DefaultSerdes(
         return registry.bind(present("value", node, chosen, value), Role.VALUE);
     }
 
+    /** Returns a key serde for inspection only, because it has no registry. Null if there is none. */
+    @Nullable
+    Serde<?> keyOrDefault(@Nullable Serde<?> chosen) {
+        return chosen != null ? chosen : key;
+    }
+
     /** Returns the key serde of a source whose records reach a store in the same task. */
     Serde<?> placedKey(String node, @Nullable Serde<?> chosen) {
         return registry.bind(present("key", node, chosen, key), Role.PLACED_KEY);

@@ -70,6 +70,7 @@ public final class TaskBuilder {
     private final CallStages stages;
     private final CallPaths callPaths;
     private final JoinPlacement placement;
+    private final KeyChecks keyChecks;
 
     /**
      * Holds the environment of a task.
@@ -141,6 +142,7 @@ public final class TaskBuilder {
         this.stages = order.stages(part.id());
         this.callPaths = new CallPaths(topology);
         this.placement = new JoinPlacement(topology, environment);
+        this.keyChecks = new KeyChecks(topology, environment, placement);
     }
 
     /**
@@ -250,12 +252,12 @@ public final class TaskBuilder {
 
     /** A program that has moved from Kafka Streams unchanged gets warnings instead of failures. */
     private Output.@Nullable Edge checkedEdge(String parent, TopologyNode child) {
-        List<PartitionCheck> ofRestore = placement.restoredKeys(part, parent).stream()
+        List<PartitionCheck> ofRestore = keyChecks.restoredKeys(part, parent).stream()
                 .<PartitionCheck>map(keys -> (row, origin) -> keys.problemOfRestore(origin))
                 .toList();
         Output.Edge restorable =
                 checked(child, ofRestore, context.isOrderOfTime() || !Profile.isKafkaStreams(), edge(parent, child));
-        return checked(child, placement.checks(part, parent, child), context.isOrderOfTime(), restorable);
+        return checked(child, keyChecks.checks(part, parent, child), context.isOrderOfTime(), restorable);
     }
 
     private Output.@Nullable Edge checked(
@@ -364,7 +366,7 @@ public final class TaskBuilder {
 
     /** Returns the name that a topic has on a cluster. That of a repartition topic begins with the application id. */
     private String topicInLog(String topic) {
-        return topology.isRepartition(topic) ? environment.applicationId() + "-" + topic : topic;
+        return topology.logTopic(environment.applicationId(), topic);
     }
 
     private Operator operator(ProcessorNode node, @Nullable StateStores stores) {

@@ -68,7 +68,7 @@ public final class OrderPlan {
         }
 
         String logTopic(String topic) {
-            return topology.isRepartition(topic) ? id + "-" + topic : topic;
+            return topology.logTopic(id, topic);
         }
 
         boolean isRepartition(String logTopic) {

@@ -214,6 +214,11 @@ public final class ProcessorTopology {
         return describe().toString();
     }
 
+    /** Returns the name that a topic has in the log, or would have if it were not kept in memory. */
+    public String logTopic(String applicationId, String topic) {
+        return isRepartition(topic) ? applicationId + "-" + topic : topic;
+    }
+
     /** Returns the topic that the serdes of a store receive: the source of a global store, and otherwise the changelog. */
     public String storeTopic(String applicationId, String store) {
         for (SubTopology global : globals()) {
