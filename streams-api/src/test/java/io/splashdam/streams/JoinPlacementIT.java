@@ -158,6 +158,28 @@ class JoinPlacementIT {
         assertAllJoined("order plan");
     }
 
+    @ParameterizedTest
+    @CsvSource({"EMBEDDED, local, true", "EMBEDDED, local, false", "MEMBER, packed, true"})
+    void keyThatIsRepartitionedInTwoFormsIsRefused(Mode mode, String exchange, boolean isJoined) throws Exception {
+        rig.lines.writeByKey(isJoined ? "keyed" : "orders", "Shop1", "other form", 70_000);
+
+        KafkaStreams app = rig.start(
+                mode,
+                builder -> {
+                    KStream<String, String> orders = normalized(builder, "orders");
+                    if (isJoined) {
+                        orders.leftJoin(normalized(builder, "keyed").toTable(), BOTH)
+                                .to("out");
+                    } else {
+                        orders.groupByKey().count();
+                    }
+                },
+                "exchange",
+                exchange);
+
+        assertThat(Rig.failureOf(app)).hasStackTraceContaining("must write equal keys alike");
+    }
+
     /** Reading changes these keys, as Jackson changes the offset of a time to UTC. */
     private static KStream<String, String> normalized(StreamsBuilder builder, String input) {
         Serde<String> keys = Serdes.serdeFrom(

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Provides the keys of an input topic as their producer wrote them, and as the application writes them (ADR 127).
+ * Provides the keys of a topic as their producer wrote them, and as the application writes them (ADR 127).
  *
  * @param writer null if the keys are only copied, or if the topology does not show how they are written
  */

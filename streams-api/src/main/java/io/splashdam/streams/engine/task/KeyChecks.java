@@ -74,8 +74,9 @@ final class KeyChecks {
             if (partitions.tasks() > 1 && part.reachesStoreByKey(source)) {
                 keys(part, source, keeper)
                         .filter(keys -> keys.writer() != null && !meetsPartitioner(keys.topic()))
-                        .map(partitions.forms()::check)
-                        .forEach(checks::add);
+                        .forEach(keys -> checks.add(partitions.forms().check(keys, KeyForms.Writer.PRODUCER)));
+                repartitionedKeys(source)
+                        .forEach(keys -> checks.add(partitions.forms().check(keys, KeyForms.Writer.REPARTITIONING)));
             }
         }
         return checks;
@@ -188,7 +189,7 @@ final class KeyChecks {
     private InputKeys keys(SubTopology part, SourceNode source, String topic, ProcessorNode keeper) {
         Serde<?> serde = keySerde(source, source.keySerde());
         Codec<?> reader = Codecs.forTopic(serde, topic);
-        if (!reader.usesHeaders() || RegistrySerde.of(serde) != null) {
+        if (!isOfApplication(serde, topic)) {
             return new InputKeys(topic, Codecs.isStandard(reader) ? null : Codecs.forStore(serde, topic));
         }
         // A serde of the application may register a schema, so it gets only a call that a store makes too.
@@ -198,6 +199,20 @@ final class KeyChecks {
                 .findFirst()
                 .map(store -> storedKeys(source, topic, store))
                 .orElse(new InputKeys(topic, null));
+    }
+
+    /** Returns the keys that a serde of the application has repartitioned. Other serdes write each key in one form. */
+    private Stream<InputKeys> repartitionedKeys(SourceNode source) {
+        Serde<?> serde = keySerde(source, source.keySerde());
+        return source.topics().stream()
+                .filter(topic -> placement.isHashed(topic) && !meetsPartitioner(topic))
+                .map(topic -> topology.logTopic(applicationId, topic))
+                .filter(topic -> isOfApplication(serde, topic))
+                .map(topic -> new InputKeys(topic, Codecs.forStore(serde, topic)));
+    }
+
+    private static boolean isOfApplication(Serde<?> serde, String topic) {
+        return Codecs.forTopic(serde, topic).usesHeaders() && RegistrySerde.of(serde) == null;
     }
 
     /** Returns the keys of a source whose topic is the changelog of a table, if the table may write other bytes. */

@@ -19,8 +19,24 @@ public final class KeyForms {
     private static final int MAX_BYTES = 2 << 20;
     private static final int ENTRY_BYTES = 150;
 
-    private final Map<ByteBuffer, Form> byRewrittenKey = new HashMap<>();
+    private final Map<Key, Form> byRewrittenKey = new HashMap<>();
     private long bytes;
+
+    /** Says who has chosen the bytes of a key. Only the forms of one kind of writer are compared. */
+    enum Writer {
+        PRODUCER(PartitionCheck.REPARTITION_ALL),
+        REPARTITIONING(
+                "The key serde of the repartitioning must write equal keys alike. Sort the sets and normalize the time zones"
+                        + " in these keys. Then process the input again with splashdam reset");
+
+        final String remedy;
+
+        Writer(String remedy) {
+            this.remedy = remedy;
+        }
+    }
+
+    private record Key(Writer writer, ByteBuffer rewritten) {}
 
     @SuppressWarnings("ArrayRecordComponent")
     private record Form(String topic, byte[] key) {
@@ -31,7 +47,7 @@ public final class KeyForms {
     }
 
     /** Returns the check for one input of one task. */
-    PartitionCheck check(InputKeys keys) {
+    PartitionCheck check(InputKeys keys, Writer writer) {
         return new PartitionCheck() {
             private int records;
 
@@ -43,20 +59,22 @@ public final class KeyForms {
                 }
                 records++;
                 byte[] rewritten = keys.rewritten(origin.keyObject());
-                return rewritten == null ? null : add(new Form(keys.topic(), key), ByteBuffer.wrap(rewritten));
+                return rewritten == null
+                        ? null
+                        : add(new Form(keys.topic(), key), new Key(writer, ByteBuffer.wrap(rewritten)));
             }
         };
     }
 
-    private synchronized @Nullable String add(Form form, ByteBuffer rewritten) {
-        Form known = byRewrittenKey.get(rewritten);
+    private synchronized @Nullable String add(Form form, Key key) {
+        Form known = byRewrittenKey.get(key);
         if (known == null && bytes < MAX_BYTES) {
-            byRewrittenKey.put(rewritten, form);
-            bytes += ENTRY_BYTES + rewritten.remaining() + form.key.length;
+            byRewrittenKey.put(key, form);
+            bytes += ENTRY_BYTES + key.rewritten.remaining() + form.key.length;
         }
         return known == null || Arrays.equals(known.key, form.key)
                 ? null
                 : "One key has two forms, which a partitioner can send to different tasks: " + known + ", and " + form
-                        + ". " + PartitionCheck.REPARTITION_ALL;
+                        + ". " + key.writer.remedy;
     }
 }
