@@ -27,7 +27,6 @@ import io.splashdam.streams.serde.JsonSerde;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -146,46 +145,6 @@ class JoinPlacementIT {
                 Serdes.serdeFrom((topic, key) -> TEXT.serializer().serialize(topic, key), TEXT.deserializer())));
 
         assertAllJoined("order plan");
-    }
-
-    @Test
-    void twoInstancesOfASerdeThatNormalizesKeysAreJoined() throws Exception {
-        run(builder -> normalized(builder, "orders")
-                .leftJoin(normalized(builder, "plans").toTable(), BOTH)
-                .selectKey((shop, both) -> shop.toLowerCase(Locale.ROOT))
-                .to("out"));
-
-        assertAllJoined("order plan");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"EMBEDDED, local, true", "EMBEDDED, local, false", "MEMBER, packed, true"})
-    void keyThatIsRepartitionedInTwoFormsIsRefused(Mode mode, String exchange, boolean isJoined) throws Exception {
-        rig.lines.writeByKey(isJoined ? "keyed" : "orders", "Shop1", "other form", 70_000);
-
-        KafkaStreams app = rig.start(
-                mode,
-                builder -> {
-                    KStream<String, String> orders = normalized(builder, "orders");
-                    if (isJoined) {
-                        orders.leftJoin(normalized(builder, "keyed").toTable(), BOTH)
-                                .to("out");
-                    } else {
-                        orders.groupByKey().count();
-                    }
-                },
-                "exchange",
-                exchange);
-
-        assertThat(Rig.failureOf(app)).hasStackTraceContaining("must write equal keys alike");
-    }
-
-    /** Reading changes these keys, as Jackson changes the offset of a time to UTC. */
-    private static KStream<String, String> normalized(StreamsBuilder builder, String input) {
-        Serde<String> keys = Serdes.serdeFrom(
-                (topic, key) -> key.getBytes(UTF_8),
-                (topic, bytes) -> new String(bytes, UTF_8).toUpperCase(Locale.ROOT));
-        return builder.<String, String>stream(input).repartition(Repartitioned.with(keys, TEXT));
     }
 
     private static void joinWithRepartitionedPlans(StreamsBuilder builder, Serde<String> keys) {

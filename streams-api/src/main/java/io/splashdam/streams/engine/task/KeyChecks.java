@@ -61,6 +61,13 @@ final class KeyChecks {
             return List.of();
         }
         List<PartitionCheck> checks = new ArrayList<>();
+        for (SourceNode source : sourcesBefore(parent, name -> keepsRecords(name) || changesKeys(name))) {
+            if (partitions.tasks() > 1 && part.reachesStoreByKey(source)) {
+                source.topics().stream()
+                        .filter(topic -> !meetsPartitioner(topic))
+                        .forEach(topic -> checks.addAll(checksOfForms(part, source, topic, keeper)));
+            }
+        }
         if (leadingToJoins.contains(child.name())) {
             for (SourceNode source : sourcesBefore(parent, this::keepsRecords)) {
                 keys(part, source, keeper)
@@ -68,15 +75,6 @@ final class KeyChecks {
                 source.topics().stream()
                         .filter(placement::isHashed)
                         .forEach(topic -> checkOfSerdes(source, topic).ifPresent(checks::add));
-            }
-        }
-        for (SourceNode source : sourcesBefore(parent, name -> keepsRecords(name) || changesKeys(name))) {
-            if (partitions.tasks() > 1 && part.reachesStoreByKey(source)) {
-                keys(part, source, keeper)
-                        .filter(keys -> keys.writer() != null && !meetsPartitioner(keys.topic()))
-                        .forEach(keys -> checks.add(partitions.forms().check(keys, KeyForms.Writer.PRODUCER)));
-                repartitionedKeys(source)
-                        .forEach(keys -> checks.add(partitions.forms().check(keys, KeyForms.Writer.REPARTITIONING)));
             }
         }
         return checks;
@@ -101,6 +99,25 @@ final class KeyChecks {
                 && (!node.stores().isEmpty() || node.operator().isAsynchronous());
     }
 
+    /** The serdes of Splashdam write each key in one form. A serde of the application may not. */
+    private List<PartitionCheck> checksOfForms(
+            SubTopology part, SourceNode source, String topic, ProcessorNode keeper) {
+        KeyForms forms = partitions.forms();
+        Serde<?> serde = keySerde(source, source.keySerde());
+        String inLog = topology.logTopic(applicationId, topic);
+        boolean isOfApplication = isOfApplication(serde, inLog);
+        if (topology.isRepartition(topic)) {
+            return isOfApplication && placement.isHashed(topic)
+                    ? List.of(forms.ofRepartitioning(inLog, Codecs.forTopic(serde, inLog)))
+                    : List.of();
+        }
+        InputKeys keys = keys(part, source, topic, keeper);
+        if (isOfApplication) {
+            return List.of(forms.byRewrittenBytes(keys), forms.byObjects(keys));
+        }
+        return keys.writer() == null ? List.of() : List.of(forms.byRewrittenBytes(keys));
+    }
+
     private Optional<PartitionCheck> checkOfJoins(SourceNode source, InputKeys keys) {
         String topic = keys.topic();
         boolean ignoresWindow = placement.meetsWindows(topic);
@@ -112,7 +129,7 @@ final class KeyChecks {
                 .filter(placement::isHashed)
                 .flatMap(placement::sinksOf)
                 .findFirst()
-                .map(sink -> withRepartitioning(topic, null, sink))
+                .map(sink -> withRepartitioning(topic, sink, PartitionCheck.OTHER_PRODUCER))
                 .or(() -> withInputs(keys, partners));
     }
 
@@ -124,7 +141,7 @@ final class KeyChecks {
                 .filter(sink ->
                         !Codecs.isSame(serdes.keyOrDefault(sink.keySerde()), serdes.keyOrDefault(source.keySerde())))
                 .findFirst()
-                .map(sink -> withRepartitioning(topic, repartitioning(source, source.keySerde(), topic), sink));
+                .map(sink -> withRepartitioning(topic, sink, PartitionCheck.OTHER_SERDE));
     }
 
     /**
@@ -154,20 +171,17 @@ final class KeyChecks {
         return partnersOf(topic).stream().anyMatch(placement::hasPartitioner);
     }
 
-    private PartitionCheck withRepartitioning(String topic, @Nullable Repartitioning own, SinkNode partner) {
+    private PartitionCheck withRepartitioning(String topic, SinkNode sink, String remedy) {
+        var other = new Repartitioning(
+                Codecs.forTopic(keySerde(sink, sink.keySerde()), topology.logTopic(applicationId, sink.topic())),
+                placement.meetsWindows(sink.topic()) ? placement.windowBytes(sink.keySerde()) : 0,
+                partitions.hashed().applyAsInt(sink.topic()));
         return new PartitionCheck.WithRepartitioning(
                 topology.logTopic(applicationId, topic),
                 placement.meetsWindows(topic),
-                joinBetween(topic, partner.topic()),
-                own,
-                repartitioning(partner, partner.keySerde(), partner.topic()));
-    }
-
-    private Repartitioning repartitioning(TopologyNode node, @Nullable Serde<?> keys, String topic) {
-        return new Repartitioning(
-                Codecs.forTopic(keySerde(node, keys), topology.logTopic(applicationId, topic)),
-                placement.meetsWindows(topic) ? placement.windowBytes(keys) : 0,
-                partitions.hashed().applyAsInt(topic));
+                joinBetween(topic, sink.topic()),
+                other,
+                remedy);
     }
 
     private Optional<PartitionCheck> withInputs(InputKeys keys, List<String> partners) {
@@ -199,16 +213,6 @@ final class KeyChecks {
                 .findFirst()
                 .map(store -> storedKeys(source, topic, store))
                 .orElse(new InputKeys(topic, null));
-    }
-
-    /** Returns the keys that a serde of the application has repartitioned. Other serdes write each key in one form. */
-    private Stream<InputKeys> repartitionedKeys(SourceNode source) {
-        Serde<?> serde = keySerde(source, source.keySerde());
-        return source.topics().stream()
-                .filter(topic -> placement.isHashed(topic) && !meetsPartitioner(topic))
-                .map(topic -> topology.logTopic(applicationId, topic))
-                .filter(topic -> isOfApplication(serde, topic))
-                .map(topic -> new InputKeys(topic, Codecs.forStore(serde, topic)));
     }
 
     private static boolean isOfApplication(Serde<?> serde, String topic) {

@@ -2,10 +2,12 @@ package io.splashdam.streams.engine.task;
 
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.serde.Codec;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,38 +18,68 @@ public final class KeyForms {
     /** Each task examines this many records of each input after its start. */
     private static final int MAX_RECORDS = 10_000;
 
-    private static final int MAX_BYTES = 2 << 20;
+    private static final int MAX_BYTES = 4 << 20;
     private static final int ENTRY_BYTES = 150;
 
-    private final Map<Key, Form> byRewrittenKey = new HashMap<>();
+    private static final String UNSTABLE_SERDE =
+            "A key serde must write equal keys alike, also after it has read them. Use JsonSerde, or let the serializer"
+                    + " write one form: with sorted sets and maps, and with one time zone. Then process the input again with splashdam reset";
+
+    private final Map<Object, Form> produced = new HashMap<>();
+    private final Map<Object, Form> repartitioned = new HashMap<>();
     private long bytes;
 
-    /** Says who has chosen the bytes of a key. Only the forms of one kind of writer are compared. */
-    enum Writer {
-        PRODUCER(PartitionCheck.REPARTITION_ALL),
-        REPARTITIONING(
-                "The key serde of the repartitioning must write equal keys alike. Sort the sets and normalize the time zones"
-                        + " in these keys. Then process the input again with splashdam reset");
-
-        final String remedy;
-
-        Writer(String remedy) {
-            this.remedy = remedy;
-        }
-    }
-
-    private record Key(Writer writer, ByteBuffer rewritten) {}
-
+    /** Holds the bytes of a key, and an object that is equal for all forms of that key. */
     @SuppressWarnings("ArrayRecordComponent")
-    private record Form(String topic, byte[] key) {
+    private record Form(String topic, byte[] key, @Nullable Object identity) {
         @Override
         public String toString() {
             return InputKeys.text(key) + " in topic " + topic;
         }
     }
 
-    /** Returns the check for one input of one task. */
-    PartitionCheck check(InputKeys keys, Writer writer) {
+    /** Returns a check that regards the keys of an input topic as equal if the application writes them alike. */
+    PartitionCheck byRewrittenBytes(InputKeys keys) {
+        return sampled(keys, (key, row, origin) -> {
+            byte[] rewritten = keys.rewritten(origin.keyObject());
+            return rewritten == null
+                    ? null
+                    : add(
+                            produced,
+                            new Form(keys.topic(), key, ByteBuffer.wrap(rewritten)),
+                            PartitionCheck.REPARTITION_ALL);
+        });
+    }
+
+    /** Returns a check that compares the keys of an input topic with {@code equals}, because their serde may not sort. */
+    PartitionCheck byObjects(InputKeys keys) {
+        return sampled(
+                keys,
+                (key, row, origin) ->
+                        add(produced, new Form(keys.topic(), key, origin.keyObject()), PartitionCheck.REPARTITION_ALL));
+    }
+
+    /** Returns a check that the codec of a repartitioning writes equal keys alike, also after it has read them. */
+    PartitionCheck ofRepartitioning(String topic, Codec<?> codec) {
+        var keys = new InputKeys(topic, codec);
+        return sampled(keys, (key, row, origin) -> {
+            codec.setHeaders(new RecordHeaders(row.headers()));
+            byte[] rewritten = keys.rewritten(origin.keyObject());
+            return rewritten == null || Arrays.equals(key, rewritten)
+                    ? add(repartitioned, new Form(topic, key, origin.keyObject()), UNSTABLE_SERDE)
+                    : message(
+                            InputKeys.text(key) + " before the repartitioning",
+                            InputKeys.text(rewritten) + " after it",
+                            UNSTABLE_SERDE);
+        });
+    }
+
+    private interface KeyCheck {
+        @Nullable
+        String problem(byte[] key, Row row, Origin origin);
+    }
+
+    private static PartitionCheck sampled(InputKeys keys, KeyCheck check) {
         return new PartitionCheck() {
             private int records;
 
@@ -58,23 +90,34 @@ public final class KeyForms {
                     return null;
                 }
                 records++;
-                byte[] rewritten = keys.rewritten(origin.keyObject());
-                return rewritten == null
-                        ? null
-                        : add(new Form(keys.topic(), key), new Key(writer, ByteBuffer.wrap(rewritten)));
+                try {
+                    return check.problem(key, row, origin);
+                } catch (RuntimeException e) {
+                    // Kafka Streams never compares the objects of keys, so their equals and hashCode may fail.
+                    return null;
+                }
             }
         };
     }
 
-    private synchronized @Nullable String add(Form form, Key key) {
-        Form known = byRewrittenKey.get(key);
-        if (known == null && bytes < MAX_BYTES) {
-            byRewrittenKey.put(key, form);
-            bytes += ENTRY_BYTES + key.rewritten.remaining() + form.key.length;
+    // One instance proves nothing, because a deserializer may reuse it, or return it for all keys that it cannot read.
+    @SuppressWarnings("ReferenceEquality")
+    private synchronized @Nullable String add(Map<Object, Form> forms, Form form, String remedy) {
+        if (form.identity == null) {
+            return null;
         }
-        return known == null || Arrays.equals(known.key, form.key)
+        Form known = forms.get(form.identity);
+        if (known == null && bytes < MAX_BYTES) {
+            forms.put(form.identity, form);
+            bytes += ENTRY_BYTES + 2L * form.key.length;
+        }
+        return known == null || known.identity == form.identity || Arrays.equals(known.key, form.key)
                 ? null
-                : "One key has two forms, which a partitioner can send to different tasks: " + known + ", and " + form
-                        + ". " + key.writer.remedy;
+                : message(known.toString(), form.toString(), remedy);
+    }
+
+    private static String message(String one, String other, String remedy) {
+        return "One key has two forms, which a partitioner can send to different tasks: " + one + ", and " + other
+                + ". " + remedy;
     }
 }

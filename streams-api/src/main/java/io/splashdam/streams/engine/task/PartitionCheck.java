@@ -55,14 +55,9 @@ interface PartitionCheck {
      *
      * @param ignoresWindow true if the keys of the topic have windows that are not hashed
      * @param join how messages name the join
-     * @param own the repartitioning that writes the topic; null for an input topic
      */
-    record WithRepartitioning(
-            String topic,
-            boolean ignoresWindow,
-            String join,
-            @Nullable Repartitioning own,
-            Repartitioning other) implements PartitionCheck {
+    record WithRepartitioning(String topic, boolean ignoresWindow, String join, Repartitioning other, String remedy)
+            implements PartitionCheck {
         @Override
         public @Nullable String problem(Row row, Origin origin) {
             if (!origin.hasRecord() || !origin.topic().equals(topic)) {
@@ -76,12 +71,6 @@ interface PartitionCheck {
             if (expected == read || expected < 0 || origin.rawKey() == null) {
                 return null;
             }
-            // Reading can change a key, such as the order of a set. Two serdes are therefore compared on the same
-            // object.
-            if (own != null && own.partition(Field.of(key.get()), row.headers()) == expected) {
-                return null;
-            }
-            String remedy = own == null ? OTHER_PRODUCER : OTHER_SERDE;
             return "A record is in partition " + read + " of topic " + topic + ", but operator " + join
                     + " joins it with repartitioned records, and those with its key go to partition " + expected
                     + ". " + remedy + " Then process the input again with splashdam reset";

@@ -1,0 +1,105 @@
+package io.splashdam.streams;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.streams.Rig.Mode;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Grouped;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A serde of the application that gives one key several forms is refused (ADR 127). */
+class UnstableKeysIT {
+    private Rig rig;
+
+    @BeforeEach
+    void writeOneForm(@TempDir Path temp) throws Exception {
+        rig = new Rig(temp);
+        rig.client.createTopic("tags", 3, Map.of());
+        write("web eu");
+    }
+
+    @AfterEach
+    void close() {
+        rig.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EMBEDDED, local", "MEMBER, packed"})
+    void equalKeysInTwoOrdersAreNotRepartitioned(Mode mode, String exchange) throws Exception {
+        write("eu web");
+
+        KafkaStreams app = rig.start(
+                mode, builder -> count(builder, sets(LinkedHashSet::new, LinkedHashSet::new)), "exchange", exchange);
+
+        assertThat(Rig.failureOf(app)).hasStackTraceContaining("must write equal keys alike");
+    }
+
+    /** With {@code Set.of}, the second form would come only from another JVM. */
+    @Test
+    void keyThatReadingChangesIsRefusedAtOnce() throws Exception {
+        KafkaStreams app = rig.start(Mode.EMBEDDED, builder -> count(builder, sets(LinkedHashSet::new, TreeSet::new)));
+
+        assertThat(Rig.failureOf(app)).hasStackTraceContaining("web eu before the repartitioning, and eu web after it");
+    }
+
+    @Test
+    void equalKeysInTwoOrdersAreFoundInAnInput() throws Exception {
+        write("eu web");
+
+        KafkaStreams app = rig.start(
+                Mode.EMBEDDED,
+                builder -> builder.stream(
+                                "tags", Consumed.with(sets(LinkedHashSet::new, LinkedHashSet::new), Serdes.String()))
+                        .groupByKey()
+                        .count());
+
+        assertThat(Rig.failureOf(app)).hasStackTraceContaining("One key has two forms");
+    }
+
+    @Test
+    void serializerThatSortsCountsBothOrdersTogether() throws Exception {
+        write("eu web");
+
+        Rig.catchUp(rig.start(Mode.EMBEDDED, builder -> count(builder, sets(TreeSet::new, LinkedHashSet::new))));
+
+        assertThat(rig.lines.values("out")).endsWith("2");
+    }
+
+    private void write(String tags) {
+        rig.lines.writeByKey("tags", tags, tags, 1_000);
+    }
+
+    private static void count(StreamsBuilder builder, Serde<Set<String>> keys) {
+        builder.<String, String>stream("tags")
+                .<Set<String>>groupBy(
+                        (key, tags) -> new LinkedHashSet<>(List.of(tags.split(" "))),
+                        Grouped.with(keys, Serdes.String()))
+                .count()
+                .toStream()
+                .map((tags, count) -> KeyValue.pair("all", count.toString()))
+                .to("out");
+    }
+
+    private static Serde<Set<String>> sets(
+            Function<Collection<String>, Set<String>> written, Function<Collection<String>, Set<String>> read) {
+        return Serdes.serdeFrom(
+                (topic, tags) -> String.join(" ", written.apply(tags)).getBytes(UTF_8),
+                (topic, bytes) -> read.apply(List.of(new String(bytes, UTF_8).split(" "))));
+    }
+}
