@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A serde of the application that gives one key several forms is refused (ADR 127). */
 class UnstableKeysIT {
@@ -79,6 +80,30 @@ class UnstableKeysIT {
         Rig.catchUp(rig.start(Mode.EMBEDDED, builder -> count(builder, sets(TreeSet::new, LinkedHashSet::new))));
 
         assertThat(rig.lines.values("out")).endsWith("2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void formsOfTwoTopicsMatterOnlyIfTheirKeysMeet(boolean isJoined) throws Exception {
+        rig.client.createTopic("others", 3, Map.of());
+        rig.lines.writeByKey("others", "eu web", "", 1_000);
+        var bySet = Consumed.with(sets(LinkedHashSet::new, LinkedHashSet::new), Serdes.String());
+
+        KafkaStreams app = rig.start(Mode.EMBEDDED, builder -> {
+            var tags = builder.stream("tags", bySet).groupByKey().count();
+            var others = builder.stream("others", bySet).groupByKey().count();
+            var both = isJoined
+                    ? tags.join(others, Long::sum).toStream()
+                    : tags.toStream().merge(others.toStream());
+            both.map((key, count) -> KeyValue.pair("all", count.toString())).to("out");
+        });
+
+        if (isJoined) {
+            assertThat(Rig.failureOf(app)).hasStackTraceContaining("One key has two forms");
+        } else {
+            Rig.catchUp(app);
+            assertThat(rig.lines.values("out")).containsExactly("1", "1");
+        }
     }
 
     private void write(String tags) {

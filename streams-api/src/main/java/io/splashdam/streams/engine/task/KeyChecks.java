@@ -16,11 +16,13 @@ import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
@@ -108,14 +110,42 @@ final class KeyChecks {
         boolean isOfApplication = isOfApplication(serde, inLog);
         if (topology.isRepartition(topic)) {
             return isOfApplication && placement.isHashed(topic)
-                    ? List.of(forms.ofRepartitioning(inLog, Codecs.forTopic(serde, inLog)))
+                    ? List.of(forms.ofRepartitioning(inLog, Codecs.forTopic(serde, inLog), scope(part, topic)))
                     : List.of();
         }
         InputKeys keys = keys(part, source, topic, keeper);
-        if (isOfApplication) {
-            return List.of(forms.byRewrittenBytes(keys), forms.byObjects(keys));
+        List<PartitionCheck> checks = new ArrayList<>();
+        if (keys.writer() != null) {
+            checks.add(forms.byRewrittenBytes(keys, scope(part, topic)));
         }
-        return keys.writer() == null ? List.of() : List.of(forms.byRewrittenBytes(keys));
+        if (isOfApplication) {
+            checks.add(forms.byObjects(keys, scope(part, topic)));
+        }
+        return checks;
+    }
+
+    /** Returns the topics of the same kind, inputs or repartitionings, that stores and joins connect with a topic. */
+    private Set<String> scope(SubTopology part, String topic) {
+        List<Collection<String>> groups = new ArrayList<>();
+        copartitions.forEach(join -> groups.add(join.topics()));
+        part.storesByKey().forEach(store -> groups.add(topicsReaching(part, store)));
+        return Reachable.from(
+                        List.of(topic),
+                        each -> groups.stream()
+                                .filter(group -> group.contains(each))
+                                .flatMap(Collection::stream))
+                .stream()
+                .filter(each -> topology.isRepartition(each) == topology.isRepartition(topic))
+                .collect(Collectors.toSet());
+    }
+
+    private List<String> topicsReaching(SubTopology part, String store) {
+        return part.nodes().stream()
+                .filter(node ->
+                        node instanceof ProcessorNode user && user.stores().contains(store))
+                .flatMap(user -> sourcesBefore(user.name(), name -> false).stream())
+                .flatMap(source -> source.topics().stream())
+                .toList();
     }
 
     private Optional<PartitionCheck> checkOfJoins(SourceNode source, InputKeys keys) {

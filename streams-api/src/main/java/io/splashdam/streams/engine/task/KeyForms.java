@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
 
@@ -23,10 +24,12 @@ public final class KeyForms {
 
     private static final String UNSTABLE_SERDE =
             "A key serde must write equal keys alike, also after it has read them. Use JsonSerde, or let the serializer"
-                    + " write one form: with sorted sets and maps, and with one time zone. Then process the input again with splashdam reset";
+                    + " write one form: with sorted sets and maps, one time zone and one schema, and only the fields that equals() compares."
+                    + " Then process the input again with splashdam reset";
 
-    private final Map<Object, Form> produced = new HashMap<>();
-    private final Map<Object, Form> repartitioned = new HashMap<>();
+    /** The first form of each key, for each scope. A scope is a set of topics whose keys meet. */
+    private final Map<Set<String>, Map<Object, Form>> byScope = new HashMap<>();
+
     private long bytes;
 
     /** Holds the bytes of a key, and an object that is equal for all forms of that key. */
@@ -39,34 +42,34 @@ public final class KeyForms {
     }
 
     /** Returns a check that regards the keys of an input topic as equal if the application writes them alike. */
-    PartitionCheck byRewrittenBytes(InputKeys keys) {
+    PartitionCheck byRewrittenBytes(InputKeys keys, Set<String> scope) {
         return sampled(keys, (key, row, origin) -> {
             byte[] rewritten = keys.rewritten(origin.keyObject());
             return rewritten == null
                     ? null
                     : add(
-                            produced,
+                            scope,
                             new Form(keys.topic(), key, ByteBuffer.wrap(rewritten)),
                             PartitionCheck.REPARTITION_ALL);
         });
     }
 
     /** Returns a check that compares the keys of an input topic with {@code equals}, because their serde may not sort. */
-    PartitionCheck byObjects(InputKeys keys) {
+    PartitionCheck byObjects(InputKeys keys, Set<String> scope) {
         return sampled(
                 keys,
                 (key, row, origin) ->
-                        add(produced, new Form(keys.topic(), key, origin.keyObject()), PartitionCheck.REPARTITION_ALL));
+                        add(scope, new Form(keys.topic(), key, origin.keyObject()), PartitionCheck.REPARTITION_ALL));
     }
 
     /** Returns a check that the codec of a repartitioning writes equal keys alike, also after it has read them. */
-    PartitionCheck ofRepartitioning(String topic, Codec<?> codec) {
+    PartitionCheck ofRepartitioning(String topic, Codec<?> codec, Set<String> scope) {
         var keys = new InputKeys(topic, codec);
         return sampled(keys, (key, row, origin) -> {
             codec.setHeaders(new RecordHeaders(row.headers()));
             byte[] rewritten = keys.rewritten(origin.keyObject());
             return rewritten == null || Arrays.equals(key, rewritten)
-                    ? add(repartitioned, new Form(topic, key, origin.keyObject()), UNSTABLE_SERDE)
+                    ? add(scope, new Form(topic, key, origin.keyObject()), UNSTABLE_SERDE)
                     : message(
                             InputKeys.text(key) + " before the repartitioning",
                             InputKeys.text(rewritten) + " after it",
@@ -102,10 +105,11 @@ public final class KeyForms {
 
     // One instance proves nothing, because a deserializer may reuse it, or return it for all keys that it cannot read.
     @SuppressWarnings("ReferenceEquality")
-    private synchronized @Nullable String add(Map<Object, Form> forms, Form form, String remedy) {
+    private synchronized @Nullable String add(Set<String> scope, Form form, String remedy) {
         if (form.identity == null) {
             return null;
         }
+        Map<Object, Form> forms = byScope.computeIfAbsent(scope, topics -> new HashMap<>());
         Form known = forms.get(form.identity);
         if (known == null && bytes < MAX_BYTES) {
             forms.put(form.identity, form);
