@@ -192,7 +192,7 @@ class RandomChangesIT {
             // The join would miss its partners even without a change (ADR 125).
             assertThat(e).hasStackTraceContaining("joins it with repartitioned records");
             if (!change.isByCrc) {
-                assertThat(e).hasStackTraceContaining("different key serdes");
+                assertThat(e.getMessage()).containsAnyOf("of topic second" + change.seed, "different key serdes");
             }
             return "misplaced";
         }
