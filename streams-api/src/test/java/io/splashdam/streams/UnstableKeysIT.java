@@ -60,6 +60,46 @@ class UnstableKeysIT {
     }
 
     @Test
+    void orderOfArrivalWarnsOnceAndContinues() throws Exception {
+        write("web eu");
+
+        try (var log = new LogCapture()) {
+            Rig.catchUp(rig.start(
+                    Mode.EMBEDDED,
+                    builder -> count(builder, sets(LinkedHashSet::new, TreeSet::new)),
+                    "processing.order",
+                    "arrival"));
+
+            assertThat(log.text()).containsOnlyOnce("One key has two forms");
+        }
+        assertThat(rig.lines.values("out")).endsWith("2");
+    }
+
+    @Test
+    void keysWhoseHashCodeFailsAreCounted() throws Exception {
+        record Tags(String text) {
+            @Override
+            public int hashCode() {
+                throw new UnsupportedOperationException();
+            }
+        }
+        Serde<Tags> keys = Serdes.serdeFrom(
+                (topic, tags) -> tags.text().getBytes(UTF_8), (topic, bytes) -> new Tags(new String(bytes, UTF_8)));
+        write("web eu");
+
+        Rig.catchUp(rig.start(
+                Mode.EMBEDDED,
+                builder -> builder.stream("tags", Consumed.with(keys, Serdes.String()))
+                        .groupByKey()
+                        .count()
+                        .toStream()
+                        .map((tags, count) -> KeyValue.pair("all", count.toString()))
+                        .to("out")));
+
+        assertThat(rig.lines.values("out")).endsWith("2");
+    }
+
+    @Test
     void equalKeysInTwoOrdersAreFoundInAnInput() throws Exception {
         write("eu web");
 

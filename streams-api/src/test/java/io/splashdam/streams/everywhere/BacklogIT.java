@@ -8,6 +8,7 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.LogCapture;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.TopologyTestDriver;
@@ -27,9 +28,7 @@ import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.processor.api.ContextualProcessor;
 import io.splashdam.streams.processor.api.ProcessorSupplier;
 import io.splashdam.streams.state.KeyValueStore;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -368,16 +367,12 @@ class BacklogIT {
                 .groupByKey()
                 .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofSeconds(1)))
                 .count(Named.as("per-second"));
-        PrintStream err = System.err;
-        ByteArrayOutputStream logged = new ByteArrayOutputStream();
-        System.setErr(new PrintStream(logged, true, StandardCharsets.UTF_8));
 
-        try (KafkaStreams app = start(Place.EMBEDDED)) {
-            await().untilAsserted(() -> assertThat(logged.toString(StandardCharsets.UTF_8))
-                    .contains(", per-second) has dropped records that arrived too late"));
+        try (var log = new LogCapture();
+                KafkaStreams app = start(Place.EMBEDDED)) {
+            await().untilAsserted(() ->
+                    assertThat(log.text()).contains(", per-second) has dropped records that arrived too late"));
             assertThat(app.failure()).isNull();
-        } finally {
-            System.setErr(err);
         }
     }
 

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.splashdam.broker.config.AuthorizerConfig;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KeyValue;
+import io.splashdam.streams.LogCapture;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.everywhere.Shop.Order;
@@ -22,9 +23,6 @@ import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.processor.api.ContextualProcessor;
 import io.splashdam.streams.processor.api.ProcessorContext;
 import io.splashdam.streams.processor.api.Record;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -85,7 +83,6 @@ class SeparateApplicationsIT {
     private final Map<String, KafkaStreams> latest = new HashMap<>();
     private final Set<String> failed = ConcurrentHashMap.newKeySet();
     private final AtomicInteger startedTasks = new AtomicInteger();
-    private final PrintStream err = System.err;
     private String input = "orders";
 
     SeparateApplicationsIT(Place place, @TempDir Path temp) {
@@ -104,7 +101,6 @@ class SeparateApplicationsIT {
 
     @AfterEach
     void closeApplications() {
-        System.setErr(err);
         latest.values().forEach(KafkaStreams::close);
     }
 
@@ -255,13 +251,13 @@ class SeparateApplicationsIT {
     @Tag("soak")
     void readerWithoutTheSettingWarnsOnce() throws Exception {
         assertThat(startWriter().awaitCaughtUp(TIMEOUT)).isTrue();
-        ByteArrayOutputStream logged = new ByteArrayOutputStream();
-        System.setErr(new PrintStream(logged, true, StandardCharsets.UTF_8));
 
-        startCopy(Map.of());
+        try (var log = new LogCapture()) {
+            startCopy(Map.of());
 
-        expectCopies("x");
-        assertThat(logged.toString(StandardCharsets.UTF_8)).containsOnlyOnce("add its id to upstream.applications");
+            expectCopies("x");
+            assertThat(log.text()).containsOnlyOnce("add its id to upstream.applications");
+        }
     }
 
     @Test
