@@ -60,7 +60,7 @@ class UnstableKeysIT {
     }
 
     @Test
-    void orderOfArrivalWarnsOnceAndContinues() throws Exception {
+    void taskWarnsOnceAndContinuesInTheOrderOfArrival() throws Exception {
         write("web eu");
 
         try (var log = new LogCapture()) {

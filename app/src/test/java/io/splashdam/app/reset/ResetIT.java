@@ -280,7 +280,7 @@ class ResetIT {
         // The first command loads Kafka's clients, which is slow on a busy machine.
         await().pollDelay(Duration.ZERO)
                 .atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(ok("reset FILE").out()).contains(message));
+                .until(() -> ok("reset FILE").out().contains(message));
         CommandRun refused = command("reset FILE --execute --timeout-ms 400");
         assertThat(refused.err()).contains(message);
         assertThat(refused.exitCode()).isEqualTo(5);
