@@ -3,5 +3,5 @@
     <target>System.err</target>
     <encoder><pattern>%d{HH:mm:ss.SSS} %-5level %logger{20} - %msg%n</pattern></encoder>
   </appender>
-  <root level="ERROR"><appender-ref ref="STDERR"/></root>
+  <root level="${test.log.level:-ERROR}"><appender-ref ref="STDERR"/></root>
 </configuration>

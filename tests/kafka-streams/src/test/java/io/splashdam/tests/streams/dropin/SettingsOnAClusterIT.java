@@ -3,6 +3,7 @@ package io.splashdam.tests.streams.dropin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -10,10 +11,12 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.utils.Utils;
+import org.example.dropin.dsl.LowerCaseKeys;
 import org.example.dropin.dsl.SettingsOnACluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks the settings whose effect the test driver does not show. */
@@ -56,6 +59,42 @@ class SettingsOnAClusterIT {
                 assertThat(program.output()).contains("changelog: 67000 compact,delete");
             }
         }
+    }
+
+    /** Both libraries restore the row under the producer's key, and look it up under the serde's key. */
+    @ParameterizedTest
+    @CsvSource({"APACHE, all, false, null", "SPLASHDAM, all, true, null", "SPLASHDAM, none, false, one"})
+    void warnsBeforeARestoreFromTheInputLosesARow(Library library, String optimization, boolean warns, String restored)
+            throws Exception {
+        try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
+            Topics topics = new Topics(splashdam.listen(0));
+            topics.create(List.of("orders", "prices", "out"));
+            topics.write(List.of(new ProducerRecord<>("prices", 0, 10L, "K", "one"), record("orders", 20, "first")));
+            try (Program first = lowerCaseKeys(library, topics, optimization)) {
+                assertThat(topics.read("out", 1, first)).as(first.output()).containsExactly("k first for one 20");
+                first.stop();
+                assertThat(first.output().contains("prices writes a key as K, but the application as k"))
+                        .as(first.output())
+                        .isEqualTo(warns);
+            }
+
+            topics.write(List.of(record("orders", 30, "second")));
+            try (Program second = lowerCaseKeys(library, topics, optimization)) {
+                assertThat(topics.read("out", 2, second))
+                        .as(second.output())
+                        .containsExactly("k first for one 20", "k second for " + restored + " 30");
+            }
+        }
+    }
+
+    private Program lowerCaseKeys(Library library, Topics topics, String optimization) throws IOException {
+        return new Program(
+                library.classPath(),
+                temp,
+                "-Dtest.log.level=WARN",
+                LowerCaseKeys.class.getName(),
+                topics.bootstrap(),
+                optimization);
     }
 
     private static ProducerRecord<String, String> record(String topic, long timestampMs, String value) {
