@@ -49,7 +49,12 @@ public record DroppedRecords(String operator, String label, Cause cause, long co
         HANDLER("were skipped by an exception handler", "Set errors.dead.letter.queue.topic.name to keep them"),
 
         /** An exception handler or {@code retry} has written the record as a dead letter. */
-        DEAD_LETTER("became dead letters", "Their headers contain the exceptions");
+        DEAD_LETTER("became dead letters", "Their headers contain the exceptions"),
+/**
+ * Retention or a tool has deleted input before it was read. The count is that of the skipped offsets, which can
+ * include transaction markers and aborted records.
+ */
+DELETED("were deleted before they were read", "To prevent further losses, raise retention.ms and retention.bytes of the topic");
 
         private final String reason;
         private final String remedy;
@@ -72,7 +77,7 @@ public record DroppedRecords(String operator, String label, Cause cause, long co
                 Locale.ROOT,
                 "Operator %s has %s records that %s: %,d so far. The first: %s. %s",
                 label,
-                cause == Cause.SAVED_LATE ? "saved" : "dropped",
+                cause == Cause.SAVED_LATE ? "saved" : cause == Cause.DELETED ? "missed" : "dropped",
                 cause.reason,
                 count,
                 firstExample,

@@ -1,5 +1,8 @@
 package io.splashdam.streams;
 
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.changes.StoreDefinitions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -334,7 +337,7 @@ class ChangedTopologyIT {
         run(1, builder -> builder.stream("in").foreach((key, value) -> results.put("seen", value)));
         run(1, builder -> builder.stream("in").foreach((key, value) -> results.put("seen", value)));
 
-        assertThat(rig.client.partitionCount("app-store-definitions")).isNegative();
+        assertThat(StoreDefinitions.read(Embedded.on(rig.splashdam).unwrap(LogClient.class), "app")).isEmpty();
     }
 
     @Test

@@ -264,7 +264,7 @@ class WordCountAppIT {
                             .join())
                     .isEqualTo(Map.of(
                             new TopicPartition("lines", 0), 1L,
-                            new TopicPartition("others", 0), 1L));
+                            new TopicPartition("lines", 1), 0L, new TopicPartition("lines", 2), 0L, new TopicPartition("others", 0), 1L));
         }
     }
 

@@ -67,9 +67,8 @@ final class Changelogs implements AutoCloseable {
                     values.remove(FormatVersion.KEY),
                     message -> new CommandFailure(ExitCode.FAILED, message, ""));
             values.forEach((store, definition) -> stores.put(store, StoreDefinition.parse(definition)));
-            stores.remove(StoreDefinitions.EXCHANGE);
-            stores.remove(StoreDefinitions.OUTLINE);
-            stores.keySet().removeIf(key -> key.startsWith(StoreDefinitions.SCHEMA));
+            // These entries are not stores.
+stores.keySet().removeIf(key -> key.startsWith("@"));
             return stores;
         }
         for (String topic : topics) {

@@ -1,5 +1,7 @@
 package io.splashdam.app.run;
 
+import io.splashdam.broker.console.ConnectorReport;
+import io.splashdam.connect.runtime.ConnectorStatus;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Table;
@@ -42,8 +44,11 @@ record RunSummary(List<KafkaStreams> apps) {
         }
     }
 
-    /** @throws CommandFailure if an operator has dropped more than {@code late.records.max.percent} of its records */
-    void expectFewLateRecords() {
+    /**
+     * @throws CommandFailure if input was deleted before it was read, or an operator has dropped more than {@code
+     *     late.records.max.percent} of its records
+     */
+void expectComplete(List<ConnectorStatus> connectors) {
         List<String> losses = new ArrayList<>();
         for (KafkaStreams app : apps) {
             totals(app)
@@ -51,7 +56,9 @@ record RunSummary(List<KafkaStreams> apps) {
                             .context()
                             .lateLoss(node, sums.records())
                             .ifPresent(text -> losses.add(id(app) + ": " + text)));
-        }
+app.droppedRecords().stream().filter(each -> each.cause() == Cause.DELETED).forEach(each -> losses.add(id(app) + ": " + each));
+}
+connectors.stream().filter(each -> each.missed() > 0).forEach(each -> losses.add(each.name() + ": " + ConnectorReport.describeMissed(each.missed())));
         if (!losses.isEmpty()) {
             throw new CommandFailure(ExitCode.FAILED, "the results are incomplete. " + String.join(".\n", losses), "");
         }

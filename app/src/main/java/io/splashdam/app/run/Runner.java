@@ -220,7 +220,9 @@ final class Runner {
         summary.print(out);
         printDropped(pipeline.apps());
         print(progress.summary(pipeline.connectors().status(), System.nanoTime()));
-        summary.expectFewLateRecords();
+        if (isEnding) {
+summary.expectComplete(pipeline.connectors().status());
+}
     }
 
     private static void start(PipelineInstance pipeline, PipelineParts parts) {

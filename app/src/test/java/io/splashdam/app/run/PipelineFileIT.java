@@ -1,5 +1,9 @@
 package io.splashdam.app.run;
 
+import org.apache.kafka.common.serialization.Serdes;
+import io.splashdam.streams.embedded.TopicWriter;
+import io.splashdam.broker.TimeLapse;
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.app.CommandRun;
@@ -81,7 +85,39 @@ class PipelineFileIT {
                 .contains("49 of 50", "within 30 days", "grace period of 90 days", "snapshot", "--backfill");
     }
 
-    @Test
+    @ParameterizedTest
+@ValueSource(strings = {"raw", "result"})
+void runFailsOnceIfRetentionHasDeletedUnreadInput(String topic) throws IOException {
+TestPipelines.append(temp, List.of());
+succeed("a>copy:raw:result");
+writeAndWaitAMonth(topic);
+
+CommandRun run = run("a>copy:raw:result");
+
+assertThat(run.exitCode()).isEqualTo(1);
+assertThat(run.err()).contains("incomplete", "deleted before they were read", "retention.ms");
+succeed("a>copy:raw:result");
+}
+
+@Test
+void longerRetentionKeepsUnreadInput() throws IOException {
+TestPipelines.append(temp, List.of());
+succeed("a>copy:raw:result topic.raw.retention.ms=60d");
+writeAndWaitAMonth("raw");
+
+succeed("a>copy:raw:result");
+
+assertThat(TestPipelines.results(temp)).containsExactly(TestPipelines.json("k", 0, 1));
+}
+
+private void writeAndWaitAMonth(String topic) throws IOException {
+try (Splashdam splashdam = Splashdam.open(temp.resolve("data")); var writer = TopicWriter.of(splashdam, topic, Serdes.String(), Serdes.String())) {
+writer.write("k", TestPipelines.json("k", 0, 1), System.currentTimeMillis());
+}
+TimeLapse.pass(temp.resolve("data"), Duration.ofDays(30));
+}
+
+@Test
     void settingAllowsMoreLateRecords() throws IOException {
         appendSnapshot();
 

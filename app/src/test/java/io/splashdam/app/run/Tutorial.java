@@ -1,5 +1,6 @@
 package io.splashdam.app.run;
 
+import java.util.function.Predicate;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -39,7 +40,7 @@ public final class Tutorial {
     private static final Path PAGE = ROOT.resolve("docs/tutorial.md");
 
     private final Path project;
-    private final List<String> reports = Files.readAllLines(STARTER.resolve("input/reports.csv"));
+    private final List<String> reports = new ArrayList<>(Files.readAllLines(STARTER.resolve("input/reports.csv")));
     private int writtenLines;
 
     public Tutorial(Path project) throws IOException, SQLException {
@@ -120,8 +121,12 @@ public final class Tutorial {
 
     /** Runs a command that is on the page, and returns its output. */
     String run(String command, int exitCode) throws IOException, InterruptedException {
-        Process process = start(command);
-        try {
+        return awaitExit(start(command), exitCode);
+}
+
+/** Waits for a command, and returns its output. */
+String awaitExit(Process process, int exitCode) throws IOException, InterruptedException {
+try {
             assertThat(process.waitFor(90, TimeUnit.SECONDS)).as(output()).isTrue();
         } finally {
             process.destroyForcibly();
@@ -145,7 +150,19 @@ public final class Tutorial {
         writtenLines = line;
     }
 
-    /** Compares the tables with a calculation from the lines that have been written. */
+    /** Appends the starter's reports of some networks again, with later times. All lines must have been written. */
+void repeatReports(Duration later, Predicate<String> isActive) throws IOException {
+for (String line : List.copyOf(reports.subList(1, LINES))) {
+String[] fields = line.split(",", -1);
+fields[1] = Instant.parse(fields[1]).plus(later).toString();
+if (isActive.test(fields[3])) {
+reports.add(String.join(",", fields));
+}
+}
+writeReportsUpTo(reports.size());
+}
+
+/** Compares the tables with a calculation from the lines that have been written. */
     public void expectSums(Duration window) throws SQLException {
         Map<String, DoubleSummaryStatistics> periods = new HashMap<>();
         Map<String, Integer> totals = new HashMap<>();

@@ -1,5 +1,9 @@
 package io.splashdam.connect.runtime;
 
+import io.splashdam.connect.SourceOutput;
+import java.util.Objects;
+import java.util.HashMap;
+import java.util.Map;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.connect.RetriableFailure;
 import io.splashdam.streams.engine.log.CommitFailure;
@@ -49,7 +53,9 @@ abstract class ConnectorTask implements Runnable {
     final LongAdder records = new LongAdder();
     final LongAdder rejected = new LongAdder();
     private final LongAdder retries = new LongAdder();
-    private final Backoff backoff;
+    private final LongAdder missed = new LongAdder();
+private final Map<String, Long> missedTo = new HashMap<>();
+private final Backoff backoff;
     private final Thread thread;
     private volatile TargetState targetState = TargetState.RUN;
     private volatile boolean isRestartRequested;
@@ -109,7 +115,15 @@ abstract class ConnectorTask implements Runnable {
         error = null;
     }
 
-    final boolean shouldRun() {
+    /** Implements {@link SourceOutput#missed}, also for sinks. After a retry, a connector finds the same range again. */
+public final void missed(String partition, long fromOffset, long toOffset) {
+if (fromOffset < toOffset && !Objects.equals(missedTo.put(partition, toOffset), toOffset)) {
+missed.add(toOffset - fromOffset);
+log.warn("Connector {}: the offsets {} to {} of {} were deleted before they could be copied", name, fromOffset, toOffset - 1, partition);
+}
+}
+
+final boolean shouldRun() {
         return targetState == TargetState.RUN && !isRestartRequested;
     }
 
@@ -171,7 +185,7 @@ abstract class ConnectorTask implements Runnable {
     }
 
     final ConnectorStatus status() {
-        return new ConnectorStatus(name, isSource(), state, records.sum(), rejected.sum(), retries.sum(), error);
+        return new ConnectorStatus(name, isSource(), state, records.sum(), rejected.sum(), retries.sum(), missed.sum(), error);
     }
 
     // ---------------------------------------------------------------- the thread

@@ -1,5 +1,6 @@
 package io.splashdam.connect.runtime;
 
+import io.splashdam.streams.engine.commit.OffsetRenewal;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
@@ -94,7 +95,12 @@ final class SinkProgress {
         written.putAll(nextOffsets);
     }
 
-    private void commit(
+    /** Commits the offsets of all partitions. Must not be called between {@link #announce} and its commit. */
+void renew(OffsetRenewal renewal, OutputTransaction transaction, long nowMs) {
+commit(renewal.renew(written, logClient, nowMs), transaction);
+}
+
+private void commit(
             Map<TopicPartition, Long> offsets, Map<TopicPartition, Long> limits, OutputTransaction transaction) {
         Map<TopicPartition, String> metadata = new HashMap<>();
         stamps.metadata(offsets).forEach((partition, text) -> {

@@ -1,5 +1,9 @@
 package io.splashdam.connect.runtime;
 
+import io.splashdam.streams.engine.commit.OffsetRenewal;
+import io.splashdam.streams.engine.log.OutOfRangePolicy;
+import io.splashdam.streams.engine.log.KnownPartitions;
+import java.util.Set;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.RejectedRecords;
 import io.splashdam.connect.RetriableFailure;
@@ -42,7 +46,8 @@ final class SinkTask extends ConnectorTask {
     /** The time between two checks for new partitions. */
     private static final long CHECK_INTERVAL_MS = 2_000;
 
-    private final String group;
+    private final String applicationId;
+private final String group;
     private final List<String> topics;
     private final SinkConnector connector;
     private final String system;
@@ -58,7 +63,8 @@ final class SinkTask extends ConnectorTask {
     private List<TopicPartition> partitions = List.of();
     private @Nullable SinkProgress progress;
     private Map<String, String> topicIds = Map.of();
-    private long nextCheckMs;
+    private @Nullable OffsetRenewal renewal;
+private long nextCheckMs;
     private long pendingBytes;
     private long firstPendingMs;
     private volatile boolean isComplete = true;
@@ -75,7 +81,8 @@ final class SinkTask extends ConnectorTask {
             InstantSource clock,
             RandomGenerator random) {
         super(name, settings, clock, random);
-        this.group = applicationId + "-" + name;
+        this.applicationId = applicationId;
+this.group = applicationId + "-" + name;
         this.topics = List.copyOf(topics);
         this.connector = connector;
         this.system = connector.system();
@@ -144,22 +151,30 @@ final class SinkTask extends ConnectorTask {
         Map<TopicPartition, Long> positions = openedSink.positions();
         RecordSource source = logClient.source(ProcessingGuarantee.EXACTLY_ONCE);
         recordSource = source;
-        for (TopicPartition partition : partitions) {
-            long start = checked.start(partition, positions);
+        source.setOutOfRangePolicy(OutOfRangePolicy.skippingDeleted(logClient, (partition, from, to) -> missed(partition.toString(), from, to)));
+var knownPartitions = new KnownPartitions(logClient, group, SourceOffsets.topicOf(applicationId));
+for (TopicPartition partition : partitions) {
+long start = checked.start(partition, positions);
+long reached = Math.max(positions.getOrDefault(partition, -1L), committed.getOrDefault(partition, -1L));
+if (reached >= 0) {
+missed(partition.toString(), reached, start);
+} else if (!openedSink.storesPositions()) {
+knownPartitions.expectNew(partition, "To write all records again, use another connector name");
+}
             source.assign(partition, start);
             lags.advance(partition, start, InputLags.UNKNOWN_TIME);
-            Long known = positions.get(partition);
-            if (known != null && known > committed.getOrDefault(partition, -1L)) {
-                // The process was killed after the target had committed, but before the group had: commit the target's
-                // offset to the group.
-                firstPendingMs = clock.millis();
-                nextOffsets.put(partition, known);
-            }
+            
         }
         // The source notices only those topics that are created again after their assignment.
         if (!topicIds().equals(topicIds)) {
             throw new RetriableFailure("one of the topics " + topics + " was deleted while " + name + " started", null);
         }
+// This also commits what the target has stored shortly before a crash.
+renewal = new OffsetRenewal(opened.offsetRenewalMs());
+checked.renew(renewal, opened, clock.millis());
+if (!openedSink.storesPositions()) {
+knownPartitions.onCommitted(Set.copyOf(partitions), clock.millis());
+}
     }
 
     private Map<String, String> topicIds() {
@@ -205,7 +220,10 @@ final class SinkTask extends ConnectorTask {
         if (isComplete) {
             isCompletionRequested = false;
         }
-        if (nextOffsets.isEmpty() && clock.millis() >= nextCheckMs) {
+        if (open(renewal).isDue(clock.millis())) {
+open(progress).renew(open(renewal), open(transaction), clock.millis());
+}
+if (nextOffsets.isEmpty() && clock.millis() >= nextCheckMs) {
             openAgainIfGrown();
         }
         // The poll has already waited, so the caller need not.

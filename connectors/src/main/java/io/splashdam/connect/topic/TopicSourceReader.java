@@ -1,5 +1,9 @@
 package io.splashdam.connect.topic;
 
+import io.splashdam.streams.engine.log.OutOfRangePolicy;
+import java.util.function.Consumer;
+import java.util.ArrayList;
+import java.util.List;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.RetriableFailure;
 import io.splashdam.connect.Source;
@@ -43,7 +47,8 @@ final class TopicSourceReader implements Source {
     /** Source offsets to commit with the next records. */
     private final Map<String, @Nullable String> changes = new HashMap<>();
 
-    private int partitions;
+    private final List<Consumer<SourceOutput>> unreported = new ArrayList<>();
+private int partitions;
     private long nextCheckMs;
 
     TopicSourceReader(
@@ -64,6 +69,7 @@ final class TopicSourceReader implements Source {
             changes.put(topic, topicId);
         }
         this.source = logClient.source(ProcessingGuarantee.EXACTLY_ONCE);
+source.setOutOfRangePolicy(OutOfRangePolicy.skippingDeleted(logClient, this::onDeleted));
         try {
             assign(partitions, isSame ? committed : Map.of());
         } catch (IOException | RuntimeException e) {
@@ -77,21 +83,14 @@ final class TopicSourceReader implements Source {
             TopicPartition partition = new TopicPartition(topic, partitions);
             String offset = committed.get(partition.toString());
             long beginning = logClient.beginningOffset(partition);
-            source.assign(
-                    partition,
-                    offset == null ? beginning : startOffset(partition, parse(partition, offset), beginning));
+            long start = offset == null ? beginning : startOffset(partition, parse(partition, offset), beginning);
+source.assign(partition, start);
+// A quiet partition needs an offset too, so that a later run notices deleted records.
+changes.put(partition.toString(), Long.toString(start));
         }
     }
 
     private long startOffset(TopicPartition partition, long copied, long beginning) throws IOException {
-        if (copied < beginning) {
-            log.warn(
-                    "{} now begins at offset {}: the records from offset {} on were deleted before they could be"
-                            + " copied",
-                    partition,
-                    beginning,
-                    copied);
-        }
         long end = logClient.endOffset(partition);
         if (copied > end) {
             throw new RetriableFailure(
@@ -99,10 +98,17 @@ final class TopicSourceReader implements Source {
                             + "; if the partition has lost records, copy the topic again with a new connector name",
                     null);
         }
-        return Math.max(copied, beginning);
+        onDeleted(partition, copied, beginning);
+return Math.max(copied, beginning);
     }
 
-    private static long parse(TopicPartition partition, String offset) throws IOException {
+    private void onDeleted(TopicPartition partition, long fromOffset, long toOffset) {
+if (fromOffset < toOffset) {
+unreported.add(output -> output.missed(partition.toString(), fromOffset, toOffset));
+}
+}
+
+private static long parse(TopicPartition partition, String offset) throws IOException {
         try {
             return Long.parseLong(offset);
         } catch (NumberFormatException e) {
@@ -138,6 +144,8 @@ final class TopicSourceReader implements Source {
                 left -= batch.bytes();
                 batch = left > 0 ? source.poll(0) : null;
             }
+unreported.forEach(each -> each.accept(output));
+unreported.clear();
         } catch (LogAccessFailure e) {
             throw toRetriable(e);
         }

@@ -1,5 +1,6 @@
 package io.splashdam.console.streams;
 
+import io.splashdam.broker.console.ConnectorReport;
 import io.splashdam.broker.console.InstanceReport;
 import io.splashdam.console.snapshot.ApplicationState;
 import io.splashdam.console.snapshot.Snapshot;
@@ -15,7 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds applications that have failed, are stuck, drop late records, wait for an input, or cannot keep up. Pure. */
+/** Finds applications that have failed, are stuck, lose records, wait for an input, or cannot keep up. Pure. */
 public record ApplicationCheck(History history) implements Check {
     private static final long MIN_LAG_MS = 2_000;
 
@@ -47,6 +48,7 @@ public record ApplicationCheck(History history) implements Check {
             cause.ifPresent(found::add);
             waiting.ifPresent(found::add);
             lateLoss(application).ifPresent(found::add);
+deletedInput(application).ifPresent(found::add);
             if (cause.isEmpty()) {
                 failingCalls(application).ifPresent(found::add);
             }
@@ -88,7 +90,13 @@ public record ApplicationCheck(History history) implements Check {
                 .map(text -> Finding.bad(Subject.ofApplication(application.id()), "records.late", text + "."));
     }
 
-    /** Names a task of the first sub-topology that waits, because later ones often wait for that task. */
+    private static Optional<Finding> deletedInput(ApplicationState application) {
+long offsets = application.reports().flatMap(report -> report.operators().values().stream())
+.mapToLong(operator -> operator.dropped().getOrDefault("deleted", 0L)).sum();
+return offsets == 0 ? Optional.empty() : Optional.of(Finding.bad(Subject.ofApplication(application.id()), "records.deleted", ConnectorReport.describeMissed(offsets) + "."));
+}
+
+/** Names a task of the first sub-topology that waits, because later ones often wait for that task. */
     private static Optional<Finding> waiting(long nowMs, ApplicationState application) {
         List<InstanceReport.Task> tasks = application
                 .reports()

@@ -137,7 +137,7 @@ public final class Broker implements AutoCloseable {
 
         clusterClient = startup.createClusterClient(loaded, this::image);
         client = startup.createClient(this::image, ring, topics, coordinators, security, clusterClient);
-        startup.startLogCleaner(storage, monitoring);
+        startup.startLogCleaner(storage, groups().admin()::lowestPermanentOffset, monitoring);
         maintenance = startup.startMaintenance(storage);
         startup.compareClocks(loaded, this::image, maintenance, monitoring);
         startup.startScrubber(directory, monitoring);

@@ -367,7 +367,7 @@ final class BrokerStartup {
                 images, partitions, ring, topics, security::readersOf, offsets, producers, clusterClient);
     }
 
-    void startLogCleaner(LocalStorage storage, BrokerMonitoring monitoring) {
+    void startLogCleaner(LocalStorage storage, LogCleanerThread.Readers readers, BrokerMonitoring monitoring) {
         if (!initial.cleaning().isEnabled()) {
             return;
         }
@@ -376,7 +376,7 @@ final class BrokerStartup {
                 partitions,
                 storage.ring(),
                 expiryClock,
-                config.current().cleaning()));
+                readers, config.current().cleaning()));
         config.addListener(changed -> cleaner.reconfigure(changed.cleaning()));
         cleaner.start();
         monitoring.metrics().add(new CleanerMetrics(cleaner::isAlive, cleaner::uncleanablePartitions));

@@ -70,7 +70,8 @@ public sealed interface RestorePlan {
                     "the changelog ends at offset " + endOffset + ", before the store's position " + position
                             + ", so it has lost records that the store contains");
         }
-        if (position < endOffset && ageMs >= deleteRetentionMs) {
+        // The last offset, usually a transaction marker, is in the active segment and so has not been compacted.
+if (position < endOffset - 1 && ageMs >= deleteRetentionMs) {
             return new Full(
                     beginningOffset,
                     endOffset,

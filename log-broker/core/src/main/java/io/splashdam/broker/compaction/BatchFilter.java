@@ -1,5 +1,6 @@
 package io.splashdam.broker.compaction;
 
+import io.splashdam.broker.record.EndTransactionMarker;
 import io.splashdam.broker.producer.LastRecord;
 import io.splashdam.broker.record.BatchRewriter;
 import io.splashdam.broker.record.BatchView;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <li>The newest record of each key is kept.
  * <li>Tombstones are kept until the delete horizon of their batch, which the first cleaning sets (KIP-534). The same
  * applies to transaction markers whose transaction has no records left. Unlike in Kafka, {@link Expiry} can keep both
- * for longer.
+ * for longer, and can remove commit markers earlier.
  * <li>The last batch of each producer and the last batch of the cleaned part are kept, if necessary without records.
  * </ul>
  *
@@ -110,24 +111,31 @@ public final class BatchFilter {
         if (!endsNothing && batch.count() > 0) {
             return BatchRetention.KEEP;
         }
-        if (!batch.hasDeleteHorizon() && batch.count() > 0) {
+        boolean isObsolete = isReplicatedCommit(batch);
+if (!isObsolete && !batch.hasDeleteHorizon() && batch.count() > 0) {
             return rewriteAll(batch);
         }
         // Unlike Kafka, the marker is kept in the batch, because recovery needs it to restore the producer's epoch.
         boolean isNeeded = isLastOfProducer(batch) || batch.nextOffset() == end;
-        if (isNeeded || !hasExpired(batch)) {
+        if (isNeeded || !(isObsolete || hasExpired(batch))) {
             return BatchRetention.KEEP;
         }
         expiredTo = batch.nextOffset();
         return BatchRetention.DROP;
     }
 
-    private BatchRetention decideRecords(BatchView batch) {
+    /** Consumers need only the markers of aborted transactions, so a commit marker is kept only for other replicas. */
+private boolean isReplicatedCommit(BatchView batch) {
+EndTransactionMarker marker = EndTransactionMarker.of(batch);
+return marker != null && marker.isCommit() && expiry.isFullyReplicated() && batch.nextOffset() <= expiry.keptFrom();
+}
+
+private BatchRetention decideRecords(BatchView batch) {
         open.add(batch);
         if (batch.count() == 0 || aborted.isAborted(batch)) {
             return dropOrEmpty(batch);
         }
-        boolean keepsTombstones = !batch.hasDeleteHorizon() || !hasExpired(batch);
+        boolean keepsTombstones = !batch.hasDeleteHorizon() || !hasExpired(batch) || batch.nextOffset() > expiry.unreadFrom();
         int kept = 0;
         boolean hasTombstone = false;
         survivors.clear();

@@ -1,5 +1,6 @@
 package io.splashdam.broker.console;
 
+import java.util.Locale;
 import java.util.List;
 
 /**
@@ -9,6 +10,7 @@ import java.util.List;
  * @param system the file, table or address on the other side, without secrets
  * @param topics what a source writes or a sink reads
  * @param group the group with the offsets of a sink, or empty
+ * @param missed the offsets of its input that were deleted before it read them
  * @param position how far a source is, for people
  * @param error the latest failure while it retries or after it has failed, or empty
  */
@@ -25,7 +27,13 @@ public record ConnectorReport(
         long timeMs,
         long records,
         long rejected,
-        long retries,
+        long retries, long missed,
         String position,
         List<InstanceReport.Input> inputs,
-        String error) {}
+        String error) {
+/** Describes input that a connector or an application has missed, without a final period. */
+public static String describeMissed(long offsets) {
+return String.format(Locale.ROOT, "Up to %,d records were deleted before they were read; the log names their offsets."
++ " To prevent further losses, raise retention.ms and retention.bytes of the topic", offsets);
+}
+}

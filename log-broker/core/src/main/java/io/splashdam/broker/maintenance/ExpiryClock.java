@@ -1,5 +1,6 @@
 package io.splashdam.broker.maintenance;
 
+import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.compaction.Expiry;
 import io.splashdam.broker.coordinator.ClockReading;
 import io.splashdam.broker.observe.EventLine;
@@ -83,9 +84,9 @@ public final class ExpiryClock implements MetricSource {
     }
 
     /** Returns the rule for a cleaning that starts now. */
-    public Expiry expiry(long keptFrom) {
+    public Expiry expiry(Partition partition, long unreadFrom) {
         ClockReading now = read();
-        return new Expiry(now.earliestWallMs(), now.wallMs(), keptFrom);
+        return new Expiry(now.earliestWallMs(), now.wallMs(), partition.deletionsKeptFrom(), unreadFrom, partition.isFullyReplicated());
     }
 
     /** Accepts small corrections of the wall clock, and reports large ones. Called periodically. */

@@ -1,5 +1,6 @@
 package io.splashdam.broker.maintenance;
 
+import java.util.concurrent.CompletionStage;
 import io.splashdam.broker.compaction.CleanablePart;
 import io.splashdam.broker.compaction.Expiry;
 import io.splashdam.broker.config.CleaningConfig;
@@ -53,7 +54,8 @@ public final class LogCleanerThread implements Supervised, AutoCloseable {
     private final Partitions partitions;
     private final Ring ring;
     private final ExpiryClock clock;
-    private final CleanerThrottle throttle;
+    private final Readers readers;
+private final CleanerThrottle throttle;
     private volatile CleaningConfig config;
     private final Progress progress = new Progress(Trait.LONG_STEPS, Trait.NOT_NEEDED_TO_FOLLOW);
     private final Thread thread = progress.newThread("splashdam-cleaner", true, this::run);
@@ -65,8 +67,15 @@ public final class LogCleanerThread implements Supervised, AutoCloseable {
 
     private record Candidate(Partition partition, CleanablePart part) {}
 
+/** Finds the offset from which an application still has to read a partition. */
+public interface Readers {
+/** Completes with {@link Long#MAX_VALUE} if no application reads the partition. */
+CompletionStage<Long> unreadFrom(String topic, int partition);
+}
+
     public LogCleanerThread(
-            LogDirectory directory, Partitions partitions, Ring ring, ExpiryClock clock, CleaningConfig config) {
+            LogDirectory directory, Partitions partitions, Ring ring, ExpiryClock clock, Readers readers, CleaningConfig config) {
+this.readers = readers;
         this.directory = directory;
         this.partitions = partitions;
         this.ring = ring;
@@ -110,7 +119,8 @@ public final class LogCleanerThread implements Supervised, AutoCloseable {
     }
 
     private void run() {
-        while (awaitNextRound()) {
+        // The first round comes early, because a process that runs for seconds each day must compact its logs too.
+for (long pauseMs = config.backoffMs() / 10; awaitNextRound(pauseMs); pauseMs = config.backoffMs()) {
             try {
                 while (cleanDirtiest()) {
                     // Repeat until no log is dirty enough.
@@ -122,11 +132,11 @@ public final class LogCleanerThread implements Supervised, AutoCloseable {
         }
     }
 
-    private synchronized boolean awaitNextRound() {
+    private synchronized boolean awaitNextRound(long pauseMs) {
         try {
             if (!isClosed) {
                 Progress.idle();
-                wait(Math.max(1, config.backoffMs()));
+                wait(Math.max(1, pauseMs));
                 Progress.advance();
             }
         } catch (InterruptedException e) {
@@ -184,12 +194,13 @@ public final class LogCleanerThread implements Supervised, AutoCloseable {
 
     private boolean clean(Candidate candidate) {
         Partition partition = candidate.partition();
-        CleaningSnapshot view = snapshotOf(partition);
+        long unreadFrom = readers.unreadFrom(partition.topic(), partition.number()).toCompletableFuture().completeOnTimeout(0L, VIEW_TIMEOUT_MS, TimeUnit.MILLISECONDS).join();
+CleaningSnapshot view = snapshotOf(partition);
         if (view == null || !awaitCommit(partition, view)) {
             return false;
         }
         long startNs = System.nanoTime();
-        Expiry expiry = clock.expiry(partition.deletionsKeptFrom());
+        Expiry expiry = clock.expiry(partition, unreadFrom);
         if (expiry.keptFrom() < partition.log().cleanedTo()) {
             errors.warn(EventLine.of("compaction.limited")
                     .with("partition", partition)

@@ -49,6 +49,7 @@ public final class Partition {
     private final @Nullable Leadership leadership;
     private volatile @Nullable ReplicationThrottle throttle;
     private volatile boolean isInSync;
+private volatile boolean areAllInSync;
 
     private volatile boolean wasRead;
     private volatile boolean wasCompared;
@@ -121,10 +122,12 @@ public final class Partition {
      * Applies the metadata of a cluster that may change within a leader epoch.
      *
      * @param isInSync whether this replica is in the ISR
+     * @param areAllInSync whether all assigned replicas are in the ISR
      * @param throttle the broker's throttle for this role, or null if the topic does not list this replica (KIP-73)
      */
-    public void update(boolean isInSync, @Nullable ReplicationThrottle throttle) {
+    public void update(boolean isInSync, boolean areAllInSync, @Nullable ReplicationThrottle throttle) {
         this.isInSync = isInSync;
+this.areAllInSync = areAllInSync;
         this.throttle = throttle;
     }
 
@@ -162,7 +165,12 @@ public final class Partition {
         return Math.min(log.cleanedTo(), leadership == null ? Long.MAX_VALUE : leadership.lowestFetchOffset());
     }
 
-    /** Returns the high watermark together with its last stable offset. */
+    /** Returns whether all replicas are in sync, which always holds on a single node. */
+public boolean isFullyReplicated() {
+return !isReplicated || areAllInSync;
+}
+
+/** Returns the high watermark together with its last stable offset. */
     public Watermarks.Committed committed() {
         return watermarks.committed();
     }

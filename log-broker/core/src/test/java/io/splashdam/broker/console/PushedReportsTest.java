@@ -69,7 +69,7 @@ class PushedReportsTest {
                     2,
                     3,
                     4,
-                    "line 5",
+                    5, "line 5",
                     List.of(),
                     "error")));
 
@@ -80,6 +80,6 @@ class PushedReportsTest {
 
     @Test
     void anotherEncodingRequiresAnotherTag() {
-        assertThat(PushedReports.TAG + " " + REPORTS.encode().hashCode()).isEqualTo("reports6 1528118706");
+        assertThat(PushedReports.TAG + " " + REPORTS.encode().hashCode()).isEqualTo("reports7 -1462008720");
     }
 }

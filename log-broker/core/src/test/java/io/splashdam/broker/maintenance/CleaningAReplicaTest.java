@@ -1,5 +1,6 @@
 package io.splashdam.broker.maintenance;
 
+import java.util.concurrent.CompletableFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.config.BrokerConfig;
@@ -31,6 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CleaningAReplicaTest {
+private static final LogCleanerThread.Readers NO_READERS = (topic, partition) -> CompletableFuture.completedFuture(Long.MAX_VALUE);
+
     private final InstantSource clock = InstantSource.system();
 
     @Test
@@ -52,7 +55,7 @@ class CleaningAReplicaTest {
             partitions.put(follower);
             Ring ring = InlineRing.immediate(directory, RingLimits.of(64, 1 << 20), clock);
             var cleaner = new LogCleanerThread(
-                    directory, partitions, ring, new ExpiryClock(clock, clock::millis, true), config.cleaning());
+                    directory, partitions, ring, new ExpiryClock(clock, clock::millis, true), NO_READERS, config.cleaning());
             assertThat(cleaner.cleanDirtiest()).isFalse();
 
             follower.followHighWatermark(10);
@@ -80,7 +83,7 @@ class CleaningAReplicaTest {
         Ring ring = InlineRing.immediate(node.directory, RingLimits.of(64, 1 << 20), clock);
         var expiry = new ExpiryClock(clock, clock::millis, true);
 
-        new LogCleanerThread(node.directory, partitions, ring, expiry, config.cleaning()).cleanDirtiest();
+        new LogCleanerThread(node.directory, partitions, ring, expiry, NO_READERS, config.cleaning()).cleanDirtiest();
 
         assertThat(node.log.damage().isDamaged()).isTrue();
     }

@@ -98,7 +98,7 @@ public final class SimulatedReplication {
     }
 
     public Expiry expiryOf(Partition partition) {
-        return clock.expiry(partition.deletionsKeptFrom());
+        return clock.expiry(partition, Long.MAX_VALUE);
     }
 
     /** Does the work of the maintenance thread. */

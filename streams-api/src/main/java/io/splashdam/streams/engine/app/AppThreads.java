@@ -1,5 +1,8 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.streams.engine.topology.SubTopology;
+import java.util.stream.Collectors;
+import java.util.function.BooleanSupplier;
 import io.splashdam.state.StoreType;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.changes.ChangeCheck;
@@ -405,8 +408,8 @@ public final class AppThreads {
         threads.forEach(thread -> thread.pause(isPaused));
     }
 
-    /** Starts to flush the stores periodically. Only the first call has an effect. */
-    void startFlushes() {
+    /** Starts to flush the stores periodically, and to delete unused ones. Only the first call has an effect. */
+    void startFlushes(BooleanSupplier isRunning) {
         if (storeFlushes != null) {
             return;
         }
@@ -416,7 +419,11 @@ public final class AppThreads {
         if (all != null) {
             flushes.alsoFlush(all);
         }
-        storeFlushes = flushes;
+        // Only the members of a group lock their tasks. During a rebalance, any task may come back.
+Set<Integer> unlocked = Stream.concat(topology.globals().stream(), members == null ? topology.subTopologies().stream() : Stream.empty())
+.map(SubTopology::id).collect(Collectors.toSet());
+flushes.alsoDeleteUnused(Objects.requireNonNull(directory), task -> unlocked.contains(task.subtopology()) || !isRunning.getAsBoolean(), config.number("state.cleanup.delay.ms"));
+storeFlushes = flushes;
     }
 
     /** Signals all threads to commit and stop. Thread-safe. */

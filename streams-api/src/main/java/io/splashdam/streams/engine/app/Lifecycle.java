@@ -318,7 +318,7 @@ public final class Lifecycle {
     private synchronized void onRunning() {
         starting--;
         if (starting == 0 && state() == State.REBALANCING && failure == null) {
-            started().startFlushes();
+            started().startFlushes(() -> state() == State.RUNNING);
             hasRun = true;
             moveTo(State.RUNNING);
         }

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.changes;
 
+import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.log.KnownPartitions;
 import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
@@ -29,7 +31,7 @@ public final class StoreDefinitions {
 
     /** Returns the name of the topic. */
     public static String topic(String applicationId) {
-        return applicationId + "-store-definitions";
+        return EngineConfig.definitionsTopic(applicationId);
     }
 
     /** Returns the definitions. The topic must exist. */
@@ -37,27 +39,12 @@ public final class StoreDefinitions {
         Map<String, StoreDefinition> definitions = new TreeMap<>();
         CompactedTopic.read(logClient, topic(applicationId))
                 .forEach((store, text) -> definitions.put(store, StoreDefinition.parse(text)));
-        return definitions;
+        definitions.keySet().removeIf(key -> key.startsWith(KnownPartitions.PREFIX));
+return definitions;
     }
 
     /** Writes some definitions. An empty one is deleted. */
     static void write(LogClient logClient, String applicationId, Map<String, StoreDefinition> changed, long nowMs) {
-        logClient.createTopicIfAbsent(topic(applicationId), 1, Map.of("cleanup.policy", "compact"));
-        // A transaction would fence other instances that start at the same time. They write the same records.
-        try (OutputTransaction writer =
-                logClient.transaction(applicationId, "definitions", ProcessingGuarantee.AT_LEAST_ONCE)) {
-            Outputs.TopicOutput output = writer.topic(topic(applicationId));
-            Row row = Row.reusable();
-            changed.forEach((store, definition) -> {
-                row.key().wrapBytes(store.getBytes(StandardCharsets.UTF_8));
-                row.value()
-                        .wrapBytes(
-                                definition.fields().isEmpty()
-                                        ? null
-                                        : definition.toString().getBytes(StandardCharsets.UTF_8));
-                output.append(0, row.reuse(nowMs, List.of(), null));
-            });
-            writer.commit();
-        }
-    }
+        CompactedTopic.write(logClient, applicationId, topic(applicationId), changed, nowMs);
+}
 }

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.kafka;
 
+import org.apache.kafka.common.protocol.Errors;
 import io.splashdam.streams.engine.log.CommitFailure;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import org.apache.kafka.clients.consumer.CommitFailedException;
@@ -63,7 +64,7 @@ final class KafkaFailure {
                     || cause instanceof RebalanceInProgressException
                     || cause instanceof OutOfOrderSequenceException
                     || cause instanceof UnknownProducerIdException
-                    || cause instanceof InvalidPidMappingException
+                    || isExpiredId(cause)
                     || cause instanceof TransactionAbortableException) {
                 return new CommitFailure(
                         "Kafka at " + settings.bootstrap() + " rejected a commit: " + text(cause), failure);
@@ -72,7 +73,12 @@ final class KafkaFailure {
         return of(settings, "writing", failure);
     }
 
-    /**
+    /** A transactional id expires after a quiet week. In the response to offsets, the producer passes on only the error's text. */
+private static boolean isExpiredId(Throwable cause) {
+return cause instanceof InvalidPidMappingException || text(cause).endsWith(Errors.INVALID_PRODUCER_ID_MAPPING.message());
+}
+
+/**
      * Returns the exception for a failed write of a group member. A fenced member can join again and process the
      * uncommitted records of the tasks that it still owns.
      */

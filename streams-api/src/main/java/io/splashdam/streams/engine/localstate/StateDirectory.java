@@ -1,5 +1,8 @@
 package io.splashdam.streams.engine.localstate;
 
+import java.util.stream.Collectors;
+import java.util.function.Predicate;
+import java.util.List;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.failure.FormatVersion;
 import io.splashdam.streams.engine.plan.StartFailure;
@@ -37,7 +40,8 @@ public final class StateDirectory implements AutoCloseable {
     private static final Pattern TASK = Pattern.compile("(\\d+)_(\\d+)");
 
     private final Set<TaskId> locked = new HashSet<>();
-    private final Path directory;
+    private final Map<TaskId, Long> unusedSinceMs = new HashMap<>();
+private final Path directory;
     private final FileChannel channel;
     private final FileLock lock;
 
@@ -161,7 +165,8 @@ public final class StateDirectory implements AutoCloseable {
 
     /** Locks a task for one thread of this process. Returns false while another thread has it. */
     public synchronized boolean tryLock(TaskId task) {
-        return locked.add(task);
+        unusedSinceMs.remove(task);
+return locked.add(task);
     }
 
     /** Releases the lock of a task. */
@@ -258,7 +263,44 @@ public final class StateDirectory implements AutoCloseable {
         return directory.resolve(task.toString());
     }
 
-    /** Deletes all stores. They are restored from their changelogs at the next start. No task may be open. */
+    /**
+ * Deletes the stores of tasks that no thread has locked for a time. That time begins with the first call that finds a
+ * task unlocked.
+ *
+ * @param isKept selects the tasks that use their stores without a lock
+ */
+void deleteUnused(Predicate<TaskId> isKept, long delayMs, long nowMs) throws IOException {
+List<Path> files;
+try (Stream<Path> listed = Files.list(directory)) {
+files = listed.toList();
+}
+Map<TaskId, List<Path>> byTask = files.stream()
+.filter(file -> TASK.matcher(taskName(file)).matches())
+.collect(Collectors.groupingBy(file -> TaskId.parse(taskName(file))));
+for (Map.Entry<TaskId, List<Path>> each : byTask.entrySet()) {
+if (!isKept.test(each.getKey())) {
+deleteIfUnused(each.getKey(), each.getValue(), delayMs, nowMs);
+}
+}
+}
+
+private static String taskName(Path file) {
+return file.getFileName().toString().replaceFirst("\\..*", "");
+}
+
+/** Holds the monitor, so that the task is not opened and the directory is not closed meanwhile. */
+private synchronized void deleteIfUnused(TaskId task, List<Path> files, long delayMs, long nowMs) throws IOException {
+if (!lock.isValid() || locked.contains(task) || nowMs - unusedSinceMs.computeIfAbsent(task, any -> nowMs) < delayMs) {
+return;
+}
+for (Path file : files) {
+// A crash must not leave a part of a store under its name.
+FileTrees.delete(Files.move(file, directory.resolve(task + ".deleted-" + UUID.randomUUID())));
+}
+log.info("Deleted the stores of task {} from {}, because it no longer runs here (state.cleanup.delay.ms)", task, directory);
+}
+
+/** Deletes all stores. They are restored from their changelogs at the next start. No task may be open. */
     public void clean() {
         try (Stream<Path> tasks = Files.list(directory)) {
             for (Path task : tasks.filter(Files::isDirectory).toList()) {
@@ -270,7 +312,7 @@ public final class StateDirectory implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         try {
             lock.release();
             channel.close();

@@ -1,5 +1,10 @@
 package io.splashdam.streams.engine.localstate;
 
+import io.splashdam.broker.failure.FailureText;
+import io.splashdam.streams.processor.TaskId;
+import java.util.function.Predicate;
+import java.io.UncheckedIOException;
+import java.io.IOException;
 import io.splashdam.state.StateException;
 import io.splashdam.streams.engine.runtime.GlobalStores;
 import io.splashdam.streams.engine.runtime.StreamThread;
@@ -14,10 +19,11 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Flushes the stores of the running stream threads to disk periodically, on separate threads. */
+/** Flushes the stores of the running stream threads to disk periodically, and deletes unused stores, on separate threads. */
 public final class StoreFlushes implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(StoreFlushes.class);
     private static final long CHECK_INTERVAL_MS = 1000;
+private static final long MIN_CLEANUP_INTERVAL_MS = 100;
 
     private final String applicationId;
     private final InstantSource clock = InstantSource.system();
@@ -55,7 +61,20 @@ public final class StoreFlushes implements AutoCloseable {
                 TimeUnit.MILLISECONDS);
     }
 
-    private void flushWhatIsDue() {
+    /** Schedules {@link StateDirectory#deleteUnused}. */
+public void alsoDeleteUnused(StateDirectory directory, Predicate<TaskId> isKept, long delayMs) {
+Runnable delete = () -> {
+try {
+directory.deleteUnused(isKept, delayMs, clock.millis());
+} catch (IOException | UncheckedIOException e) {
+log.warn("Unused stores of {} could not be deleted: {}", applicationId, FailureText.of(e));
+}
+};
+long checkMs = Math.max(MIN_CLEANUP_INTERVAL_MS, delayMs / 10);
+timer.scheduleWithFixedDelay(delete, checkMs, checkMs, TimeUnit.MILLISECONDS);
+}
+
+private void flushWhatIsDue() {
         schedules.keySet().retainAll(threads);
         for (StreamThread thread : threads) {
             FlushSchedule schedule =

@@ -35,7 +35,12 @@ public interface OutputTransaction extends Outputs, AutoCloseable {
         throw new IllegalStateException("Expected a log that keeps the metadata of offsets");
     }
 
-    /** Returns the size of the collected records in bytes. */
+    /** Returns how often unchanged offsets must be committed again, so that they do not expire. */
+default long offsetRenewalMs() {
+return Long.MAX_VALUE;
+}
+
+/** Returns the size of the collected records in bytes. */
     long bufferedBytes();
 
     /**

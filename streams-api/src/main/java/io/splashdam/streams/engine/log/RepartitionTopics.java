@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.log;
 
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.plan.TaskPlan;
@@ -25,7 +26,11 @@ public final class RepartitionTopics {
     public RepartitionTopics(String applicationId, LogClient logClient, Map<String, String> settings) {
         this.applicationId = applicationId;
         this.logClient = logClient;
-        this.settings.putAll(settings);
+        if (!Profile.isKafkaStreams()) {
+// The brokers' log.retention.bytes would delete a backlog.
+this.settings.put("retention.bytes", "-1");
+}
+this.settings.putAll(settings);
     }
 
     /**

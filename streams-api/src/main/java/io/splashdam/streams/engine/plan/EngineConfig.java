@@ -161,4 +161,9 @@ public record EngineConfig(
     public static String changelogTopic(String applicationId, String store) {
         return applicationId + "-" + store + "-changelog";
     }
+
+/** Returns the name of the compacted topic that describes the stores and inputs of an application. */
+public static String definitionsTopic(String applicationId) {
+return applicationId + "-store-definitions";
+}
 }

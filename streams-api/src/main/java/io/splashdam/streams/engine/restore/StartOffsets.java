@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.restore;
 
+import io.splashdam.streams.engine.topology.Profile;
+import io.splashdam.streams.engine.log.KnownPartitions;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.engine.log.LogClient;
@@ -26,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Determines the offsets from which partitions are read: the committed ones, or those of the offset reset policy. May
- * be used by any thread.
+ * Determines the offsets from which partitions are read: the committed ones, or those of the offset reset policy. Owned
+ * by one thread.
  */
 public final class StartOffsets {
     private static final Logger log = LoggerFactory.getLogger(StartOffsets.class);
@@ -36,13 +38,20 @@ public final class StartOffsets {
     private final Set<TopicPartition> addedPartitions;
     private final EngineConfig config;
     private final LogClient logClient;
+private final KnownPartitions known;
 
     public StartOffsets(ProcessorTopology topology, TaskPlan plan, EngineConfig config, LogClient logClient) {
         this.addedPartitions = plan.addedPartitions();
         this.topology = topology;
         this.config = config;
         this.logClient = logClient;
-    }
+this.known = new KnownPartitions(logClient, config.applicationId(), EngineConfig.definitionsTopic(config.applicationId()));
+}
+
+/** Returns the partitions that must have offsets. */
+public KnownPartitions known() {
+return known;
+}
 
     public Map<TopicPartition, Long> of(
             Collection<TopicPartition> partitions, Map<TopicPartition, Long> committed, long nowMs) {
@@ -51,7 +60,10 @@ public final class StartOffsets {
         Map<TopicPartition, Long> valid = new TopicStamps(logClient).valid(config.applicationId(), own);
         Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
         for (TopicPartition partition : partitions) {
-            offsets.put(partition, of(partition, valid.get(partition), nowMs));
+            if (!own.containsKey(partition) && !Profile.isKafkaStreams()) {
+known.expectNew(partition, "Or use `splashdam reset`, which discards the state and processes only the input that retention has kept");
+}
+offsets.put(partition, of(partition, valid.get(partition), nowMs));
         }
         return offsets;
     }
@@ -84,7 +96,9 @@ public final class StartOffsets {
             @Override
             public long continueAt(TopicPartition partition, long position, OptionalLong truncatedAt) {
                 expectReset(partition, "is at offset " + position + " of " + partition + ", which is out of range");
-                return truncatedAt.orElseGet(() -> resetOffset(partition, nowMs.getAsLong()));
+                long next = truncatedAt.orElseGet(() -> resetOffset(partition, nowMs.getAsLong()));
+countDeleted(partition, position, next);
+return next;
             }
 
             @Override
@@ -95,7 +109,14 @@ public final class StartOffsets {
         };
     }
 
-    private void expectReset(TopicPartition partition, String problem) {
+    private void countDeleted(TopicPartition partition, long from, long to) {
+topology.subTopologies().stream().flatMap(part -> part.sources().stream())
+.filter(source -> source.topics().stream().anyMatch(topic -> config.exchange().topic(topology, config.applicationId(), topic).equals(partition.topic())))
+.findFirst()
+.ifPresent(source -> config.metrics().drops().addDeleted(source.name(), topology.nodeLabel(source.name()), partition, from, to));
+}
+
+private void expectReset(TopicPartition partition, String problem) {
         if (reset(partition.topic()).kind() == OffsetReset.Kind.NONE) {
             throw new StartFailure("Group " + config.applicationId() + " " + problem
                     + ", and auto.offset.reset=none does not allow choosing an offset; set its offsets with"

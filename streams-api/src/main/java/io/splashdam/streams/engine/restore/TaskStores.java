@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.restore;
 
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.cache.CacheSize;
@@ -44,7 +45,10 @@ public final class TaskStores {
     /** How long changelogs keep deletions. A store that was not updated for longer is restored from the beginning. */
     private static final long DELETE_RETENTION_MS = 86_400_000;
 
-    private final TaskPlan taskPlan;
+    /** Apache Kafka compacts only full segments, which have 1 GiB by default (ADR 130). */
+private static final int SEGMENT_BYTES = 64 << 20;
+
+private final TaskPlan taskPlan;
     private final EngineConfig config;
     private final LogClient logClient;
     private final StoreOpener opener;
@@ -69,7 +73,10 @@ public final class TaskStores {
                     ChangelogSettings.of(store, config.additionalWindowRetentionMs(), opener.changelogSettings());
             // The restoration depends on this value, so the default of the log is not used.
             topicConfig.putIfAbsent("delete.retention.ms", Long.toString(DELETE_RETENTION_MS));
-            logClient.createTopicIfAbsent(topic, tasks, topicConfig);
+            if (logClient.host() == null && !Profile.isKafkaStreams()) {
+topicConfig.putIfAbsent("segment.bytes", Integer.toString(SEGMENT_BYTES));
+}
+logClient.createTopicIfAbsent(topic, tasks, topicConfig);
             int present = logClient.partitionCount(topic);
             // The store of calls has no keys, and another sub-topology may have had its name.
             boolean isOfCalls = CallStore.hasName(store.name());

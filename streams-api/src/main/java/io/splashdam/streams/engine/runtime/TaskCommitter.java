@@ -1,5 +1,9 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.streams.engine.commit.OffsetRenewal;
+import io.splashdam.streams.engine.topology.Profile;
+import io.splashdam.streams.engine.log.KnownPartitions;
+import java.util.HashMap;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.commit.ChangelogExpiry;
 import io.splashdam.streams.engine.commit.CommitCycle;
@@ -41,7 +45,13 @@ public final class TaskCommitter {
     private final CommitOffsets commitOffsets = new CommitOffsets();
     private final InputOffsets inputOffsets = new InputOffsets();
     private final Map<TopicPartition, Long> committing = new LinkedHashMap<>();
-    private boolean hasCommitted;
+    private final OffsetRenewal renewal;
+private final KnownPartitions known;
+
+/** False in test drivers and in the replacement of Kafka Streams, which commit only when Kafka Streams does. */
+private final boolean protectsOffsets;
+
+private boolean hasCommitted;
 
     TaskCommitter(
             ProcessorTopology topology,
@@ -51,13 +61,16 @@ public final class TaskCommitter {
             StoreOpener stores,
             TaskRegistry registry,
             TaskExecutor taskExecutor,
-            StoreFlush storeFlush) {
+            StoreFlush storeFlush, KnownPartitions known) {
         this.config = config;
         this.logClient = logClient;
         this.transaction = transaction;
         this.registry = registry;
         this.taskExecutor = taskExecutor;
         this.storeFlush = storeFlush;
+this.known = known;
+this.renewal = new OffsetRenewal(transaction.offsetRenewalMs());
+this.protectsOffsets = !Profile.isKafkaStreams() && !stores.isTemporary();
         this.repartitionPurge = new RepartitionPurge(topology, config, logClient);
         this.changelogExpiry = new ChangelogExpiry(config, logClient, stores.changelogSettings());
         this.offsetMetadata = new OffsetMetadata(config, logClient, registry.queues(), registry.downstreamTimes());
@@ -79,6 +92,8 @@ public final class TaskCommitter {
     /** Continues from the committed offsets of new tasks. Returns the result of {@link OffsetMetadata#resume}. */
     boolean resume(Map<TopicPartition, Long> committed) {
         inputOffsets.onCommitted(committed);
+renewal.onPartitionsAdded();
+repartitionPurge.started(committed);
         return offsetMetadata.resume(committed.keySet());
     }
 
@@ -130,8 +145,12 @@ public final class TaskCommitter {
     }
 
     boolean hasUncommitted() {
-        return taskExecutor.hasUncommitted() || commitOffsets.hasChosen();
-    }
+        return taskExecutor.hasUncommitted() || commitOffsets.hasChosen() || isRenewalDue();
+}
+
+private boolean isRenewalDue() {
+return protectsOffsets && !registry.queues().isEmpty() && renewal.isDue(taskExecutor.nowMs());
+}
 
     /** Returns true if the log may keep outputs of records whose offsets have not been committed. */
     boolean hasUncommittedOutputs() {
@@ -171,7 +190,12 @@ public final class TaskCommitter {
             taskExecutor.prepareCommit(() -> registry.timeSlice().flush(commitCycle::flush));
             taskExecutor.sendBlocks();
             registry.dispatcher().commitTimes();
-            commitOffsets.addTo(nextOffsets);
+            if (isRenewalDue()) {
+Map<TopicPartition, Long> positions = new HashMap<>();
+registry.queues().forEach((partition, queue) -> positions.put(partition, queue.position()));
+renewal.renew(positions, logClient, taskExecutor.nowMs()).forEach(nextOffsets::putIfAbsent);
+}
+commitOffsets.addTo(nextOffsets);
             boolean hasRead = inputOffsets.differFromCommitted(nextOffsets);
             registry.downstreamTimes().addOffsets(nextOffsets);
             storeFlush.onChanged(commitCycle.begin(nextOffsets, hasRead, onCompletion));
@@ -209,6 +233,9 @@ public final class TaskCommitter {
             repartitionPurge.committed(committing, taskExecutor.nowMs());
             changelogExpiry.committed(commitCycle.tasks(), taskExecutor.nowMs());
             inputOffsets.onCommitted(committing);
+if (protectsOffsets) {
+known.onCommitted(committing.keySet(), taskExecutor.nowMs());
+}
             committing.clear();
             hasCommitted = true;
         }

@@ -98,7 +98,7 @@ public final class TaskEngine implements AutoCloseable {
         this.taskExecutor = new TaskExecutor(topology, config, logClient, registry);
         this.storeFlush = new StoreFlush(stores);
         this.committer =
-                new TaskCommitter(topology, config, logClient, transaction, stores, registry, taskExecutor, storeFlush);
+                new TaskCommitter(topology, config, logClient, transaction, stores, registry, taskExecutor, storeFlush, startOffsets.known());
         this.groupRestore = new GroupRestore(
                 taskPlan,
                 new TaskStores(taskPlan, config, logClient, stores),

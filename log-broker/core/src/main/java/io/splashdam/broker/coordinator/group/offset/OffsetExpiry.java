@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 /**
  * Deletes expired offsets, as defined by {@link OffsetRetention}, and empty groups without offsets. A check of all
  * groups starts every {@code offsets.retention.check.interval.ms}. It is divided into several steps.
+ * {@link PermanentGroups} are left out.
  *
  * <p>Owned by its {@code GroupShard}.
  */
@@ -81,6 +82,9 @@ public final class OffsetExpiry {
 
     /** Returns the time until something of a group without members expires. */
     public long retentionLeftMs(String groupId, long nowMs) {
+if (PermanentGroups.contains(store, groupId)) {
+return Long.MAX_VALUE;
+}
         GroupStore.Stored classic = store.epochGroup(groupId) == null ? store.group(groupId) : null;
         return store.allOffsets(groupId)
                 .mapToLong(offset -> Math.max(0, retention.leftMs(classic, offset, nowMs)))
@@ -122,6 +126,9 @@ public final class OffsetExpiry {
 
     /** Adds tombstones for what has expired of one group, if it is in the store. */
     public void check(String groupId, DecisionBuilder decisionBuilder) {
+if (PermanentGroups.contains(store, groupId)) {
+return;
+}
         EpochGroup consumers = store.epochGroup(groupId);
         ClassicGroup group = groups.get(groupId);
         if (consumers != null) {
