@@ -17,14 +17,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Dumps the files of a stopped broker, first intact and then damaged. */
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+/** Dumps the files of a stopped broker. Tests damage only their own copies. */
 class DumpLogIT {
     private static final String SEGMENT = "00000000000000000000.log";
     private static final String INDEX = "00000000000000000000.index";
@@ -44,7 +40,6 @@ class DumpLogIT {
     }
 
     @Test
-    @Order(1)
     void directoryPrintsOneLineForEachFile() throws IOException {
         var run = CommandRun.of("dump-log", data.toString());
 
@@ -56,7 +51,6 @@ class DumpLogIT {
     }
 
     @Test
-    @Order(1)
     void recordsArePrintedWithKeysAndHeaders() throws IOException {
         var run = CommandRun.of(
                 "dump-log", "--print-data-log", kept().resolve(SEGMENT).toString());
@@ -72,7 +66,6 @@ class DumpLogIT {
     }
 
     @Test
-    @Order(1)
     void offsetsAndGroupsAreDecoded() throws IOException {
         var out = new StringBuilder();
         for (int partition = 0; partition < 4; partition++) {
@@ -85,7 +78,6 @@ class DumpLogIT {
     }
 
     @Test
-    @Order(1)
     void filesThatABrokerDeletesMeanwhileAreLeftOut(@TempDir Path logs) throws IOException {
         for (String partition : List.of("a-0", "b-0", "c-0")) {
             Files.copy(
@@ -107,23 +99,21 @@ class DumpLogIT {
     }
 
     @Test
-    @Order(2)
-    void wrongIndexEntryIsReported() throws IOException {
-        try (var index = FileChannel.open(kept().resolve(INDEX), StandardOpenOption.WRITE)) {
+    void wrongIndexEntryIsReported(@TempDir Path logs) throws IOException {
+        Path copy = copyOfKept(logs);
+        try (var index = FileChannel.open(copy.resolve(INDEX), StandardOpenOption.WRITE)) {
             index.write(ByteBuffer.allocate(4).putInt(0, 3), index.size() - 4);
         }
 
-        var run = CommandRun.of("dump-log", "--verify-index-only", kept().toString());
+        var run = CommandRun.of("dump-log", "--verify-index-only", copy.toString());
 
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.out()).contains("PROBLEM", INDEX, "begins at position 3 of the segment");
-        Files.delete(kept().resolve(INDEX));
     }
 
     @Test
-    @Order(3)
-    void wrongByteAndTornTailAreReported() throws IOException {
-        Path segment = kept().resolve(SEGMENT);
+    void wrongByteAndTornTailAreReported(@TempDir Path logs) throws IOException {
+        Path segment = copyOfKept(logs).resolve(SEGMENT);
         try (var file = FileChannel.open(segment, StandardOpenOption.WRITE)) {
             file.write(ByteBuffer.wrap(new byte[] {(byte) 0xee}), 70);
             file.truncate(file.size() - 5);
@@ -136,6 +126,14 @@ class DumpLogIT {
         assertThat(run.out()).contains("\"crc\":\"WRONG\"", "checksum", "a torn tail");
         assertThat(last(run).get("problems").asInt()).isEqualTo(2);
         assertThat(CommandRun.of("dump-log", "no-such-file").exitCode()).isEqualTo(3);
+    }
+
+    private static Path copyOfKept(Path logs) throws IOException {
+        Path copy = Files.createDirectory(logs.resolve("kept-0"));
+        for (String name : List.of(SEGMENT, INDEX)) {
+            Files.copy(kept().resolve(name), copy.resolve(name));
+        }
+        return copy;
     }
 
     private static Path kept() {

@@ -92,6 +92,8 @@ class RemoteReportsIT {
 
     @Test
     void aBrowserShowsTheirTopologies() {
+        await().atMost(SOON).untilAsserted(this::expectApache);
+        await().atMost(SOON).untilAsserted(this::expectOwn);
         URI console =
                 URI.create("http://127.0.0.1:" + Broker.of(splashdam).console().port() + "/");
         try (Browser browser = Browser.open(console, "streams/apache")) {

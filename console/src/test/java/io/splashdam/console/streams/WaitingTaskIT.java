@@ -24,21 +24,15 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.core.ThrowingRunnable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two instances are connected over TCP. The instance with task 0_1 is paused, so the window of the other one waits. */
 @Timeout(120)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WaitingTaskIT {
     private static final String WRITER = "task 0_1 of application shop";
 
@@ -53,7 +47,7 @@ class WaitingTaskIT {
     /** The partition of the repartition topic that the running instance reads. */
     private int partition;
 
-    @BeforeAll
+    @BeforeEach
     void pauseOneWriter(@TempDir Path temp) {
         splashdam.client().createTopic("orders", 2, Map.of());
         List<KafkaStreams> both = List.of(start(temp.resolve("one")), start(temp.resolve("two")));
@@ -70,7 +64,7 @@ class WaitingTaskIT {
         order(0, 2_000);
     }
 
-    @AfterAll
+    @AfterEach
     void stop() {
         try (splashdam) {
             server.close();
@@ -80,7 +74,6 @@ class WaitingTaskIT {
     }
 
     @Test
-    @Order(1)
     @Tag("soak")
     void theMetricAndTheConsoleNameTheWriter() {
         String labels = "task=\"1_%d\",topic=\"shop-cities-repartition\",partition=\"%d\",writer=\"%s\"} "
@@ -96,26 +89,27 @@ class WaitingTaskIT {
     }
 
     @Test
-    @Order(2)
     void aBrowserShowsTheWriter() {
         try (Browser browser = Browser.open(console, "streams/shop")) {
+            soon(() -> assertThat(finding().path("kind").asText()).isEqualTo("task.waiting"));
             browser.see(WRITER, ".notice");
             browser.click("Tasks").see(WRITER, "td").checkAccessibility();
         }
+
+        paused.resume();
+        soon(() -> assertThat(finding().isObject()).isFalse());
     }
 
     @Test
-    @Order(3)
-    void theWaitEndsWhenTheWriterContinues() {
+    void theWaitEndsWhenTheWriterContinuesAndOlderRecordsAreThenStragglers() throws InterruptedException {
+        soon(() -> assertThat(metrics()).contains(WRITER));
+
         paused.resume();
 
+        assertThat(running.awaitCaughtUp(Duration.ofSeconds(60))).isTrue();
         soon(() -> assertThat(finding().isObject()).isFalse());
         assertThat(metrics()).doesNotContain(WRITER).contains(stragglers() + "0\n");
-    }
 
-    @Test
-    @Order(4)
-    void olderRecordsThatArriveLaterAreStragglers() {
         order(1, 1_500);
 
         soon(() -> assertThat(metrics()).containsPattern("\\Q" + stragglers() + "\\E[1-9]"));
