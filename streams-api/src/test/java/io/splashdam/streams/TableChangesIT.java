@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.Rig.Mode;
-import io.splashdam.streams.errors.LogAndContinueProcessingExceptionHandler;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
@@ -75,7 +74,7 @@ class TableChangesIT {
     }
 
     @Test
-    void deletionsThatDoNotFitIntoTheHeapStopTheApplication() throws Exception {
+    void rowsExpireAlthoughTheyExceedAnEighthOfTheHeap() throws Exception {
         rig.lines.writeKeys("rows", 10_001);
         rig.lines.write(new TopicPartition("rows", 0), "a", "first", 20_000);
         String large = "x".repeat((int) (Runtime.getRuntime().maxMemory() / 8 / 8_000));
@@ -87,12 +86,10 @@ class TableChangesIT {
                         .toTable(expiring().withLoggingDisabled())
                         .toStream()
                         .filter((key, value) -> value == null)
-                        .to("out"),
-                "processing.exception.handler",
-                LogAndContinueProcessingExceptionHandler.class);
+                        .to("out"));
 
-        assertThat(Rig.failureOf(app)).hasMessageContainingAll("store expiring", "Increase -Xmx");
-        assertThat(rig.lines.records("out")).isZero();
+        catchUp(app);
+        assertThat(rig.lines.records("out")).isEqualTo(10_001);
     }
 
     private static KTable<String, String> rows(StreamsBuilder builder) {

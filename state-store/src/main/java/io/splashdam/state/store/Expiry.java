@@ -27,12 +27,16 @@ public final class Expiry {
     private static final byte[] NOTHING = {};
     private static final long NEVER = Long.MAX_VALUE;
 
+    /** The approximate size of the slots of an entry, in the store and in the index. */
+    private static final int ENTRY_BYTES = 100;
+
     private final RawStore store;
     private final RawStore index;
     private final long ttlMs;
     private volatile boolean isRestored;
     private boolean usesWatermarks;
     private boolean isDeletedByTable;
+    private long loadedBytes;
     private long timeMs = -1;
 
     /** The time for the current record, which can be ahead of {@link #timeMs}. */
@@ -40,6 +44,9 @@ public final class Expiry {
 
     /** The index contains no earlier time. */
     private long firstMs;
+
+    /** The first key of the index, if it is known to be due. Cursors begin here, so that they pass no deleted keys. */
+    private byte @Nullable [] firstDue;
 
     /**
      * Entries from this key on may not be indexed yet, because they were written before the store had this time to
@@ -133,13 +140,14 @@ public final class Expiry {
                 .put(store.keys(), store.keyAt(slot), store.keyLength(slot))
                 .array();
         index.put(key, NOTHING);
+        firstDue = expiryMs <= firstMs ? null : firstDue;
         firstMs = Math.min(firstMs, expiryMs);
     }
 
     /** Returns true if the store may contain expired entries. */
     public boolean hasExpired() {
         restore();
-        if (notIndexedFrom != null) {
+        if (notIndexedFrom != null || firstDue != null) {
             return true;
         }
         if (firstMs > timeMs) {
@@ -154,19 +162,20 @@ public final class Expiry {
         return false;
     }
 
-    /** Returns true until the entries from before a change of the time to live have been indexed. */
-    public boolean isIndexing() {
-        restore();
-        return notIndexedFrom != null;
+    /** Returns the total size of the entries that {@link #removeExpired} has loaded. They stay on the heap until a commit. */
+    public long loadedBytes() {
+        return loadedBytes;
     }
 
-    /** Returns the size of the store and of its index on the heap. */
-    public long cacheBytes() {
-        return store.cacheBytes() + index.cacheBytes();
+    private void load(int[] slots, int count) {
+        store.load();
+        for (int i = 0; i < count; i++) {
+            loadedBytes += ENTRY_BYTES + store.keyLength(slots[i]) + Math.max(0, store.valueLength(slots[i]));
+        }
     }
 
     private StateCursor expiredIndexEntries() {
-        return index.range(time(firstMs), time(timeMs + 1));
+        return index.range(firstDue != null ? firstDue : time(firstMs), time(timeMs + 1));
     }
 
     private static byte[] time(long timeMs) {
@@ -175,7 +184,7 @@ public final class Expiry {
 
     /**
      * Removes expired entries from the index, earliest first, and returns their slots. The caller must delete them from
-     * the store. Also stores the current time, so it must be called before each commit.
+     * the store. Also stores the current time. After a change of the time to live, the first calls only index entries.
      *
      * <p>If more entries have expired than {@code slots} can contain, {@link #hasExpired} returns true afterwards.
      *
@@ -186,13 +195,14 @@ public final class Expiry {
         restore();
         indexExisting(slots.length);
         List<byte[]> taken = new ArrayList<>();
-        if (firstMs <= timeMs) {
+        if (notIndexedFrom == null && firstMs <= timeMs) {
             try (StateCursor cursor = expiredIndexEntries()) {
                 boolean isMore = cursor.next();
                 while (isMore && taken.size() < slots.length) {
                     taken.add(cursor.key());
                     isMore = cursor.next();
                 }
+                firstDue = isMore ? cursor.key() : null;
                 firstMs = isMore ? ByteBuffer.wrap(cursor.key()).getLong() : timeMs + 1;
             }
         }
@@ -206,7 +216,7 @@ public final class Expiry {
             index.delete(listed);
             slots[i] = store.slot(listed, Long.BYTES, listed.length - Long.BYTES);
         }
-        store.load();
+        load(slots, taken.size());
         int count = 0;
         for (int i = 0; i < taken.size(); i++) {
             int slot = slots[i];
@@ -239,7 +249,7 @@ public final class Expiry {
         for (int i = 0; i < slots.length; i++) {
             slots[i] = store.slot(keys.get(i), 0, keys.get(i).length);
         }
-        store.load();
+        load(slots, slots.length);
         for (int slot : slots) {
             addToIndex(slot, store.timestampMs(slot));
         }
@@ -276,7 +286,9 @@ public final class Expiry {
         }
     }
 
-    private void storeTime() {
+    /** Stores the current time. Must be called before each commit. */
+    public void storeTime() {
+        restore();
         byte[] rest = notIndexedFrom;
         ByteBuffer mark = ByteBuffer.allocate(2 * Long.BYTES + (rest == null ? 0 : 1 + rest.length))
                 .putLong(timeMs)
@@ -295,6 +307,7 @@ public final class Expiry {
         timeMs = -1;
         nowMs = -1;
         firstMs = 0;
+        firstDue = null;
         notIndexedFrom = null;
     }
 

@@ -83,11 +83,11 @@ class ExpiryTest {
         RawStore rows = stores.store("rows");
         rows.expiry().advance(11);
         assertThat(count(stores)).isEqualTo(3);
-        assertThat(end(stores, 4)).as("of the first 4 keys").isEqualTo(4);
+        assertThat(end(stores, 4)).as("until all keys are indexed").isZero();
         assertThat(open(5).store("rows").expiry().hasExpired())
                 .as("after a restart")
                 .isTrue();
-        assertThat(end(stores, 4) + end(stores, 4) + end(stores, 4)).isEqualTo(3);
+        assertThat(end(stores, 4) + end(stores, 4) + end(stores, 4)).isEqualTo(7);
         assertThat(rows.expiry().hasExpired()).isFalse();
         assertThat(count(stores)).isEqualTo(3);
     }

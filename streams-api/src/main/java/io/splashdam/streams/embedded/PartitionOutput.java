@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class PartitionOutput {
     private static final int MAX_BATCH_BYTES = 512 * 1024;
     private static final int FIRST_BYTES = 16 * 1024;
+    private static final int MAX_KEPT_BYTES = 32 << 20;
 
     private final BatchBuilder builder = new BatchBuilder(MAX_BATCH_BYTES);
     private ByteBuffer current = ByteBuffer.allocate(FIRST_BYTES);
@@ -102,7 +103,7 @@ final class PartitionOutput {
 
     void clear() {
         records = 0;
-        full.clear();
+        full = full.capacity() > MAX_KEPT_BYTES ? ByteBuffer.allocate(0) : full.clear();
         builder.begin(current);
     }
 }

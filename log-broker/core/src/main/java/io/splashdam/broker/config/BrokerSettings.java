@@ -758,7 +758,7 @@ final class BrokerSettings {
     static final Setting UNCOMMITTED_MAX_BYTES = add(Setting.int64(
             "uncommitted.max.bytes",
             BYTES,
-            "64mb",
+            "1gb",
             1 << 16,
             1 << 30,
             "The maximum size of a transaction of an in-process producer. Such a transaction is kept in memory"

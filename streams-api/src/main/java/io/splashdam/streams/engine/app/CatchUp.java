@@ -49,7 +49,7 @@ public record CatchUp(Lifecycle app) {
         OrderPlan order = app.started().planned().order();
         boolean isTimed = resolved.hasWatermarks()
                 || resolved.subTopologies().stream().anyMatch(part -> order.isTimed(part.id()));
-        if (isTimed && !awaitThreads(StreamThread::followWriters, deadlineNs)) {
+        if (isTimed && !(awaitThreads(StreamThread::followWriters, deadlineNs) && awaitCommitted(inputs, deadlineNs))) {
             return false;
         }
         EndOffsetCheck previous = null;

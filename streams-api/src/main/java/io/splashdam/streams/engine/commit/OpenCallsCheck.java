@@ -5,8 +5,10 @@ import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.operator.WaitingRecords.Summary;
 import io.splashdam.streams.engine.task.CallMarks;
 import io.splashdam.streams.engine.time.CommitMetadata;
+import io.splashdam.streams.engine.time.PostponedSteps;
 import io.splashdam.streams.engine.topology.CallStore;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks whether the records are finished that waited for asynchronous calls at the first check. Later records do not
- * count, because on a live input some call may always be open. Owned by the calling thread.
+ * count, because on a live input some call may always be open. Also waits for {@link PostponedSteps}. Owned by the calling thread.
  */
 public final class OpenCallsCheck {
     private final String group;
@@ -28,7 +30,8 @@ public final class OpenCallsCheck {
         this.group = group;
         this.logClient = logClient;
         this.generations = CallStore.generations(topology);
-        this.open = new HashSet<>(CallStore.count(topology) == 0 ? Set.of() : inputs);
+        boolean hasExpiry = topology.subTopologies().stream().anyMatch(SubTopology::hasExpiry);
+        this.open = new HashSet<>(CallStore.count(topology) == 0 && !hasExpiry ? Set.of() : inputs);
     }
 
     /** Returns what the offsets of a group say about stored calls. Partitions without any have no entry. */
@@ -45,8 +48,12 @@ public final class OpenCallsCheck {
 
     public boolean areFinished() {
         if (!open.isEmpty()) {
-            Map<TopicPartition, Summary> stored = stored(group, logClient);
-            open.removeIf(input -> isFinished(input, stored.get(input)));
+            var commits = logClient.latestCommits(group);
+            open.removeIf(input -> {
+                var commit = commits.get(input);
+                CommitMetadata metadata = CommitMetadata.decode(commit == null ? "" : commit.metadata());
+                return isFinished(input, CallMarks.of(metadata)) && !PostponedSteps.areLeft(metadata);
+            });
         }
         return open.isEmpty();
     }

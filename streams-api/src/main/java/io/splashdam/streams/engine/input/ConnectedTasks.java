@@ -4,6 +4,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.time.GroupClock;
 import io.splashdam.streams.engine.time.Merge;
+import io.splashdam.streams.engine.time.PostponedSteps;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.Collection;
@@ -32,10 +33,14 @@ public final class ConnectedTasks {
     private final boolean hasSeveralInputs;
     private final boolean isExchanging;
     private final Collection<Task> tasks;
+    private final PostponedSteps postponed;
     private Merge<Lane> merge = new Merge<>(List.of());
     private int laneCount;
     private Predicate<Lane> isIncluded = lane -> true;
     private boolean isWaiting;
+
+    /** The lane whose next record waits for the steps that its watermark has caused. */
+    private @Nullable Lane interrupted;
 
     /** The greatest logical time of the processed records. */
     private long latestMs = Long.MIN_VALUE;
@@ -79,6 +84,8 @@ public final class ConnectedTasks {
                 .sorted(Comparator.comparing(queue -> !joining.contains(queue.task())))
                 .toList();
         this.tasks = tasks.keySet();
+        this.postponed =
+                this.tasks.stream().map(Task::postponedSteps).findAny().orElseGet(PostponedSteps::new);
         this.isWaiting = isWaiting;
     }
 
@@ -117,19 +124,50 @@ public final class ConnectedTasks {
                         .toList();
     }
 
-    /** Processes the next record of a lane that {@link #next} has returned. */
-    void process(Lane lane) {
+    /** Processes the next record of a lane that {@link #next} has returned. Returns false if steps have to run first. */
+    boolean process(Lane lane) {
         long timeMs = lane.position().timeMs();
         if (timeMs >= latestMs) {
             latestMs = timeMs;
         } else if (lane.queue().isOrdered()) {
             lane.queue().task().meter().onStraggler();
         }
-        lane.queue().task().begin(lane.position());
+        if (!lane.equals(interrupted)) {
+            lane.queue().task().begin(lane.position());
+        }
         if (clock != null) {
             clock.beforeRecord(lane.queue().clock(), lane.nextTimestampMs(), timeMs);
         }
+        if (hasSteps()) {
+            interrupted = lane;
+            return false;
+        }
+        interrupted = null;
         lane.processNext();
+        return true;
+    }
+
+    /** Returns true if {@link PostponedSteps} have to run before the next record. */
+    boolean hasSteps() {
+        return !postponed.isEmpty();
+    }
+
+    void runStep() {
+        postponed.runNext();
+    }
+
+    /** Returns true if a step or a record can be processed now. */
+    boolean isReady() {
+        return hasSteps() ? !isSaturated() : next() != null;
+    }
+
+    private boolean isSaturated() {
+        for (int i = 0; i < deferring.size(); i++) {
+            if (deferring.get(i).isSaturated()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the tasks, upstream tasks first. */
@@ -180,13 +218,11 @@ public final class ConnectedTasks {
         return isInterleaving || (!joining.isEmpty() && joining.contains(queue.task()));
     }
 
-    /** Returns the lane whose record is next. Null if there is none, or if a task holds too many asynchronous calls. */
+    /** Returns the lane whose record is next. Null if there is none, if steps are left, or if a task holds too many asynchronous calls. */
     @Nullable
     Lane next() {
-        for (int i = 0; i < deferring.size(); i++) {
-            if (deferring.get(i).isSaturated()) {
-                return null;
-            }
+        if (hasSteps() || isSaturated()) {
+            return null;
         }
         Lane lane = isWaiting ? merge.next() : merge.first();
         Lane earlier = lane == null ? null : lane.queue().unstampedBefore(lane);

@@ -182,7 +182,11 @@ public final class RecordDispatcher {
 
     /** Returns true if records have been added and not processed. */
     public boolean hasQueued() {
-        return !queues.values().stream().allMatch(RecordQueue::isEmpty);
+        return !queues.values().stream().allMatch(RecordQueue::isEmpty) || hasSteps();
+    }
+
+    private boolean hasSteps() {
+        return groups.stream().anyMatch(ConnectedTasks::hasSteps);
     }
 
     /**
@@ -196,7 +200,7 @@ public final class RecordDispatcher {
                 return true;
             }
         }
-        return false;
+        return hasSteps();
     }
 
     /**
@@ -261,8 +265,9 @@ public final class RecordDispatcher {
         return groups.stream().anyMatch(group -> group.hasUncommittedTimes(context.nowMs()));
     }
 
-    /** Adds the offsets to {@link #nextOffsets} whose times have changed. */
+    /** Adds the offsets to {@link #nextOffsets} whose times have changed, or that have to show that steps are left. */
     public void commitTimes() {
+        groups.stream().filter(ConnectedTasks::hasSteps).forEach(this::addOffsets);
         groups.stream()
                 .flatMap(group -> group.commitTimes(context.nowMs()).stream())
                 .forEach(partition -> nextOffsets.put(
@@ -289,7 +294,7 @@ public final class RecordDispatcher {
     public boolean hasNext() {
         refresh();
         for (ConnectedTasks group : groups) {
-            if (group.next() != null) {
+            if (group.isReady()) {
                 return true;
             }
         }
@@ -321,8 +326,12 @@ public final class RecordDispatcher {
         group.refresh();
         // Full stores do not end the time slice, so that one commit makes room in the stores of several tasks.
         boolean isFull = false;
-        while (!isSliceOver && !isFull && group.next() != null) {
-            records += processRun(group);
+        while (!isSliceOver && !isFull && group.isReady()) {
+            if (group.hasSteps()) {
+                runStep(group);
+            } else {
+                records += processRun(group);
+            }
             drainExchanges();
 
             isSliceOver |= timeSlice.isOver() || areOutputsFull.getAsBoolean();
@@ -341,6 +350,21 @@ public final class RecordDispatcher {
         return records;
     }
 
+    private void runStep(ConnectedTasks group) {
+        group.runStep();
+        exchanges.drain();
+        addOffsets(group);
+        GroupClock clock = group.clock();
+        if (clock != null) {
+            // The time of later operators has waited for the results of the steps.
+            clock.advance();
+        }
+    }
+
+    private void addOffsets(ConnectedTasks group) {
+        group.queues().forEach(queue -> nextOffsets.put(queue.partition(), queue.position()));
+    }
+
     /** Processes records until their results in the exchanges should be delivered. Returns their number. */
     private int processRun(ConnectedTasks group) {
         // Each exchanged record may add a change to a cache.
@@ -351,8 +375,7 @@ public final class RecordDispatcher {
             if (exchanges.count() > 0 && group.needsEmptyExchanges(queue)) {
                 exchanges.drain();
             }
-            group.process(lane);
-            records++;
+            records += group.process(lane) ? 1 : 0;
             isSliceOver = timeSlice.isOver() || areOutputsFull.getAsBoolean();
             if (isSliceOver || queue.task().isFull() || records == MAX_RUN_RECORDS || exchanges.isFull(maxExchanged)) {
                 break;

@@ -9,6 +9,7 @@ import io.splashdam.streams.engine.time.CommitMetadata;
 import io.splashdam.streams.engine.time.Frontier;
 import io.splashdam.streams.engine.time.MergeState;
 import io.splashdam.streams.engine.time.PipelineGraph.Part;
+import io.splashdam.streams.engine.time.PostponedSteps;
 import io.splashdam.streams.engine.time.Promise;
 import io.splashdam.streams.engine.time.Routes;
 import io.splashdam.streams.engine.time.UpstreamProgress;
@@ -168,7 +169,7 @@ final class WriterProgress {
                                 metadata.partitionTimeMs(),
                                 MergeState.decodeOfTask(metadata.order()),
                                 Routes.of(metadata),
-                                calls != null && calls.isOrdered()));
+                                (calls != null && calls.isOrdered()) || PostponedSteps.areLeft(metadata)));
             }
         }));
         if (Math.abs(nowMs - countedAtMs) > PARTITION_COUNTS_AGE_MS) {

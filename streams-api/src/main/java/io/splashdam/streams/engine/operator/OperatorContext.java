@@ -6,6 +6,7 @@ import io.splashdam.streams.engine.metrics.CallMeter;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.time.EventClock;
+import io.splashdam.streams.engine.time.PostponedSteps;
 import java.io.File;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -87,6 +88,9 @@ public interface OperatorContext {
 
     /** Returns the scheduled punctuations of the task. */
     Punctuations punctuations();
+
+    /** Returns the work that has to precede the next source record. */
+    PostponedSteps postponedSteps();
 
     /** Returns the thread that runs the task. */
     TaskThread thread();

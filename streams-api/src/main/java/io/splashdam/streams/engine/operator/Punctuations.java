@@ -99,8 +99,13 @@ public final class Punctuations {
 
     /** Adds an action that runs after each record of the task and its punctuations, unless the task uses watermarks. */
     public void addExpiration(String operator, Runnable action) {
-        Runnable guarded = () -> OperatorFailureHandler.run(operatorFailureHandler, operator, action::run);
-        expirations.add(new Expiration(operator, () -> meter.of(operator).run(guarded)));
+        expirations.add(new Expiration(operator, action));
+    }
+
+    /** Returns an action whose time and exceptions are treated like those of a punctuation. */
+    Runnable guarded(String operator, Runnable action) {
+        return () ->
+                meter.of(operator).run(() -> OperatorFailureHandler.run(operatorFailureHandler, operator, action::run));
     }
 
     public List<Expiration> expirations() {

@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.operator;
 import io.splashdam.state.store.Expiry;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.time.HeldTimes;
+import io.splashdam.streams.engine.time.PostponedSteps;
 import java.util.function.IntConsumer;
 
 /**
@@ -15,15 +16,22 @@ import java.util.function.IntConsumer;
 public final class StoreExpiry {
     private static final int MAX_PER_COMMIT = 10_000;
 
-    /** The limit for the entries that {@link #forAllExpired} loads, which stay on the heap until the commit. */
-    private static final long MAX_AT_ONCE_BYTES = Math.min(Runtime.getRuntime().maxMemory() / 8, 1 << 30);
+    /** The size of the entries that are checked at a commit, or directly after a record. */
+    private static final long MAX_AT_ONCE_BYTES = 8 << 20;
+
+    /** The size of the entries that one of the {@link PostponedSteps} checks. */
+    private static final long STEP_BYTES = 512 << 10;
+
+    // The entries that are loaded together. Their size is unknown until the store has loaded some.
+    private static final int MIN_LOADED = 16;
+    private static final int MAX_LOADED = 256;
 
     private final RawStore store;
     private final Expiry expiry;
     private final String name;
     private final TaskProgress taskProgress;
     private final Punctuations punctuations;
-    private int[] slots = {};
+    private final PostponedSteps postponed;
     private long deletedUpToMs = TaskProgress.NONE;
     private Punctuations.Scheduled commitSoon;
 
@@ -34,6 +42,7 @@ public final class StoreExpiry {
         this.name = context.name();
         this.taskProgress = context.progress();
         this.punctuations = context.punctuations();
+        this.postponed = context.postponedSteps();
         if (taskProgress.usesWatermarks()) {
             expiry.useWatermarks();
         }
@@ -78,39 +87,57 @@ public final class StoreExpiry {
      * Passes on the slots of the expired entries that the current commit deletes. {@code delete} has to delete them.
      */
     public void forEachExpired(IntConsumer delete) {
-        slots = slots.length == 0 ? new int[MAX_PER_COMMIT] : slots;
-        int count = expiry.removeExpired(slots);
+        deleteSome(MAX_PER_COMMIT, MAX_AT_ONCE_BYTES, delete);
+        expiry.storeTime();
         if (expiry.hasExpired()) {
             commitSoon.cancel();
             commitSoon = commitSoon();
-        } else {
-            deletedUpToMs = expiry.timeMs();
-        }
-        for (int i = 0; i < count; i++) {
-            // A slot may be returned twice.
-            if (store.isPresent(slots[i])) {
-                delete.accept(slots[i]);
-            }
         }
     }
 
     /**
-     * Calls {@link #forEachExpired} until no expired entry is left, so that no record overtakes a deletion. After a change
-     * of the time to live, all entries are read, so that takes several commits.
-     *
-     * @throws OperatorFailure if the entries are too large
+     * Deletes expired entries after each record instead of with the commits, so that no later record overtakes a deletion.
+     * Returns the action that does so, for the calls of {@link #onWatermark}.
      */
-    public void forAllExpired(IntConsumer delete) {
-        long maxBytes = expiry.cacheBytes() + MAX_AT_ONCE_BYTES;
-        while (expiry.hasExpired() && !(expiry.isIndexing() && store.isFull())) {
-            if (expiry.cacheBytes() > maxBytes) {
-                String problem = "more than " + MAX_AT_ONCE_BYTES + " bytes of store " + store.name()
-                        + " are due for the check of their time to live at once, and a later operator needs the deletions in order."
-                        + " The limit is an eighth of the heap, and at most 1 GB. Increase -Xmx and the broker's uncommitted.max.bytes, or set processing.order=arrival";
-                throw new OperatorFailure(name, null, new IllegalStateException(problem));
+    public Runnable deleteInOrder(OperatorContext context, IntConsumer delete) {
+        // A watermark reaches many tasks before the next commit is possible.
+        long firstBytes = taskProgress.usesWatermarks() ? STEP_BYTES : MAX_AT_ONCE_BYTES;
+        Runnable first = step(context, context.commitsEachRecord() ? Long.MAX_VALUE : firstBytes, delete);
+        postponed.onResume(first);
+        punctuations.addExpiration(name, first);
+        return first;
+    }
+
+    private Runnable step(OperatorContext context, long maxBytes, IntConsumer delete) {
+        Runnable deletion = punctuations.guarded(
+                name, () -> context.output().callOperator(() -> deleteSome(Integer.MAX_VALUE, maxBytes, delete)));
+        return () -> {
+            if (expiry.hasExpired()) {
+                deletion.run();
             }
-            forEachExpired(delete);
+            // The steps of another table may still advance the time of this one.
+            if (!postponed.isEmpty() || expiry.hasExpired()) {
+                postponed.add(step(context, STEP_BYTES, delete));
+            }
+        };
+    }
+
+    private void deleteSome(int maxEntries, long maxBytes, IntConsumer delete) {
+        long startBytes = expiry.loadedBytes();
+        for (int left = maxEntries; expiry.hasExpired(); ) {
+            if (left == 0 || expiry.loadedBytes() - startBytes > maxBytes || !postponed.isEmpty()) {
+                return;
+            }
+            int[] slots = new int[Math.min(left, Math.max(MIN_LOADED, Math.min(MAX_LOADED, store.readAheadLimit())))];
+            left -= slots.length;
+            for (int i = 0, count = expiry.removeExpired(slots); i < count; i++) {
+                // A slot may be returned twice.
+                if (store.isPresent(slots[i])) {
+                    delete.accept(slots[i]);
+                }
+            }
         }
+        deletedUpToMs = expiry.timeMs();
     }
 
     /**

@@ -13,9 +13,9 @@ import io.splashdam.streams.engine.operator.StatelessOperator;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.WaitingRecords;
 import io.splashdam.streams.engine.time.CommitMetadata;
-import io.splashdam.streams.engine.time.MergeState;
 import io.splashdam.streams.engine.time.OperatorTimes;
 import io.splashdam.streams.engine.time.Position;
+import io.splashdam.streams.engine.time.PostponedSteps;
 import io.splashdam.streams.engine.time.TaskClock;
 import io.splashdam.streams.engine.time.TimedTask;
 import io.splashdam.streams.processor.TaskId;
@@ -126,7 +126,7 @@ public final class Task implements TimedTask, AutoCloseable {
             order.waiting().resume(calls);
             position.onCallsRestored();
         }
-        order.sequencer().resume(MergeState.decode(committed.order()).frontier());
+        order.sequencer().resume(committed);
         taskProgress.resume(committed.partitionTimeMs(), committed.ofTask().emittedMs());
         resumeStreamTime(committed.partitionTimeMs());
     }
@@ -152,6 +152,7 @@ public final class Task implements TimedTask, AutoCloseable {
         Map<String, Long> timesMs = new TreeMap<>(taskProgress.emittedMs());
         operatorTimes().addTo(timesMs, "");
         CallMarks.add(order.waiting().summary(), timesMs);
+        order.sequencer().addEntry(timesMs);
         return new CommitMetadata(partitionTimeMs, timesMs);
     }
 
@@ -189,6 +190,11 @@ public final class Task implements TimedTask, AutoCloseable {
         return order.sequencer().frontier();
     }
 
+    /** Returns the work that has to precede the next source record. */
+    public PostponedSteps postponedSteps() {
+        return order.sequencer().postponedSteps();
+    }
+
     /** Returns the input for records of a topic. */
     public TaskInput source(String topic) {
         TaskInput source = sources.get(topic);
@@ -207,7 +213,7 @@ public final class Task implements TimedTask, AutoCloseable {
      */
     public boolean advanceWallClock(long nowMs) {
         taskProgress.wallClock(nowMs);
-        boolean hasRun = punctuations.runByWallClock(nowMs);
+        boolean hasRun = postponedSteps().isEmpty() && punctuations.runByWallClock(nowMs);
         lastPunctuationMs = hasRun ? nowMs : lastPunctuationMs;
         return hasRun;
     }

@@ -20,6 +20,7 @@ import io.splashdam.streams.engine.serde.DeclarationCheck;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.time.CallStages;
 import io.splashdam.streams.engine.time.OrderPlan;
+import io.splashdam.streams.engine.time.PostponedSteps;
 import io.splashdam.streams.engine.time.TaskClock;
 import io.splashdam.streams.engine.topology.CallStore;
 import io.splashdam.streams.engine.topology.ProcessorNode;
@@ -210,6 +211,11 @@ final class TaskContext {
         @Override
         public Punctuations punctuations() {
             return punctuations;
+        }
+
+        @Override
+        public PostponedSteps postponedSteps() {
+            return environment.order().sequencer().postponedSteps();
         }
 
         @Override

@@ -42,9 +42,7 @@ final class WaitingPlaces {
         this.part = part;
         this.task = new TaskId(part.id(), partition);
         this.environment = environment;
-        this.hasExpiry = topology.subTopologies().stream()
-                .flatMap(each -> each.stores().stream())
-                .anyMatch(store -> store.shape().isExpiring());
+        this.hasExpiry = topology.subTopologies().stream().anyMatch(SubTopology::hasExpiry);
         this.defaultKeySerde =
                 ConfiguredSerde.newInstanceOf(environment.serdes().key());
         this.defaultValueSerde =

@@ -223,7 +223,8 @@ public final class OrderPlan {
         withPositions.removeAll(exchanges);
         boolean isTimed = together.stream().anyMatch(this::commitsTimes) && !orderedNodes.isEmpty();
         // A single exchange keeps the order in batches too, which read their keys ahead.
-        if (isSequenced || isTimed || exchanges.size() > 1) {
+        // However, the rest of a batch cannot wait for postponed deletions.
+        if (isSequenced || isTimed || exchanges.size() > 1 || all.stream().anyMatch(SubTopology::hasExpiry)) {
             exchanges.stream()
                     .filter(awaitedWriters::containsKey)
                     .filter(topic -> cycles.stream().noneMatch(cycle -> cycle.contains(topic)))

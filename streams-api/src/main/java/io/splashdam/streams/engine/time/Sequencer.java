@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,7 @@ public final class Sequencer {
     private final Position current = new Position();
     private final Position child = new Position();
     private final Stamp stamp = new Stamp(child);
+    private final PostponedSteps postponedSteps = new PostponedSteps();
     private long children;
 
     /** The queue with the index {@code i} leads from stage {@code i} to the next one. */
@@ -180,8 +182,23 @@ public final class Sequencer {
     }
 
     /** Continues from a committed {@link #frontier}, so that held records re-enter behind the records before them. */
-    public void resume(Position frontier) {
-        current.set(Position.max(current, frontier));
+    public void resume(CommitMetadata committed) {
+        current.set(Position.max(current, MergeState.decode(committed.order()).frontier()));
+        if (PostponedSteps.areLeft(committed)) {
+            children = committed.emittedMs().getOrDefault(PostponedSteps.ENTRY, 0L);
+            postponedSteps.resume();
+        }
+    }
+
+    /** Adds an entry to the metadata of an offset if steps are left. */
+    public void addEntry(Map<String, Long> entries) {
+        if (!postponedSteps.isEmpty()) {
+            entries.put(PostponedSteps.ENTRY, children);
+        }
+    }
+
+    public PostponedSteps postponedSteps() {
+        return postponedSteps;
     }
 
     /** Called before a record of a source is processed. */

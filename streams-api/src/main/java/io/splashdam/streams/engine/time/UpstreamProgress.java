@@ -47,9 +47,9 @@ public final class UpstreamProgress {
      * A committed offset and its metadata.
      *
      * @param routes see {@link Routes#of}
-     * @param hasOpenCalls true if records before the offset still wait for asynchronous calls that need order
+     * @param isUnfinished true if records before the offset wait for asynchronous calls that need order, or have left steps
      */
-    public record Committed(long offset, long partitionTimeMs, MergeState state, long routes, boolean hasOpenCalls) {}
+    public record Committed(long offset, long partitionTimeMs, MergeState state, long routes, boolean isUnfinished) {}
 
     /**
      * What the log has answered. The ends must have been read after the commits, so that they include all results of
@@ -209,7 +209,7 @@ public final class UpstreamProgress {
         for (Map.Entry<String, Promise> each : ofWriters.entrySet()) {
             Input input = new Input(part.application().id(), new TopicPartition(each.getKey(), number));
             Committed commit = committed(input);
-            promise = promise.and(ofInput(input, commit.hasOpenCalls ? -1 : commit.offset, each.getValue()));
+            promise = promise.and(ofInput(input, commit.isUnfinished ? -1 : commit.offset, each.getValue()));
             position = Position.max(position, commit.state.frontier());
             commit.state.times().forEach((topic, time) -> times.merge(topic, time, WriterTime::and));
         }

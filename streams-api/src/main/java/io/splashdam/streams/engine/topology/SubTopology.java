@@ -33,6 +33,11 @@ public record SubTopology(int id, List<TopologyNode> nodes, List<StoreSpec> stor
         return sources;
     }
 
+    /** Returns true if a store has a time to live. */
+    public boolean hasExpiry() {
+        return stores.stream().anyMatch(store -> store.shape().isExpiring());
+    }
+
     /** Returns true if the records of a source become the rows of a table. */
     public boolean isReadAsTable(SourceNode source) {
         return childrenOf(source.name()).stream()

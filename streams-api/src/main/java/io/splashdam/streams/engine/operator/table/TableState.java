@@ -63,8 +63,8 @@ public final class TableState {
     private final boolean isCaching;
     private final boolean isOldValueSent;
 
-    /** True if the place of a deletion among the other records must not depend on when commits happen. */
-    private final boolean expiresAtOnce;
+    /** Null if the place of a deletion among the other records may depend on when commits happen. */
+    private final @Nullable Runnable deleteInOrder;
 
     private final boolean isInitialValueOld;
     private final CachedChanges cached;
@@ -91,10 +91,10 @@ public final class TableState {
         if (isOldValueSent && isCaching) {
             this.store.keepCommittedValues();
         }
-        this.expiresAtOnce = expiry != null && context.areResultsObserved() && context.isOrderOfTime();
-        if (expiresAtOnce) {
-            context.punctuations().addExpiration(context.name(), () -> output.callOperator(this::deleteAllExpired));
-        }
+        StoreExpiry rows = expiry;
+        this.deleteInOrder = rows != null && context.areResultsObserved() && context.isOrderOfTime()
+                ? rows.deleteInOrder(context, slot -> deleteExpired(rows, slot))
+                : null;
     }
 
     private static @Nullable StoreExpiry expiry(OperatorContext context, RawStore store) {
@@ -241,16 +241,10 @@ public final class TableState {
     /** Returns true if rows have expired; see {@link Operator#onWatermark}. */
     boolean onWatermark(long watermarkMs) {
         boolean hasExpired = expiry != null && expiry.onWatermark(watermarkMs);
-        if (hasExpired && expiresAtOnce) {
-            deleteAllExpired();
+        if (hasExpired && deleteInOrder != null) {
+            deleteInOrder.run();
         }
         return hasExpired;
-    }
-
-    private void deleteAllExpired() {
-        if (expiry != null && expiry.hasExpired()) {
-            expiry.forAllExpired(slot -> deleteExpired(expiry, slot));
-        }
     }
 
     /** Deletes expired rows, and forwards the cached changes. */
