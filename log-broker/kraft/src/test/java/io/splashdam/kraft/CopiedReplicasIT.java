@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.PartitionImage;
 import io.splashdam.broker.log.PartitionLog;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -12,10 +13,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
@@ -23,6 +27,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lets replicas catch up and repair each other through the real protocol. Node 1 is the only controller. */
 @Timeout(180)
@@ -101,6 +107,47 @@ class CopiedReplicasIT {
         awaitInSync("damaged");
         assertThat(segment(1)).hasBinaryContent(sound);
         assertThat(segment(2)).hasBinaryContent(sound);
+    }
+
+    /** The controller takes the required number of in-sync replicas from partition 0. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReplicaThatIsMovedBackIsNotElectedWithoutTheNewestRecords(boolean isOffline) throws Exception {
+        String topic = "moved-" + isOffline;
+        admin.createTopics(List.of(new NewTopic(topic, Map.of(0, List.of(1, 2), 1, List.of(2, 1)))
+                        .configs(Map.of("min.insync.replicas", "2"))))
+                .all()
+                .get();
+        awaitInSync(topic);
+        for (int broker : List.of(2, 3)) {
+            move(topic, broker);
+            SOON.until(() -> moved(topic).replicas().equals(List.of(broker)));
+        }
+        producer.send(new ProducerRecord<>(topic, 1, "key", "newest")).get();
+
+        cluster.stop(isOffline ? 3 : 2);
+        move(topic, 2);
+        if (!isOffline) {
+            cluster.stop(3);
+            cluster.start(2);
+        }
+        cluster.start(3);
+
+        SOON.until(() -> moved(topic).replicas().equals(List.of(2)));
+        var id = cluster.broker(1).image().topic(topic).id();
+        assertThat(cluster.broker(2).partitions().of(id, 1).endOffset()).isEqualTo(1);
+    }
+
+    private static void move(String topic, int broker) throws Exception {
+        var target = Optional.of(new NewPartitionReassignment(List.of(broker)));
+        admin.alterPartitionReassignments(Map.of(new TopicPartition(topic, 1), target))
+                .all()
+                .get();
+    }
+
+    private static PartitionImage moved(String topic) {
+        ClusterImage image = cluster.broker(1).image();
+        return image.partition(image.topic(topic), 1);
     }
 
     private static void create(String topic, Map<String, String> settings) throws Exception {

@@ -31,6 +31,7 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.controller.Controller;
 import org.apache.kafka.controller.ControllerRequestContext;
 import org.apache.kafka.controller.QuorumController;
+import org.apache.kafka.controller.Reassignments;
 
 /**
  * Routes the requests of the controller listener, in all versions of Kafka 4.4. Delegation tokens are left out.
@@ -84,7 +85,7 @@ public final class ControllerApis {
         direct(
                 ApiKeys.ALTER_PARTITION_REASSIGNMENTS,
                 AlterPartitionReassignmentsRequestData.class,
-                Controller::alterPartitionReassignments);
+                Reassignments::alter);
         direct(
                 ApiKeys.LIST_PARTITION_REASSIGNMENTS,
                 ListPartitionReassignmentsRequestData.class,
@@ -106,7 +107,7 @@ public final class ControllerApis {
 
     private interface Operation<T> {
         CompletableFuture<? extends ApiMessage> call(
-                Controller controller, ControllerRequestContext context, T request);
+                QuorumController controller, ControllerRequestContext context, T request);
     }
 
     /** Creates the routes to a running controller. */

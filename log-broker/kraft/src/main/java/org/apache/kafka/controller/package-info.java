@@ -1,4 +1,4 @@
-/** Contains one class of Splashdam that needs access to the inside of Kafka's controller. All others are Kafka's own. */
+/** Contains two classes of Splashdam that need access to the inside of Kafka's controller. All others are Kafka's own. */
 @NullMarked
 package org.apache.kafka.controller;
 

@@ -31,6 +31,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.controller.ControllerRequestContext;
 import org.apache.kafka.controller.QuorumController;
+import org.apache.kafka.controller.Reassignments;
 import org.apache.kafka.raft.LeaderAndEpoch;
 
 /** Runs three of Kafka's controllers as the control plane of a simulated cluster. Loaded by {@link DeterministicClasses}. */
@@ -173,8 +174,8 @@ public final class SimulatedQuorum implements Controllers {
         var topic = new AlterPartitionReassignmentsRequestData.ReassignableTopic()
                 .setName(id.topic())
                 .setPartitions(List.of(partition));
-        administer(controller -> controller.alterPartitionReassignments(
-                CONTEXT, new AlterPartitionReassignmentsRequestData().setTopics(List.of(topic))));
+        administer(controller -> Reassignments.alter(
+                controller, CONTEXT, new AlterPartitionReassignmentsRequestData().setTopics(List.of(topic))));
     }
 
     @Override
