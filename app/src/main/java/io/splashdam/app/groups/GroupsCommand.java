@@ -361,7 +361,11 @@ public final class GroupsCommand implements Callable<Integer> {
     }
 
     private List<String> chosenGroups(GroupsAdmin admin) {
-        List<String> existing = admin.list().stream().map(Listed::group).toList();
+        List<String> existing = admin.list().stream()
+                // A share group of Apache Kafka cannot be described or reset, which must not stop the others.
+                .filter(group -> !allGroups || !group.type().equalsIgnoreCase("share"))
+                .map(Listed::group)
+                .toList();
         if (allGroups) {
             return existing;
         }

@@ -2,6 +2,7 @@ package io.splashdam.console.groups;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.splashdam.broker.Broker;
+import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.console.http.Call;
 import io.splashdam.console.http.Listing;
 import io.splashdam.console.http.Permission;
@@ -19,6 +20,7 @@ import io.splashdam.console.watch.Subject;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -66,7 +68,17 @@ public final class GroupsApi {
     public GroupsApi(Broker broker, Monitor monitor, NodeCalls calls) {
         this.monitor = monitor;
         members = calls.define("members", Members.Query.class, Members.class, query -> Members.of(broker, query));
-        reset = new OffsetReset(broker.client(), monitor);
+        reset = new OffsetReset(broker.client(), monitor, group -> hasMembers(broker, group));
+    }
+
+    private boolean hasMembers(Broker broker, String group) {
+        ClusterImage image = broker.image();
+        var offsets = Objects.requireNonNull(image.topic(ClusterImage.OFFSETS_TOPIC));
+        int coordinator =
+                image.partition(offsets, broker.groups().partitionFor(group)).leader();
+        return !members.on(coordinator, new Members.Query(group, "classic"))
+                .all()
+                .isEmpty();
     }
 
     /** Adds the routes. */

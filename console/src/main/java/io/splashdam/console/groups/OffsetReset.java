@@ -24,12 +24,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Plans new offsets for a group, and commits exactly those that the user has seen. Thread-safe. */
-record OffsetReset(LocalClient client, Monitor monitor) {
+/**
+ * Plans new offsets for a group, and commits exactly those that the user has seen. Thread-safe.
+ *
+ * @param hasMembers asks the coordinator of a classic group that the reports may have left out
+ */
+record OffsetReset(LocalClient client, Monitor monitor, Predicate<String> hasMembers) {
     /**
      * @param to {@code earliest}, {@code latest} or {@code time}
      * @param topic null for all topics of the group
@@ -85,14 +90,16 @@ record OffsetReset(LocalClient client, Monitor monitor) {
     }
 
     /** Pipelines that run without joining their group are members of another one. */
-    private static String obstacle(Snapshot snapshot, GroupState group) {
-        if (!snapshot.isComplete()) {
+    private String obstacle(Snapshot snapshot, GroupState group) {
+        if (!snapshot.haveAllReported(report -> true)) {
             return "The reports of the nodes are incomplete, so the group may be in use; try again later, or use splashdam groups.";
         }
         boolean isRunning = snapshot.isOfPipeline(group.id())
                 || Stream.of("", "-running", "-election")
-                        .map(suffix -> snapshot.groups().get(group.id() + suffix))
-                        .anyMatch(each -> each != null && each.hasMembers());
+                        .map(suffix -> group.id() + suffix)
+                        .anyMatch(id -> Optional.ofNullable(snapshot.groups().get(id))
+                                .map(GroupState::hasMembers)
+                                .orElseGet(() -> !snapshot.isComplete() && hasMembers.test(id)));
         return isRunning
                 ? "The group " + group.id()
                         + " is in use and would overwrite the new offsets; stop its consumers first."

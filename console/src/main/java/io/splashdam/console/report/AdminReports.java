@@ -89,6 +89,7 @@ public final class AdminReports implements AutoCloseable {
         Room room = new Room(broker.image());
         List<OpenTransaction> transactions = transactions(node);
         transactions.removeIf(each -> !room.take(each.id(), each.partitions().size()));
+        int omittedTransactions = room.omitted();
         List<Group> groups = groups(node);
         groups.removeIf(each -> !room.take(each.id(), each.offsets().size()));
         Collection<LogDirDescription> directories = await(
@@ -113,7 +114,8 @@ public final class AdminReports implements AutoCloseable {
                 List.of(),
                 List.of(),
                 List.of(),
-                room.omitted());
+                room.omitted(),
+                room.omitted() - omittedTransactions);
     }
 
     private List<Replica> replicas(int node, Collection<LogDirDescription> directories) {

@@ -37,8 +37,10 @@ public record LocalReport(Site site, @Nullable Broker broker) {
         }
         Room room = new Room(broker.image());
         List<OpenTransaction> transactions = transactions(broker, room);
+        int omittedTransactions = room.omitted();
         // The committed offsets are read before the high watermarks, which are then never below them.
         List<Group> groups = groups(broker.groups(), room);
+        int omitted = room.omitted() + broker.groups().admin().swappedGroups();
         ControlPlane controlPlane = broker.controlPlane();
         return new NodeReport(
                 TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
@@ -59,7 +61,8 @@ public record LocalReport(Site site, @Nullable Broker broker) {
                 site.connectorReports().stream()
                         .filter(each -> Room.fits(each.pipeline() + each.name()))
                         .toList(),
-                room.omitted() + broker.groups().admin().swappedGroups());
+                omitted,
+                omitted - omittedTransactions);
     }
 
     private static DiskSpace space(Broker broker) {

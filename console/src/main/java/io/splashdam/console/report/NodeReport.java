@@ -13,6 +13,7 @@ import java.util.List;
  * @param produceLatency the counts of the buckets of a {@code Histogram}
  * @param transactions those that are not complete
  * @param omitted the number of groups and transactions for which there was no room
+ * @param omittedGroups the groups among them, or 0 if the node has version 0.1.0
  */
 public record NodeReport(
         long timeMs,
@@ -26,7 +27,8 @@ public record NodeReport(
         List<Producer> producers,
         List<InstanceReport> instances,
         List<ConnectorReport> connectors,
-        int omitted) {
+        int omitted,
+        int omittedGroups) {
     /**
      * Describes a replica.
      *
@@ -79,6 +81,7 @@ public record NodeReport(
                 List.of(),
                 instances,
                 connectors,
+                0,
                 0);
     }
 }

@@ -7,6 +7,7 @@ import io.splashdam.console.report.NodeState;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 /**
  * Describes the cluster at one moment. It lacks what only a node without a report knows. The maps are sorted.
@@ -29,9 +30,14 @@ public record Snapshot(
 
     /** Returns true if every node that runs has reported everything. */
     public boolean isComplete() {
+        return haveAllReported(report -> report.omitted() == 0);
+    }
+
+    /** Returns true if every node that runs has sent a report that meets a condition. */
+    public boolean haveAllReported(Predicate<NodeReport> condition) {
         return nodes.stream().allMatch(node -> {
             BrokerImage broker = image.broker(node.id());
-            return node.report() != null ? node.report().omitted() == 0 : broker != null && broker.isFenced();
+            return node.report() != null ? condition.test(node.report()) : broker != null && broker.isFenced();
         });
     }
 

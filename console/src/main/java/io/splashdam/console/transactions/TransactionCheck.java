@@ -81,7 +81,7 @@ public final class TransactionCheck implements Check {
     /** Returns true if every coordinator has reported its transactions. */
     static boolean knowsAll(Snapshot snapshot) {
         TopicState log = snapshot.topics().get(ClusterImage.TRANSACTIONS_TOPIC);
-        return snapshot.isComplete()
+        return snapshot.haveAllReported(report -> report.omitted() == report.omittedGroups())
                 && (log == null || log.leaders().size() == log.image().partitions());
     }
 

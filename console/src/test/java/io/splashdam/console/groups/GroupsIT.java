@@ -159,11 +159,29 @@ class GroupsIT {
     }
 
     @Test
-    void saysThatAGroupIsLeftOutAndResetsNothingMeanwhile() {
-        commit("x".repeat(501), 0);
-        assertThat(api.post("groups/billing/reset", moves(4, 0)).error(409)).contains("incomplete");
+    void aGroupThatIsLeftOutDoesNotAffectOthers() {
+        commit("x".repeat(504), 0);
+        api.post("groups/billing/reset", moves(4, 0)).json();
+        assertThat(committed("billing")).isZero();
         assertThat(api.get("status").body()).contains("has left out 1");
-        assertThat(committed("billing")).isEqualTo(4);
+        assertThat(api.get("transactions").body()).contains("\"isComplete\":true");
+    }
+
+    @Test
+    void aGroupThatIsLeftOutStillShowsThatItsApplicationRuns() {
+        String id = "x".repeat(500);
+        commit(id, 4);
+        Map<String, Object> settings = Map.of("bootstrap.servers", bootstrap, "group.id", id + "-running");
+        try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            consumer.subscribe(List.of("orders"));
+            await().pollInSameThread().until(() -> {
+                consumer.poll(Duration.ofMillis(20));
+                return !consumer.assignment().isEmpty();
+            });
+
+            assertThat(api.post("groups/" + id + "/reset", moves(4, 0)).error(409))
+                    .contains("stop its consumers");
+        }
     }
 
     @Test

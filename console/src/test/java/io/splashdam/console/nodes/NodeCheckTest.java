@@ -107,6 +107,7 @@ class NodeCheckTest {
                 List.of(),
                 List.of(),
                 List.of(),
+                0,
                 0);
     }
 }

@@ -142,6 +142,7 @@ final class SimulatedShop {
                 List.of(),
                 isReporting ? List.of(instance) : List.of(),
                 List.of(),
+                0,
                 0);
     }
 }
