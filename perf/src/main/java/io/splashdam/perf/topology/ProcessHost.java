@@ -79,10 +79,7 @@ public final class ProcessHost implements TopologyHost {
         // RocksDB unpacks its native library there, and a killed process does not delete it.
         command.add("-Djava.io.tmpdir=" + directory);
         command.add("-Dorg.slf4j.simpleLogger.log.io.splashdam=warn");
-        String options = System.getenv().getOrDefault(OPTIONS_VARIABLE, "").strip();
-        if (!options.isEmpty()) {
-            command.addAll(List.of(options.split("\\s+", -1)));
-        }
+        JavaProgram.addOptions(command, OPTIONS_VARIABLE);
         command.addAll(List.of("-cp", library.classPath(), TopologyProgram.class.getName()));
         command.add(settingsFile().toString());
         try {
