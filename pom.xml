@@ -115,10 +115,10 @@
     <kafka.clients.3.version>3.9.1</kafka.clients.3.version>
     <kafka.clients.2.version>2.8.2</kafka.clients.2.version>
     <kafka.clients.oldest.version>2.1.1</kafka.clients.oldest.version>
-    <!-- Plugins use classes that kafka-clients 4.4 has moved (ADR 96). The next three have the versions of connect-runtime. -->
+    <!-- Plugins use classes that kafka-clients 4.4 has moved (ADR 96). The next three have the versions of connect-runtime, or later patches. -->
     <kafka.connect.version>4.3.2</kafka.connect.version>
     <jersey.version>3.1.10</jersey.version>
-    <jetty.version>12.0.37</jetty.version>
+    <jetty.version>12.0.41</jetty.version>
     <servlet.version>6.0.0</servlet.version>
     <connect.maven.version>3.9.15</connect.maven.version>
     <mima.version>2.4.48</mima.version>
