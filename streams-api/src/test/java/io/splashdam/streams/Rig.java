@@ -49,7 +49,11 @@ final class Rig implements AutoCloseable {
     }
 
     Rig(Path temp, Map<String, String> ofBroker) {
-        this.splashdam = Splashdam.inMemory(ofBroker);
+        this(temp, Splashdam.inMemory(ofBroker));
+    }
+
+    Rig(Path temp, Splashdam splashdam) {
+        this.splashdam = splashdam;
         this.client = Broker.of(splashdam).client();
         this.lines = new Lines(client);
         this.temp = temp;

@@ -1,7 +1,6 @@
 package io.splashdam.streams.embedded;
 
 import io.splashdam.broker.cluster.ErrorCode;
-import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.local.LocalException;
 import io.splashdam.broker.local.LocalReader;
@@ -10,16 +9,11 @@ import io.splashdam.broker.record.RecordCursor;
 import io.splashdam.broker.record.RecordView;
 import io.splashdam.state.changelog.ChangelogReader;
 import java.nio.ByteBuffer;
+import java.util.Map;
 
 /** Reads one partition of a changelog to restore a store. Owned by a stream thread. */
 final class EmbeddedChangelog implements ChangelogReader {
     private static final int READ_BYTES = 1 << 20;
-
-    /**
-     * The broker's default. It applies to topics that were not created by this framework, which sets the value
-     * explicitly.
-     */
-    private static final long DEFAULT_DELETE_RETENTION_MS = 86_400_000;
 
     private final LocalClient client;
     private final LocalReader reader;
@@ -30,13 +24,11 @@ final class EmbeddedChangelog implements ChangelogReader {
     private final BatchView view = new BatchView();
     private final RecordCursor cursor = RecordCursor.skippingDamage();
 
-    EmbeddedChangelog(LocalClient client, String topic, int partition) {
+    /** @param settings those of the topic, including the defaults of the broker */
+    EmbeddedChangelog(LocalClient client, String topic, int partition, Map<String, String> settings) {
         this.client = client;
-        TopicImage image = client.cluster().topic(topic);
-        String configured = image == null ? null : image.configs().get("delete.retention.ms");
-        this.deleteRetentionMs = configured == null ? DEFAULT_DELETE_RETENTION_MS : Long.parseLong(configured);
-        String cleanup = image == null ? null : image.configs().get("cleanup.policy");
-        this.deletesOldRecords = cleanup != null && cleanup.contains("delete");
+        this.deleteRetentionMs = Long.parseLong(settings.getOrDefault("delete.retention.ms", "0"));
+        this.deletesOldRecords = settings.getOrDefault("cleanup.policy", "").contains("delete");
         this.reader = client.reader(topic, partition, 0);
         refreshOffsets();
     }

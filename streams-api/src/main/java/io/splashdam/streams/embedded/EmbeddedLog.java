@@ -171,7 +171,7 @@ final class EmbeddedLog implements LogClient {
 
     @Override
     public ChangelogReader changelog(String topic, int partition) {
-        return new EmbeddedChangelog(client, topic, partition);
+        return new EmbeddedChangelog(client, topic, partition, topicSettings(topic));
     }
 
     @Override

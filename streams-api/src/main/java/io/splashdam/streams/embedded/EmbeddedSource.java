@@ -185,6 +185,21 @@ final class EmbeddedSource implements RecordSource {
     }
 
     @Override
+    public boolean isAtEnd(TopicPartition partition) {
+        Input input = byPartition.get(partition);
+        if (input == null || input.isDeleted) {
+            return true;
+        }
+        try {
+            return input.decoder.isEmpty()
+                    && input.reader.position() >= client.highWatermark(partition.topic(), partition.partition());
+        } catch (LocalException e) {
+            // The topic has been deleted, which the next poll handles.
+            return false;
+        }
+    }
+
+    @Override
     public void pause(Set<TopicPartition> partitions) {
         if (!paused.equals(partitions)) {
             paused = partitions;

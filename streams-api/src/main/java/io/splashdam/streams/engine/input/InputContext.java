@@ -114,8 +114,11 @@ public final class InputContext implements PartitionClock.WallClock {
         return source == null || source.knowsCurrentEnds();
     }
 
-    boolean isReadToEnd(TopicPartition partition) {
-        return source == null || maxTaskIdleMs < 0 || source.isReadToEnd(partition);
+    /** An ordered task waits for open transactions too. If the source does not know the current ends, a round finds them. */
+    boolean isReadToEnd(TopicPartition partition, boolean isOrdered) {
+        return source == null
+                || maxTaskIdleMs < 0
+                || (isOrdered && knowsCurrentEnds() ? source.isAtEnd(partition) : source.isReadToEnd(partition));
     }
 
     void seek(TopicPartition partition, long offset) {

@@ -279,7 +279,8 @@ public final class RecordQueue {
     /** Returns true if an empty lane whose writer makes no promises need not be awaited. */
     boolean hasNoMore(Lane lane) {
         // A partition stays split when its writers are no longer awaited.
-        return !(isSplit && lanes.isBehind(lane)) && (!order.writers().isEmpty() || context.isReadToEnd(partition()));
+        return !(isSplit && lanes.isBehind(lane))
+                && (!order.writers().isEmpty() || context.isReadToEnd(partition(), isOrdered()));
     }
 
     /** Starts the time of {@link #isIdling} if the queue is empty. */

@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.kafka;
 
 import io.splashdam.broker.config.NumericSetting;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
+import io.splashdam.streams.engine.topology.Profile;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -237,13 +238,13 @@ record ClientSettings(
     }
 
     /**
-     * Returns the isolation level of the sources. As in Kafka Streams, at-least-once processing reads uncommitted
-     * records unless {@code isolation.level} is set.
+     * Returns the isolation level of the sources. At-least-once processing may choose {@code isolation.level}. The
+     * default is that of the embedded log, except in the artifact that replaces Kafka Streams.
      */
     IsolationLevel isolation(ConsumerRole role, ProcessingGuarantee guarantee) {
         Object chosen = given("consumer.", role.prefix).get(ConsumerConfig.ISOLATION_LEVEL_CONFIG);
         boolean isCommittedOnly = guarantee == ProcessingGuarantee.EXACTLY_ONCE
-                || chosen != null && chosen.toString().equalsIgnoreCase("read_committed");
+                || (chosen == null ? !Profile.isKafkaStreams() : chosen.toString().equalsIgnoreCase("read_committed"));
         return isCommittedOnly ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED;
     }
 

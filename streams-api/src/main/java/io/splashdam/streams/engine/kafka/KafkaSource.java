@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.kafka;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.OutOfRangePolicy;
 import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.log.SourceBatch;
@@ -184,10 +185,11 @@ class KafkaSource implements RecordSource {
             return true;
         }
         try {
-            long end = KafkaOffsets.of(kafkaPartition, consumer().endOffsets(Set.of(kafkaPartition), PROBE_TIMEOUT));
+            long end = cluster.logEndOffsets(Set.of(partition), (int) PROBE_TIMEOUT.toMillis())
+                    .getOrDefault(partition, Long.MAX_VALUE);
             return consumer().position(kafkaPartition, PROBE_TIMEOUT) >= end;
-        } catch (WakeupException | TimeoutException e) {
-            // The end is unknown.
+        } catch (WakeupException | TimeoutException | LogAccessFailure e) {
+            // The end is unknown. If the cause lasts, a poll reports it.
             return false;
         } catch (KafkaException e) {
             throw KafkaFailure.of(settings, "reading", e);

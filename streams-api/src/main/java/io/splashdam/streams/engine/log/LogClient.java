@@ -214,7 +214,7 @@ public interface LogClient extends LogConnection {
      */
     long offsetForTime(TopicPartition partition, long timestampMs);
 
-    /** Returns the offset after the last committed record of a partition. */
+    /** Returns the last stable offset of a partition. Committed records may follow it while a transaction is open. */
     long endOffset(TopicPartition partition);
 
     /** Returns true if a topic exists and is not empty. Records of aborted transactions count too. */

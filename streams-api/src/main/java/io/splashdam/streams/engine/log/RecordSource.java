@@ -35,7 +35,7 @@ public interface RecordSource extends AutoCloseable {
 
     /**
      * Returns false if the log may have records of a partition that have not been returned yet. If records are ordered
-     * by timestamp, other partitions wait for them (KIP-695).
+     * by timestamp, other partitions wait for them (KIP-695). Records from the last stable offset on do not count.
      */
     boolean isReadToEnd(TopicPartition partition);
 
@@ -45,8 +45,8 @@ public interface RecordSource extends AutoCloseable {
     }
 
     /**
-     * Tests for the end of a partition like {@link #isReadToEnd}, but checks the current state of the log instead of
-     * that of the last read. This may take a while, so it is called only for important decisions.
+     * Returns true if a partition has been read up to its current high watermark, so that it has no open transaction
+     * either. This may take a while, unless the source {@link #knowsCurrentEnds}.
      */
     default boolean isAtEnd(TopicPartition partition) {
         return isReadToEnd(partition);

@@ -115,7 +115,7 @@ final class SimulatedSource implements RecordSource {
 
     @Override
     public boolean isAtEnd(TopicPartition partition) {
-        return input(partition).offset >= log.endOffset(partition);
+        return input(partition).offset >= log.logEndOffsets(Set.of(partition)).get(partition);
     }
 
     @Override
