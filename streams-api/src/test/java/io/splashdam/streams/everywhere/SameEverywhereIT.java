@@ -123,7 +123,8 @@ class SameEverywhereIT {
                 .with("exchange", exchange.name());
         Random random = new Random(SEED);
         Topology topology = Topologies.ALL.get(name).get();
-        try (KafkaStreams app = new KafkaStreams(topology, config, logClient);
+        try (logClient;
+                KafkaStreams app = new KafkaStreams(topology, config, logClient);
                 KafkaProducer<String, String> producer = new KafkaProducer<>(
                         Map.of("bootstrap.servers", bootstrap, "linger.ms", 5),
                         new StringSerializer(),
