@@ -121,11 +121,11 @@ public final class ConnectedTasks {
     void process(Lane lane) {
         long timeMs = lane.position().timeMs();
         if (timeMs >= latestMs) {
-            latestMs = timeMs;
+            latestMs = lane.isTentative() ? latestMs : timeMs;
         } else if (lane.queue().isOrdered()) {
             lane.queue().task().meter().onStraggler();
         }
-        lane.queue().task().begin(lane.position());
+        lane.queue().task().begin(lane.position(), lane.isTentative());
         if (clock != null) {
             clock.beforeRecord(lane.queue().clock(), lane.nextTimestampMs(), timeMs);
         }
@@ -140,11 +140,15 @@ public final class ConnectedTasks {
     /** Must be called before {@link #next} if records or promises were added, or time has passed. */
     void refresh() {
         int count = 0;
+        boolean hasMoved = false;
         for (RecordQueue queue : queues) {
             count += queue.lanes().size();
             queue.checkEmpty();
+            for (Lane lane : queue.lanes()) {
+                hasMoved |= lane.reconsider();
+            }
         }
-        if (count != laneCount) {
+        if (count != laneCount || hasMoved) {
             laneCount = count;
             merge = new Merge<>(queues.stream()
                     .flatMap(queue -> queue.lanes().stream())

@@ -5,6 +5,7 @@ import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.time.Outliers;
 import io.splashdam.streams.engine.time.PartitionClock;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -83,6 +84,25 @@ public final class InputContext implements PartitionClock.WallClock {
                     maxAheadMs,
                     futureRecords);
         }
+    }
+
+    /** See {@link Outliers#isIsolated}. */
+    boolean isIsolated(long timeMs, long neighbourMs) {
+        return Outliers.isIsolated(timeMs, neighbourMs, nowMs) && source != null;
+    }
+
+    /** Logs a record that has advanced the logical time far beyond the records after it. */
+    void reportOutlier(TopicPartition partition, long offset, long timestampMs, long aheadMs) {
+        log.warn(
+                "The record at topic {}, partition {}, offset {} has the timestamp {}, which is {} s ahead of the records"
+                        + " after it. They wait until the other partitions have reached that time, so they can be late or be"
+                        + " joined with rows of another time. If the timestamp is wrong, correct it with a timestamp extractor"
+                        + " and process the input again",
+                partition.topic(),
+                partition.partition(),
+                offset,
+                Instant.ofEpochMilli(timestampMs),
+                aheadMs / 1_000);
     }
 
     /** Logs once that a topic has positions, but is read like a source. */

@@ -6,6 +6,7 @@ import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.task.TaskInput;
 import io.splashdam.streams.engine.time.Merge;
 import io.splashdam.streams.engine.time.MergeState;
+import io.splashdam.streams.engine.time.Outliers;
 import io.splashdam.streams.engine.time.PartitionClock;
 import io.splashdam.streams.engine.time.Position;
 import io.splashdam.streams.engine.time.PositionHeader;
@@ -66,6 +67,14 @@ final class Lane implements Merge.Input {
 
     /** The logical time of the processed records. */
     private long logicalTimeMs = TaskProgress.NONE;
+
+    /** True if the time of {@link #position} is in the future, and too few records follow to tell whether it is an outlier. */
+    private boolean isTentative;
+
+    /** True if records have been added since the last {@link #lookAhead}. */
+    private boolean hasGrown;
+
+    private final Outliers outliers = new Outliers();
 
     /** Consecutive records of a batch: those from {@link #from} to {@link #to} (exclusive). */
     interface Part {
@@ -132,6 +141,10 @@ final class Lane implements Merge.Input {
         return writer;
     }
 
+    Outliers outliers() {
+        return outliers;
+    }
+
     /** Makes other lanes wait for the promises of the writer. */
     void awaitPromises(PartitionClock partition) {
         clock = partition.addWriter(stamp);
@@ -160,7 +173,7 @@ final class Lane implements Merge.Input {
         nextRow = progress.nextRow();
         addedOffset = Origin.blockOfRow(nextRow);
         logicalTimeMs = progress.logicalTimeMs();
-        if (logicalTimeMs != TaskProgress.NONE) {
+        if (logicalTimeMs != TaskProgress.NONE && queue.isSplit()) {
             input.resume(logicalTimeMs);
         }
         if (packed != null) {
@@ -204,6 +217,7 @@ final class Lane implements Merge.Input {
             nextRow = isResumed ? nextRow : Origin.offsetOfRow(batch.offset(0), 0);
         }
         addedOffset = batch.nextOffset();
+        hasGrown = true;
         if (packed != null) {
             packed.add(batch);
             return;
@@ -238,17 +252,78 @@ final class Lane implements Merge.Input {
         }
         long logTimestampMs = part.batch().records().timestampMs(index);
         nextTimestampMs = sharesInput ? logTimestampMs : part.read(index);
+        boolean confirmsLast = isTentative
+                && Outliers.isConfirmed(position.timeMs(), nextTimestampMs, queue.context().nowMs());
+        long previousMs = confirmsLast ? position.timeMs() : logicalTimeMs;
         if (needsStamps && !part.readStamp(index, stamp)) {
             throw new IllegalStateException("Expected a position at offset "
                     + part.batch().offset(index) + " of " + queue.partition() + ", but found none");
         }
-        rule.locate(nextRow, nextTimestampMs, logicalTimeMs, stamp);
+        rule.locate(nextRow, nextTimestampMs, previousMs, stamp);
+        isTentative = isAheadOf(logicalTimeMs) && queue.isOrdered();
+        if (isTentative) {
+            lookAhead();
+        }
         if (clock != null) {
             clock.onRecord(round);
         }
         queue.clock().onRead(nextTimestampMs, logTimestampMs);
         isRead = true;
         return true;
+    }
+
+    private boolean isAheadOf(long neighbourMs) {
+        return queue.context().isIsolated(position.timeMs(), neighbourMs);
+    }
+
+    @Override
+    public boolean isTentative() {
+        return isTentative && isRead;
+    }
+
+    /** Compares a tentative record with those that have arrived behind it. Returns true if its position has changed. */
+    boolean reconsider() {
+        long beforeMs = position.timeMs();
+        if (isTentative() && (hasGrown || worker != null)) {
+            lookAhead();
+        }
+        return position.timeMs() != beforeMs;
+    }
+
+    /** Gives the next record the time of a later one if that shows it to be an outlier (ADR 134). */
+    private void lookAhead() {
+        hasGrown = false;
+        int left = sharesInput ? Outliers.NEIGHBOURS_OF_RESULT : Outliers.NEIGHBOURS;
+        Part first = parts.element();
+        for (Part part : parts) {
+            left = compareWith(part, part.equals(first) ? index + 1 : part.from(), left);
+        }
+        while (left > 0 && addComputed()) {
+            left = compareWith(parts.getLast(), parts.getLast().from(), left);
+        }
+        PackedInput blocks = packed == null ? null : packed.remaining();
+        while (left > 0 && blocks != null && blocks.unpackNext()) {
+            left = compareWith(blocks, 0, left);
+        }
+        isTentative = left > 0;
+        if (!sharesInput) {
+            // The input holds only the record that it has read last.
+            first.read(index);
+        }
+    }
+
+    /** Looks at up to {@code count} records of a part. Returns how many more are needed. */
+    private int compareWith(Part part, int from, int count) {
+        Stamp later = new Stamp(new Position());
+        int left = count;
+        for (int i = from; i < part.to() && left > 0; i++) {
+            long timeMs = sharesInput && part.readStamp(i, later) ? later.position().timeMs() : part.read(i);
+            if (timeMs >= 0 && isAheadOf(timeMs)) {
+                position.setTime(Math.max(logicalTimeMs, timeMs));
+            }
+            left = isAheadOf(logicalTimeMs) ? left - 1 : 0;
+        }
+        return left;
     }
 
     /** Returns the first part that has a record, or null. */
@@ -273,12 +348,14 @@ final class Lane implements Merge.Input {
         }
     }
 
+    private boolean addComputed() {
+        Part computed = worker == null ? null : worker.poll();
+        return computed != null && parts.add(computed);
+    }
+
     private @Nullable Part firstPart() {
-        if (worker != null && parts.isEmpty()) {
-            Part computed = worker.poll();
-            if (computed != null) {
-                parts.add(computed);
-            }
+        if (parts.isEmpty()) {
+            addComputed();
         }
         if (packed != null && parts.isEmpty() && packed.unpackNext()) {
             parts.add(packed);
@@ -311,14 +388,16 @@ final class Lane implements Merge.Input {
 
     @Override
     public Position frontier(long ofRound) {
-        Position promised = !isEmpty() || queue.isIdling()
+        updateClockIfEmpty();
+        boolean expectsMore = isTentative() ? worker != null && worker.hasMore() : !isEmpty() || queue.isIdling();
+        Position promised = expectsMore
                 ? Position.FIRST
                 : clock != null
-                        ? clock.onEmpty(addedOffset).frontier(ofRound)
+                        ? clock.promiseAt(addedOffset).frontier(ofRound)
                         : queue.hasNoMore(this) ? Position.LAST : Position.FIRST;
         // Records without a position that have been skipped must not be overtaken either.
         boolean isBound = rule.isMonotonic() && (writer != PositionHeader.NO_WRITER || !queue.isSplit());
-        return isBound && !queue.isIdling() ? Position.max(position, promised) : promised;
+        return isBound && !isTentative && !queue.isIdling() ? Position.max(position, promised) : promised;
     }
 
     /** Returns the timestamp of the next record. Requires {@link #hasNext}. */
@@ -334,7 +413,10 @@ final class Lane implements Merge.Input {
         }
         int processed = index++;
         isRead = false;
-        logicalTimeMs = position.timeMs();
+        if (!isTentative) {
+            reportOutlier(part.batch().offset(processed));
+            logicalTimeMs = position.timeMs();
+        }
         nextRow = part.row(index);
         queue.onProcessed(part.batch().offset(processed), nextTimestampMs);
         if (index == part.to()) {
@@ -342,6 +424,19 @@ final class Lane implements Merge.Input {
         }
         part.process(processed);
         updateClockIfEmpty();
+    }
+
+    /** Reports the record that has set the logical time, if the one at this offset shows it to be an outlier. */
+    private void reportOutlier(long offset) {
+        if (!(rule instanceof PositionRule.OfSource) || nextTimestampMs < 0) {
+            return;
+        }
+        long behindMs = logicalTimeMs - nextTimestampMs;
+        if (position.timeMs() > logicalTimeMs) {
+            outliers.onAdvance(offset, position.timeMs() == nextTimestampMs ? -behindMs : 0);
+        } else if (outliers.onBehind(behindMs)) {
+            queue.context().reportOutlier(queue.partition(), outliers.offset(), logicalTimeMs, behindMs);
+        }
     }
 
     /** Returns the timestamp that the next record has in the log, or {@code otherwiseMs} if that is unknown. */

@@ -103,7 +103,7 @@ final class Lanes {
             if (lane.addedOffset() < cursor || offset < lane.addedOffset()) {
                 continue;
             }
-            if (lane.sizeBytes() > shareBytes) {
+            if (lane.sizeBytes() > shareBytes && !lane.isTentative()) {
                 skippedFrom.putIfAbsent(lane, offset);
             } else {
                 taken.computeIfAbsent(lane, any -> SourceBatch.from(batch.partition(), offset, round))

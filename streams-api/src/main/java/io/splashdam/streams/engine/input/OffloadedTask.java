@@ -4,6 +4,7 @@ import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.task.ExchangeResults;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.task.TaskInput;
+import io.splashdam.streams.engine.time.PipelineGraph.Part;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,8 @@ final class OffloadedTask {
     /** True while a thread runs the task or is about to, and after a failure. */
     private boolean isBusy;
 
+    private boolean hasFailed;
+
     OffloadedTask(WorkerPool workers, Task task, TaskInput input) {
         this.workers = workers;
         this.task = task;
@@ -60,6 +63,11 @@ final class OffloadedTask {
         return part;
     }
 
+    /** Returns true if {@link #poll} will return further records, even if none are added. */
+    synchronized boolean hasMore() {
+        return !computed.isEmpty() || (!batches.isEmpty() && !hasFailed);
+    }
+
     private void schedule() {
         if (!isBusy && !batches.isEmpty() && workers.hasRoom(computedRecords, computedBytes)) {
             isBusy = true;
@@ -77,7 +85,8 @@ final class OffloadedTask {
             batches.remove();
             next = 0;
         }
-        isBusy = part.failure != null;
+        hasFailed = part.failure != null;
+        isBusy = hasFailed;
         schedule();
     }
 

@@ -34,6 +34,7 @@ final class PackedInput implements Lane.Part {
     private ByteBuffer stamps = ByteBuffer.allocate(0);
     private int[] stampsAt = new int[1];
     private int decodedStamps;
+    private @Nullable Stamp decodedInto;
 
     PackedInput(TaskInput input) {
         this.input = input;
@@ -71,6 +72,14 @@ final class PackedInput implements Lane.Part {
     /** Returns the size of the batches that have records to unpack. */
     long sizeBytes() {
         return sizeBytes;
+    }
+
+    /** Returns an input with the blocks that have not been unpacked, which can be read without changing this one. */
+    PackedInput remaining() {
+        PackedInput copy = new PackedInput(input);
+        packed.forEach(copy::add);
+        copy.nextRecord = nextRecord;
+        return copy;
     }
 
     /** Makes this part hold the rows of the next record. Returns false if there is none. */
@@ -156,7 +165,9 @@ final class PackedInput implements Lane.Part {
 
     @Override
     public boolean readStamp(int index, Stamp into) {
-        if (decodedStamps == 0) {
+        if (decodedStamps == 0 || !into.equals(decodedInto)) {
+            decodedStamps = 0;
+            decodedInto = into;
             into.clear();
         }
         while (decodedStamps <= index) {

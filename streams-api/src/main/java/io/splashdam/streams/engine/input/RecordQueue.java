@@ -127,6 +127,10 @@ public final class RecordQueue {
         return task;
     }
 
+    InputContext context() {
+        return context;
+    }
+
     Collection<Lane> lanes() {
         return lanes.all();
     }
@@ -180,12 +184,16 @@ public final class RecordQueue {
         isSplit |= lanes.all().size() > 1 || writers.values().stream().anyMatch(each -> each.nextRow() > firstRow);
         var others = new MergeState.Progress(firstRow, isSplit ? TaskProgress.NONE : clock.partitionTimeMs());
         lanes.all().forEach(lane -> lane.startAt(writers.getOrDefault(lane.writer(), others)));
+        if (unstamped != null) {
+            unstamped.outliers().resume(committed);
+        }
         context.lags().advance(partition(), offset, InputLags.UNKNOWN_TIME);
     }
 
     public CommitMetadata commitMetadata(long offset) {
         CommitMetadata metadata = clock.addEntries(task.commitMetadata(clock.partitionTimeMs()));
         metadata = endMark > 0 ? metadata.with(EndMarks.ENTRY, endMark) : metadata;
+        metadata = unstamped == null ? metadata : unstamped.outliers().addEntry(metadata);
         long baseRow = Origin.offsetOfRow(offset, 0);
         boolean isInBlock = Origin.blockOfRow(reportedRow) == offset && reportedRow > baseRow;
         baseRow = isInBlock ? reportedRow : baseRow;
@@ -312,7 +320,7 @@ public final class RecordQueue {
      */
     boolean readFor(List<Lane> awaitedByTask) {
         if (!isSplit) {
-            return false;
+            return unstamped != null && unstamped.isTentative();
         }
         List<Lane> awaited =
                 awaitedByTask.stream().filter(lane -> lane.queue().equals(this)).toList();

@@ -215,12 +215,13 @@ final class TaskExecutor {
         if (registry.order().endsTaskByTask(task.id().subtopology(), node)) {
             Set<TopicPartition> inputs =
                     logClient.committedOffsets(config.applicationId()).keySet();
-            task.begin(logClient.committedMetadata(config.applicationId(), inputs).values().stream()
+            Position end = logClient.committedMetadata(config.applicationId(), inputs).values().stream()
                     .map(text -> MergeState.decodeOfTask(
                                     CommitMetadata.decode(text).order())
                             .frontier())
                     .reduce(task.frontier(), Position::max)
-                    .successor());
+                    .successor();
+            task.begin(end, false);
             renewOffsets();
         }
         if (!task.clock().isStopped(node)) {

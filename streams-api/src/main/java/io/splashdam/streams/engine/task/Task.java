@@ -178,9 +178,9 @@ public final class Task implements TimedTask, AutoCloseable {
     }
 
     /** Called before a record of the log is processed. */
-    public void begin(Position ofRecord) {
+    public void begin(Position ofRecord, boolean isTentative) {
         if (isSequenced) {
-            order.sequencer().begin(ofRecord);
+            order.sequencer().begin(ofRecord, isTentative);
         }
     }
 

@@ -180,6 +180,7 @@ public final class TaskInput {
             }
             raw.setHeaders(RecordIds.without(raw.headers()));
         }
+        failure = null;
         Row row;
         try {
             row = isEager || rewritesKeys ? prepareMeasured() : prepare();
@@ -328,9 +329,7 @@ public final class TaskInput {
         if (row == null) {
             drops.add(format.hasChanges() ? Cause.NULL_VALUE : Cause.INVALID_TIMESTAMP, raw);
         } else if (failure != null) {
-            Exception cause = failure;
-            failure = null;
-            reject(cause);
+            reject(failure);
         } else {
             partitionTimeMs = Math.max(partitionTimeMs, row.timestampMs());
             if (!processors.isEmpty()) {

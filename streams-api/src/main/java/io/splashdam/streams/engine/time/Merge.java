@@ -1,9 +1,12 @@
 package io.splashdam.streams.engine.time;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +28,10 @@ public final class Merge<I extends Merge.Input> {
     private final List<Entry<I>> empty = new ArrayList<>();
     private @Nullable Entry<I> current;
 
-    /** The lowest frontier of the empty inputs, for records that arrived up to {@link #limitRound}. */
+    /** The inputs that have a record, but may have to be awaited like empty ones. */
+    private final Set<I> tentative = new LinkedHashSet<>();
+
+    /** The lowest frontier of the awaited inputs, for records that arrived up to {@link #limitRound}. */
     private @Nullable Position limit;
 
     private long limitRound;
@@ -38,12 +44,15 @@ public final class Merge<I extends Merge.Input> {
         /** Returns the position of that record. It is always the same object. */
         Position position();
 
+        /** Returns true if further records of the input may still move that record to an earlier position. */
+        boolean isTentative();
+
         /** Returns the first {@linkplain Frontier round} that began after that record was in the log. */
         long round();
 
         /**
-         * Called while the input has no record. Returns the position up to which the records of other inputs need not
-         * wait for it, if they have this {@link #round} or an earlier one.
+         * Called while the input has no record, or a tentative one. Returns the position up to which records need
+         * not wait for it, if they have this {@link #round} or an earlier one.
          */
         Position frontier(long round);
     }
@@ -65,7 +74,7 @@ public final class Merge<I extends Merge.Input> {
     public void refresh() {
         limit = null;
         for (int i = empty.size() - 1; i >= 0; i--) {
-            if (empty.get(i).input.hasNext()) {
+            if (hasNext(empty.get(i).input)) {
                 ready.add(empty.remove(i));
             }
         }
@@ -74,13 +83,13 @@ public final class Merge<I extends Merge.Input> {
     /** Returns the input whose record is next, or null if there is none or an earlier one may still arrive. */
     public @Nullable I next() {
         I first = first();
-        return first == null || (!empty.isEmpty() && mustWait(first)) ? null : first;
+        return first == null || (!(empty.isEmpty() && tentative.isEmpty()) && mustWait(first)) ? null : first;
     }
 
     /** Returns the input with the earliest record, whether or not that has to wait. Null if all are empty. */
     public @Nullable I first() {
         Entry<I> last = current;
-        if (last != null && last.input.hasNext()) {
+        if (last != null && hasNext(last.input)) {
             Entry<I> other = ready.peek();
             if (other == null || last.compareTo(other) < 0) {
                 return last.input;
@@ -93,6 +102,14 @@ public final class Merge<I extends Merge.Input> {
         Entry<I> first = ready.poll();
         current = first;
         return first == null ? null : first.input;
+    }
+
+    private boolean hasNext(I input) {
+        boolean hasNext = input.hasNext();
+        if (input.isTentative() && tentative.add(input)) {
+            limit = null;
+        }
+        return hasNext;
     }
 
     /** Lets the caller take the record of an input out of turn, instead of that of {@link #first}. The input must have one. */
@@ -114,6 +131,10 @@ public final class Merge<I extends Merge.Input> {
         for (Entry<I> each : empty) {
             lowest = Position.min(lowest, each.input.frontier(first.round()));
         }
+        tentative.removeIf(input -> !input.isTentative());
+        for (I each : tentative) {
+            lowest = Position.min(lowest, each.frontier(first.round()));
+        }
         limit = lowest;
         limitRound = first.round();
         return first.position().compareTo(lowest) > 0;
@@ -125,8 +146,7 @@ public final class Merge<I extends Merge.Input> {
         if (first == null || !mustWait(first)) {
             return List.of();
         }
-        return empty.stream()
-                .map(Entry::input)
+        return Stream.concat(empty.stream().map(Entry::input), tentative.stream())
                 .filter(input -> first.position().compareTo(input.frontier(first.round())) > 0)
                 .toList();
     }

@@ -79,6 +79,11 @@ public final class Position implements Comparable<Position> {
         return this;
     }
 
+    /** Replaces the logical time. Requires the position of a record. */
+    public void setTime(long logicalTimeMs) {
+        numbers[0] = logicalTimeMs;
+    }
+
     void add(int index, long difference) {
         numbers[index] += difference;
     }

@@ -26,6 +26,9 @@ public final class Sequencer {
     private final Stamp stamp = new Stamp(child);
     private long children;
 
+    /** The last position that was not tentative, or null if that is {@link #current}. */
+    private @Nullable Position lastCertain;
+
     /** The queue with the index {@code i} leads from stage {@code i} to the next one. */
     private final List<Deque<Ticket>> queues = new ArrayList<>();
 
@@ -184,8 +187,11 @@ public final class Sequencer {
         current.set(Position.max(current, frontier));
     }
 
-    /** Called before a record of a source is processed. */
-    public void begin(Position position) {
+    /** Called before a record of a source is processed. Later records may precede a tentative position (ADR 134). */
+    public void begin(Position position, boolean isTentative) {
+        if (isTentative == (lastCertain == null)) {
+            lastCertain = isTentative ? current.copy() : null;
+        }
         current.set(position);
         children = 0;
     }
@@ -223,7 +229,7 @@ public final class Sequencer {
 
     /** Returns a position that is not after any later result, including those of the records that wait. */
     public Position frontier() {
-        Position least = current;
+        Position least = lastCertain == null ? current : lastCertain;
         for (Deque<Ticket> queue : queues) {
             least = queue.isEmpty() ? least : Position.min(least, queue.getFirst().position);
         }

@@ -52,10 +52,10 @@ public final class WriterClock implements WatermarkInput {
     }
 
     /** Called when all records of the writer before an offset have been processed, and no later one has been read. */
-    public Promise onEmpty(long offset) {
+    public void onEmpty(long offset) {
         Promise promise = promises.at(offset);
         if (round == 0 && promise.round() == 0) {
-            return promise;
+            return;
         }
         promisedTimeMs = promise.position().timeMs();
         long earlierMs = isBehindEarlierRun && promise.completedRound() == 0
@@ -70,7 +70,11 @@ public final class WriterClock implements WatermarkInput {
                 Math.max(record.watermarkMs(), promised.watermarkMs()),
                 isNewer && promised.isIdle(),
                 Math.min(promisedHeldMs, earlierMs));
-        return promise;
+    }
+
+    /** Returns the promise about the records from an offset on. The offset must not decrease. */
+    public Promise promiseAt(long offset) {
+        return promises.at(offset);
     }
 
     private void set(long nextWatermarkMs, boolean isIdleNow, long nextHeldMs) {
