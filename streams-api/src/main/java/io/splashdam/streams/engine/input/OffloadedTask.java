@@ -4,7 +4,6 @@ import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.task.ExchangeResults;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.task.TaskInput;
-import io.splashdam.streams.engine.time.PipelineGraph.Part;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;

@@ -194,6 +194,7 @@ public final class RecordQueue {
         CommitMetadata metadata = clock.addEntries(task.commitMetadata(clock.partitionTimeMs()));
         metadata = endMark > 0 ? metadata.with(EndMarks.ENTRY, endMark) : metadata;
         metadata = unstamped == null ? metadata : unstamped.outliers().addEntry(metadata);
+        metadata = task.isTentative() ? metadata.with(MergeState.TENTATIVE, 1) : metadata;
         long baseRow = Origin.offsetOfRow(offset, 0);
         boolean isInBlock = Origin.blockOfRow(reportedRow) == offset && reportedRow > baseRow;
         baseRow = isInBlock ? reportedRow : baseRow;

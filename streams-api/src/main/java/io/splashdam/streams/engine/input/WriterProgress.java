@@ -166,7 +166,7 @@ final class WriterProgress {
                         new Committed(
                                 commit.offset(),
                                 metadata.partitionTimeMs(),
-                                MergeState.decodeOfTask(metadata.order()),
+                                MergeState.promisedBy(metadata),
                                 Routes.of(metadata),
                                 calls != null && calls.isOrdered()));
             }

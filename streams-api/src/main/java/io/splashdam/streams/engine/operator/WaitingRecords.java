@@ -286,7 +286,7 @@ public final class WaitingRecords {
                 }
             }
         }
-        sequencer.begin(lastRead, false);
+        sequencer.begin(lastRead);
         generation++;
         return summary != null || !deletions.isEmpty();
     }
@@ -298,7 +298,7 @@ public final class WaitingRecords {
         for (int left = from.getInt(); left > 0; left--) {
             position.append(from.getLong());
         }
-        sequencer.begin(position, false);
+        sequencer.begin(position);
         Place place = places.get(id);
         if (place == null || place.layout != layout) {
             if (id.startsWith(TIME)) {

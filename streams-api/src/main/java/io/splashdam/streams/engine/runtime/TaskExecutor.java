@@ -221,7 +221,7 @@ final class TaskExecutor {
                             .frontier())
                     .reduce(task.frontier(), Position::max)
                     .successor();
-            task.begin(end, false);
+            task.begin(end, task.isTentative());
             renewOffsets();
         }
         if (!task.clock().isStopped(node)) {

@@ -126,7 +126,7 @@ public final class Task implements TimedTask, AutoCloseable {
             order.waiting().resume(calls);
             position.onCallsRestored();
         }
-        order.sequencer().resume(MergeState.decode(committed.order()).frontier());
+        order.sequencer().resume(MergeState.decode(committed.order()).frontier(), MergeState.isTentative(committed));
         taskProgress.resume(committed.partitionTimeMs(), committed.ofTask().emittedMs());
         resumeStreamTime(committed.partitionTimeMs());
     }
@@ -177,10 +177,16 @@ public final class Task implements TimedTask, AutoCloseable {
         return added;
     }
 
+    /** See {@link MergeState#TENTATIVE}. */
+    public boolean isTentative() {
+        return order.sequencer().isTentative();
+    }
+
     /** Called before a record of the log is processed. */
     public void begin(Position ofRecord, boolean isTentative) {
         if (isSequenced) {
-            order.sequencer().begin(ofRecord, isTentative);
+            order.sequencer().begin(ofRecord);
+            order.sequencer().setTentative(isTentative);
         }
     }
 

@@ -23,6 +23,9 @@ import java.util.TreeMap;
 public record MergeState(Position frontier, Map<Long, WriterTime> times, SortedMap<Long, Progress> writers) {
     public static final MergeState NONE = decode(ByteBuffer.allocate(0));
 
+    /** The entry in the metadata for a frontier that promises nothing, because it may be that of an outlier (ADR 134). */
+    public static final String TENTATIVE = CommitMetadata.OF_INPUT + "tentative";
+
     /** Says that the records of a writer have been processed up to a row (exclusive), and their logical time. */
     public record Progress(long nextRow, long logicalTimeMs) {}
 
@@ -71,6 +74,16 @@ public record MergeState(Position frontier, Map<Long, WriterTime> times, SortedM
     /** Leaves out the writers, which other tasks do not need. */
     public static MergeState decodeOfTask(ByteBuffer encoded) {
         return readOfTask(encoded.duplicate());
+    }
+
+    public static boolean isTentative(CommitMetadata metadata) {
+        return metadata.emittedMs().containsKey(TENTATIVE);
+    }
+
+    /** Returns the part of a commit on which later tasks can rely. */
+    public static MergeState promisedBy(CommitMetadata metadata) {
+        MergeState state = decodeOfTask(metadata.order());
+        return isTentative(metadata) ? new MergeState(Position.FIRST, state.times, state.writers) : state;
     }
 
     private static MergeState readOfTask(ByteBuffer bytes) {

@@ -25,9 +25,7 @@ public final class Sequencer {
     private final Position child = new Position();
     private final Stamp stamp = new Stamp(child);
     private long children;
-
-    /** The last position that was not tentative, or null if that is {@link #current}. */
-    private @Nullable Position lastCertain;
+    private boolean isTentative;
 
     /** The queue with the index {@code i} leads from stage {@code i} to the next one. */
     private final List<Deque<Ticket>> queues = new ArrayList<>();
@@ -183,17 +181,24 @@ public final class Sequencer {
     }
 
     /** Continues from a committed {@link #frontier}, so that held records re-enter behind the records before them. */
-    public void resume(Position frontier) {
+    public void resume(Position frontier, boolean wasTentative) {
+        isTentative = frontier.compareTo(current) > 0 ? wasTentative : isTentative;
         current.set(Position.max(current, frontier));
     }
 
-    /** Called before a record of a source is processed. Later records may precede a tentative position (ADR 134). */
-    public void begin(Position position, boolean isTentative) {
-        if (isTentative == (lastCertain == null)) {
-            lastCertain = isTentative ? current.copy() : null;
-        }
+    /** Called before a record of a source is processed. */
+    public void begin(Position position) {
         current.set(position);
         children = 0;
+    }
+
+    /** Returns true if the last record may be an outlier, so that later results can precede the {@link #frontier}. */
+    public boolean isTentative() {
+        return isTentative;
+    }
+
+    public void setTentative(boolean isOn) {
+        isTentative = isOn;
     }
 
     /** Called before the time of a node advances. A record that is released behind the node's stage is not the cause. */
@@ -229,7 +234,7 @@ public final class Sequencer {
 
     /** Returns a position that is not after any later result, including those of the records that wait. */
     public Position frontier() {
-        Position least = lastCertain == null ? current : lastCertain;
+        Position least = current;
         for (Deque<Ticket> queue : queues) {
             least = queue.isEmpty() ? least : Position.min(least, queue.getFirst().position);
         }

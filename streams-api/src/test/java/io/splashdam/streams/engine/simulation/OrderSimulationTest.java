@@ -28,6 +28,14 @@ class OrderSimulationTest {
         run(Simulation.FIRST_SEED_WITH_TABLES, 20);
     }
 
+    /** All timestamps are in the future, so tasks restart at tentative positions (ADR 134). */
+    @Test
+    void clockThatIsSteadilyBehindLosesNoHeldRecord() {
+        for (int i = 0; i < 7; i++) {
+            new Simulation(Simulation.FIRST_SEED_WITH_TABLES + i, 1_000).run();
+        }
+    }
+
     /** These found overlapping joins with different numbers of partitions, and records that overtook a watermark or a hold. */
     @ParameterizedTest
     @ValueSource(

@@ -41,10 +41,15 @@ final class Simulation {
     /** A marker is written in one of so many steps. */
     private final int markerSlowness;
 
-    private long nowMs = 1_800_000_000_000L;
+    private long nowMs;
 
     /** @param seed negative for other serdes than Kafka's: chains of items if it is even, and otherwise kept texts */
     Simulation(long seed) {
+        this(seed, 1_800_000_000_000L);
+    }
+
+    Simulation(long seed, long wallClockMs) {
+        nowMs = wallClockMs;
         calls = new OpenCalls(seed);
         // The first numbers of generators with neighbouring seeds are similar.
         random = new Random(new SplittableRandom(seed).nextLong());
