@@ -178,10 +178,16 @@ public final class Task implements TimedTask, AutoCloseable {
         return added;
     }
 
+    /** See {@link MergeState#TENTATIVE}. */
+    public boolean isTentative() {
+        return order.sequencer().isTentative();
+    }
+
     /** Called before a record of the log is processed. */
-    public void begin(Position ofRecord) {
+    public void begin(Position ofRecord, boolean isTentative) {
         if (isSequenced) {
             order.sequencer().begin(ofRecord);
+            order.sequencer().setTentative(isTentative);
         }
     }
 

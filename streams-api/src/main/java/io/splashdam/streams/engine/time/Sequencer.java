@@ -27,6 +27,7 @@ public final class Sequencer {
     private final Stamp stamp = new Stamp(child);
     private final PostponedSteps postponedSteps = new PostponedSteps();
     private long children;
+    private boolean isTentative;
 
     /** The queue with the index {@code i} leads from stage {@code i} to the next one. */
     private final List<Deque<Ticket>> queues = new ArrayList<>();
@@ -183,7 +184,9 @@ public final class Sequencer {
 
     /** Continues from a committed {@link #frontier}, so that held records re-enter behind the records before them. */
     public void resume(CommitMetadata committed) {
-        current.set(Position.max(current, MergeState.decode(committed.order()).frontier()));
+        Position frontier = MergeState.decode(committed.order()).frontier();
+isTentative = frontier.compareTo(current) > 0 ? MergeState.isTentative(committed) : isTentative;
+current.set(Position.max(current, frontier));
         if (PostponedSteps.areLeft(committed)) {
             children = committed.emittedMs().getOrDefault(PostponedSteps.ENTRY, 0L);
             postponedSteps.resume();
@@ -205,6 +208,15 @@ public final class Sequencer {
     public void begin(Position position) {
         current.set(position);
         children = 0;
+    }
+
+    /** Returns true if the last record may be an outlier, so that later results can precede the {@link #frontier}. */
+    public boolean isTentative() {
+        return isTentative;
+    }
+
+    public void setTentative(boolean isOn) {
+        isTentative = isOn;
     }
 
     /** Called before the time of a node advances. A record that is released behind the node's stage is not the cause. */
