@@ -120,10 +120,13 @@ public interface OperatorContext {
     boolean areResultsObserved();
 
     /**
-     * Returns true if an aggregation without a cache forwards its initial value as the old value of a new key, as in Kafka
-     * Streams. A later {@code groupBy} then subtracts a row that it has never added.
+     * Returns true if an aggregation forwards its initial value as the old value of a new key, as Kafka Streams does
+     * without a cache. A later {@code groupBy} then subtracts a row that it has never added. This applies only if the
+     * application has turned the cache off, and never if the engine has.
+     *
+     * @param isStoreCached false if the application has declared the store without a cache
      */
-    boolean isInitialValueOld();
+    boolean isInitialValueOld(boolean isStoreCached);
 
     /** Returns true in the test driver, where no cache holds a change beyond its input record. */
     boolean commitsEachRecord();

@@ -294,8 +294,8 @@ final class TaskContext {
         }
 
         @Override
-        public boolean isInitialValueOld() {
-            return !isOrderOfTime() && !order.isOrdered(part.id());
+        public boolean isInitialValueOld(boolean isStoreCached) {
+            return !(isStoreCached && environment.isCaching()) && !isOrderOfTime() && !order.isOrdered(part.id());
         }
 
         @Override

@@ -86,7 +86,7 @@ public final class TableState {
         this.isCaching = requirements.allowsCache(context) && store.isCached() && versions == null;
         context.declareTable(store.name(), isCaching);
         this.isOldValueSent = requirements.isOldValueRequired();
-        this.isInitialValueOld = context.isInitialValueOld();
+        this.isInitialValueOld = context.isInitialValueOld(store.isCached() && versions == null);
         this.cached = CachedChanges.of(context, this.store);
         if (isOldValueSent && isCaching) {
             this.store.keepCommittedValues();

@@ -84,7 +84,7 @@ final class WindowedTable {
         this.cached = CachedChanges.of(context, store);
         this.isOnClose = changes.emit() == Emit.ON_WINDOW_CLOSE;
         this.isCaching = isOnClose || (changes.requirements().allowsCache(context) && spec.isCached());
-        this.isInitialValueOld = context.isInitialValueOld();
+        this.isInitialValueOld = context.isInitialValueOld(spec.isCached());
         context.declareTable(spec.name(), isCaching && !isOnClose);
         this.isOldValueSent = changes.requirements().isOldValueRequired();
         if (isCaching && isOldValueSent && !isOnClose) {
