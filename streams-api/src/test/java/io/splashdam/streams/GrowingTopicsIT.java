@@ -295,7 +295,7 @@ class GrowingTopicsIT {
 
     @ParameterizedTest
     @CsvSource({
-        "false, local, in, Changelog app-counts-changelog has 1 partitions",
+        "false, local, in, the keys of store counts would be spread over 2 tasks instead of 1",
         "true, local, in, the keys of store counts would be spread over 2 tasks instead of 1",
         "true, topic, app-counts-repartition, Repartition topic app-counts-repartition has 2 partitions"
     })

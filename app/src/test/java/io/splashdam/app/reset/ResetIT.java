@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.app.CommandRun;
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.connect.runtime.ConnectRunner;
@@ -164,6 +165,19 @@ class ResetIT {
         Files.writeString(temp.resolve("lines"), "a d\n", StandardOpenOption.APPEND);
 
         assertThat(run(other)).isEqualTo(Map.of("a", 1L, "d", 2L));
+    }
+
+    @Test
+    void aResetGivesRepartitionedStateTheTasksOfItsGrownInput() throws Exception {
+        run();
+        try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
+            Broker.of(splashdam).client().growTopic("raw", 5);
+        }
+        assertThat(command("run FILE --exit-at-end").err()).contains("5 tasks instead of", "splashdam reset");
+
+        ok("reset FILE --execute");
+
+        assertThat(run()).isEqualTo(ONCE);
     }
 
     @Test

@@ -78,7 +78,7 @@ final class KeyCheck {
     private StateException otherKind(String found) {
         return new StateException("The changelog of store " + store.name() + " contains " + found
                 + ", but the topology now has a " + name(store.shape().kind())
-                + " with this name. Use another name, or reset the application with `splashdam reset`");
+                + " with this name. Let the store start empty with another name, or use " + StateException.RESET);
     }
 
     private static String name(StoreShape.Kind kind) {

@@ -189,12 +189,12 @@ public final class RocksBackend implements StateBackend {
         if (compatibility == StoreFormat.Compatibility.RESTORE_REQUIRED && !spec.isLogged()) {
             throw new StateException("Store " + spec.name() + " in " + directory + " has another retention or layout"
                     + " than in the topology, and no changelog from which it could be built again."
-                    + " Use another name, or reset the application with `splashdam reset`");
+                    + " Let the store start empty with another name, or use " + StateException.RESET);
         }
         if (compatibility == StoreFormat.Compatibility.INCOMPATIBLE) {
             throw new StateException("Store " + spec.name() + " in " + directory + " was " + stored.describe()
                     + ", but the topology now has " + expected.describe()
-                    + " with this name. Use another name, or reset the application with `splashdam reset`");
+                    + " with this name. Let the store start empty with another name, or use " + StateException.RESET);
         }
         if (compatibility == StoreFormat.Compatibility.RESTORE_REQUIRED) {
             discard(store);

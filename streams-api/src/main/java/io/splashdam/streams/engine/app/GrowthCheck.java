@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.app;
 
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.time.OrderPlan;
+import io.splashdam.streams.engine.topology.Profile;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +75,12 @@ final class GrowthCheck {
         Map<String, Integer> partitions = new HashMap<>(read(order));
         partitions.replaceAll(
                 (topic, now) -> plan.sourcePartitions().getOrDefault(topic, earlier.getOrDefault(topic, now)));
+        // New partitions also move keys between the old ones, away from their state. Kafka Streams does not look for that.
+        plan.topology().subTopologies().stream()
+                .filter(part -> !Profile.isKafkaStreams())
+                .flatMap(part -> part.sources().stream().filter(part::reachesStoreByKey))
+                .flatMap(source -> source.topics().stream())
+                .forEach(topic -> partitions.computeIfAbsent(topic, plan.sourcePartitions()::get));
         List<Pattern> patterns = plan.topology().subTopologies().stream()
                 .filter(part -> order.isOrdered(part.id()))
                 .flatMap(part -> part.sources().stream())

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.app;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.changes.ChangeCheck;
 import io.splashdam.streams.engine.changes.SeparateApplications;
 import io.splashdam.streams.engine.log.LogClient;
@@ -8,6 +9,7 @@ import io.splashdam.streams.engine.log.RepartitionTopics;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.GroupLayout;
 import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.plan.TaskCountChange;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.time.OrderPlan;
@@ -82,7 +84,7 @@ final class TopicWatch implements AutoCloseable {
         this.onChange = onChange;
         this.firstPartitions = partitions(topology, topology.subTopologies());
         separate.read(context.members(topology, exchange));
-        this.plan = plan(topology, firstPartitions);
+        this.plan = plan(topology, firstPartitions, TaskPlan.EMPTY);
         this.growth = new GrowthCheck(config.applicationId(), logClient, this::request);
         growth.setPlanned(plan, Map.of());
         separate.record(plan.tasks(), clock.millis());
@@ -163,8 +165,7 @@ final class TopicWatch implements AutoCloseable {
             Map<String, Integer> partitions = partitions(topology, topology.subTopologies());
             separate.read(context.members(topology, exchange));
             if (!partitions.equals(plan.sourcePartitions()) || hasOtherWriters()) {
-                Plan next = plan(topology, partitions);
-                expectSameOwners(next);
+                Plan next = plan(topology, partitions, plan.tasks());
                 separate.record(next.tasks(), clock.millis());
                 plan = next;
                 log.info(
@@ -197,7 +198,7 @@ final class TopicWatch implements AutoCloseable {
         return partitions;
     }
 
-    private Plan plan(ProcessorTopology topology, Map<String, Integer> sourcePartitions) {
+    private Plan plan(ProcessorTopology topology, Map<String, Integer> sourcePartitions, TaskPlan earlier) {
         Map<String, Integer> partitions = new HashMap<>(sourcePartitions);
         ToIntFunction<String> count = topic -> partitions.computeIfAbsent(topic, logClient::partitionCount);
         TaskPlan tasks = TaskPlan.ofApplication(config.applicationId(), topology, count, exchange)
@@ -207,6 +208,7 @@ final class TopicWatch implements AutoCloseable {
         if (config.text("processing.order").equals("time")) {
             tasks.expectKeysInOneTask(topology, count);
         }
+        expectSameOwners(topology, earlier, tasks);
         createRepartitionTopics(tasks);
         tasks.repartitionPartitionCounts()
                 .forEach((name, planned) ->
@@ -247,23 +249,20 @@ final class TopicWatch implements AutoCloseable {
         }
     }
 
-    /**
-     * Refuses a plan in which a repartitioning in the process sends keys to other tasks than those with their state.
-     */
-    private void expectSameOwners(Plan next) {
-        for (SubTopology part : next.topology().subTopologies()) {
-            part.sources().stream().flatMap(source -> source.topics().stream()).forEach(topic -> {
-                int before = plan.tasks().repartitionPartitionCounts().getOrDefault(topic, 0);
-                int after = next.tasks().repartitionPartitionCounts().getOrDefault(topic, 0);
-                if (before != after && before > 0 && !part.storesByKey().isEmpty()) {
-                    throw new StartFailure(
-                            StartFailure.Kind.MISCONFIGURED_INTERNAL_TOPIC,
-                            "The source topics now have the partitions " + next.sourcePartitions() + ", so the keys of"
-                                    + " store " + part.storesByKey().get(0) + " would be spread over " + after
-                                    + " tasks instead of " + before
-                                    + ". Reset the application with `splashdam reset`. Repartitioned.numberOfPartitions prevents this");
+    /** Refuses a plan in which keys reach other tasks than those with their state. */
+    private static void expectSameOwners(ProcessorTopology topology, TaskPlan earlier, TaskPlan next) {
+        for (SubTopology part : topology.subTopologies()) {
+            int before = earlier.partitions().getOrDefault(part.id(), 0);
+            int now = next.partitions().getOrDefault(part.id(), 0);
+            if (before == now || before == 0 || now == 0) {
+                continue;
+            }
+            for (StoreSpec store : part.stores()) {
+                TaskCountChange change = new TaskCountChange(before, now, store.hasOwnChangelog());
+                if (part.storesByKey().contains(store.name()) && change.isRefused()) {
+                    throw change.failure(store.name());
                 }
-            });
+            }
         }
     }
 

@@ -1,11 +1,13 @@
 package io.splashdam.streams.engine.changes;
 
+import io.splashdam.state.StateException;
 import io.splashdam.streams.engine.commit.OpenCallsCheck;
 import io.splashdam.streams.engine.dsl.GeneratedNames;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.plan.TaskCountChange;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.time.OrderPlan;
@@ -82,7 +84,8 @@ public final class ChangeCheck {
         definitions.keySet().removeAll(schemas.keySet());
         exchange = new ExchangeCheck(topology, settings, logClient, topics, recorded, orderWith);
         expectOrder(settings, orderWith.apply(exchange.exchange()));
-        declared = DeclaredState.of(topology, settings, exchange.exchange(), this::taskCount);
+        Map<Integer, Integer> tasks = topology.storeNames().isEmpty() ? Map.of() : taskCounts(exchange.exchange());
+        declared = DeclaredState.of(topology, settings, exchange.exchange(), part -> tasks.getOrDefault(part, 0));
         losesCalls = hasCallsOfAnother(topology, topics);
         stored = topics.isEmpty()
                 ? new StoredState(
@@ -93,6 +96,7 @@ public final class ChangeCheck {
                         any -> false,
                         any -> false,
                         any -> false,
+                        any -> 0,
                         (store, before, now) -> false)
                 : new StateReader(logClient, applicationId)
                         .read(topics, definitions, schemas, Comparison.storedNames(declared, names));
@@ -103,12 +107,13 @@ public final class ChangeCheck {
                 settings.list(StatePlan.ACCEPT));
     }
 
-    /** Returns 0 while the topics do not fit the topology, which the start reports. */
-    private int taskCount(int part) {
+    /** Returns no numbers while the topics do not fit the topology, which the start reports. */
+    private Map<Integer, Integer> taskCounts(ExchangeMode mode) {
         try {
-            return TaskPlan.of(topology, logClient::partitionCount).partitions().getOrDefault(part, 0);
+            return TaskPlan.ofApplication(applicationId, topology, logClient::partitionCount, mode)
+                    .partitions();
         } catch (StartFailure e) {
-            return 0;
+            return Map.of();
         }
     }
 
@@ -175,7 +180,7 @@ public final class ChangeCheck {
     /**
      * Checks that the application may start.
      *
-     * @throws StartFailure if there is a conflict and {@code state.changes} is {@code fail}
+     * @throws StartFailure if there is a conflict and {@code state.changes} is {@code fail}, or a store has another number of tasks
      * @throws ConfigException if {@code state.changes.accept} has an unknown name
      */
     public void verify() {
@@ -186,12 +191,15 @@ public final class ChangeCheck {
                             + " has stored records that wait for mapAsync, and its topology or exchange has"
                             + " changed. Run the previous version until these calls have ended, and close it. If a call always fails,"
                             + " change its function there, or set processing.exception.handler. To process the input"
-                            + " again with empty state, use splashdam reset");
+                            + " again with empty state, use " + StateException.RESET);
         }
         if (exchange.isRefused()
                 || (!plan.conflicts().isEmpty()
                         && settings.text("state.changes").equals("fail"))) {
             throw new StartFailure(StartFailure.Kind.CHANGED_STATE, plan.explanation(""));
+        }
+        if (new Comparison(declared, stored, names).taskCountChanges().anyMatch(TaskCountChange::isRefused)) {
+            throw new StartFailure(StartFailure.Kind.MISCONFIGURED_INTERNAL_TOPIC, plan.explanation(""));
         }
         for (String entry : settings.list(StatePlan.ACCEPT)) {
             String name = entry.replaceFirst("@.*", "");
@@ -309,7 +317,7 @@ public final class ChangeCheck {
             for (String topic : store.topicsOfTask()) {
                 boolean isRepartition = topology.isRepartition(topic);
                 if (isRepartition && !exchange().hasTopics()) {
-                    times.moveBehind(name, store.inputs(), taskCount(store.subTopology()));
+                    times.moveBehind(name, store.inputs(), taskCounts(exchange()).getOrDefault(store.subTopology(), 0));
                 } else {
                     times.moveTo(name, exchange().topic(topology, applicationId, topic), isRepartition);
                 }

@@ -1,8 +1,10 @@
 package io.splashdam.streams.engine.changes;
 
 import io.splashdam.streams.engine.dsl.GeneratedNames;
+import io.splashdam.streams.engine.plan.TaskCountChange;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -48,6 +50,24 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
                 : List.of();
     }
 
+    /** Returns the changes of all stores whose entries another number of tasks has written. */
+    Stream<TaskCountChange> taskCountChanges() {
+        return declared.stores().stream().flatMap(store -> taskCountChange(store).stream());
+    }
+
+    private Optional<TaskCountChange> taskCountChange(DeclaredState.Store store) {
+        String name = names.storedName(store.name());
+        StoreDefinition recorded = stored.definition(name);
+        int now = store.definition().tasks();
+        if (now == 0 || now == recorded.tasks() || store.definition().losesFilesOf(recorded)) {
+            return Optional.empty();
+        }
+        int before = stored.tasks(name);
+        return before == 0 || before == now
+                ? Optional.empty()
+                : Optional.of(new TaskCountChange(before, now, store.has(StoreDefinition.CHANGELOG, StoreDefinition.OWN)));
+    }
+
     /** Returns the names under which the stores and repartition topics of a topology keep their data. */
     static Set<String> storedNames(DeclaredState declared, StateNames names) {
         return Stream.concat(
@@ -58,7 +78,9 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
 
     /** An operator that is added before an equal one takes its name and its data. The later one then looks new. */
     private StateChange ofStoreAmongOthers(DeclaredState.Store store) {
-        StateChange change = ofStore(store);
+        StateChange change = taskCountChange(store)
+                .map(tasks -> change(store, StateChange.Outcome.CHANGED, tasks.problem(), ""))
+                .orElseGet(() -> ofStore(store));
         boolean hasMoreStores = declared.stores().size() > stored.stores().size();
         DeclaredState.Store twin = hasMoreStores
                         && change.outcome() == StateChange.Outcome.NEW
@@ -157,8 +179,22 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
                 : consequence + ": it has changed its " + String.join(", and its ", changes);
         // The hash limits the confirmation to this change, so that it does no harm if it stays in the settings.
         String confirmation = "%s@%04x".formatted(store.name(), problem.hashCode() & 0xffff);
-        boolean isUsable = !before.isKnown() || store.definition().hasStructureOf(before);
+        boolean isUsable = !before.isKnown() || (store.definition().hasStructureOf(before) && !miscounts(store, before));
         return change(store, StateChange.Outcome.CHANGED, problem, isUsable ? confirmation : "");
+    }
+
+    /**
+     * Returns true if an aggregate would be wrong for good. Another join lets it subtract rows that it has never added,
+     * and a new {@code onWindowClose} emits the windows again that it has added.
+     */
+    private boolean miscounts(DeclaredState.Store store, StoreDefinition before) {
+        StoreDefinition now = store.definition();
+        boolean emitsAgain = declared.stores().stream()
+                .anyMatch(other -> other.has(StoreDefinition.EMIT, StoreDefinition.ON_CLOSE)
+                        && other.definition().differs(StoreDefinition.EMIT, stored.definition(names.storedName(other.name()))));
+        return StoreMeaning.AGGREGATIONS.contains(now.get(StoreDefinition.METHOD))
+                && (now.differs(StoreDefinition.TABLE_JOINS, before)
+                        || (emitsAgain && now.differs(StoreDefinition.WINDOW_RESULTS, before)));
     }
 
     private static StateChange change(

@@ -177,8 +177,7 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
         StoreMeaning meaning = new StoreMeaning(
                 topology, part, spec, writers, readers, settings.serdes().key());
         fields.putAll(meaning.fields());
-        if (!spec.isLogged()
-                && spec.type() != StoreType.BuiltIn.IN_MEMORY
+        if ((spec.isLogged() || spec.type() != StoreType.BuiltIn.IN_MEMORY)
                 && part.storesByKey().contains(spec.name())) {
             int tasks = taskCount.applyAsInt(part.id());
             fields.put(StoreDefinition.TASKS, tasks == 0 ? "" : String.valueOf(tasks));

@@ -6,15 +6,21 @@ import io.splashdam.streams.engine.changes.Placement.Keys;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.task.PartitionHash;
+import java.nio.ByteBuffer;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import java.util.regex.Pattern;
 
 /** Finds out how the keys of topics are partitioned, by reading both ends of each partition. Used by one thread. */
 final class KeySamples {
     private static final int SAMPLED_OFFSETS = 10_000;
+
+    /** So many keys do not fit a hash by chance. */
+    private static final int CONCLUSIVE_KEYS = 20;
 
     /** The methods whose stores have the keys of their input records. */
     private static final Set<String> BY_RECORD_KEY = Set.of("count", "reduce", "aggregate", "table", "toTable");
@@ -30,18 +36,32 @@ final class KeySamples {
     }
 
     /** Returns the means to compare the placements of a store. Nothing is read before it is needed. */
-    Placement placement(String changelog, StoreDefinition stored) {
+    Placement placement(String changelog, StoreDefinition stored, IntSupplier tasks) {
         String keys = stored.fields().getOrDefault(StoreDefinition.KEY_FORMAT, stored.get(StoreDefinition.KEYS));
-        return new Placement(keys, () -> ofEntries(changelog, stored), this::ofProducers);
+        return new Placement(keys, () -> ofEntries(changelog, stored, tasks.getAsInt()), this::ofProducers);
     }
 
-    private Keys ofEntries(String changelog, StoreDefinition stored) {
-        int suffixBytes = switch (stored.get(StoreDefinition.KIND)) {
+    /** Returns true if the keys of a changelog prove that they were hashed over its first partitions only. */
+    boolean isHashedOver(int partitions, String changelog, StoreDefinition stored) {
+        if (partitions < 2 || ofEntries(changelog, stored, partitions) != Keys.HASHED) {
+            return false;
+        }
+        Set<Integer> hashes = new HashSet<>();
+        readEnds(changelog, 0, (timestampMs, key, keyAt, keyLength, value, valueAt, valueLength) ->
+                hashes.add(ByteBuffer.wrap(key, keyAt, Math.max(0, keyLength - suffixBytes(stored))).hashCode()));
+        return hashes.size() >= CONCLUSIVE_KEYS;
+    }
+
+    private static int suffixBytes(StoreDefinition stored) {
+        return switch (stored.get(StoreDefinition.KIND)) {
             case "window" -> StoreShape.Kind.WINDOW.suffixBytes();
             case "session" -> StoreShape.Kind.SESSION.suffixBytes();
             default -> 0;
         };
-        Keys keys = combined(sample(changelog, suffixBytes));
+    }
+
+    private Keys ofEntries(String changelog, StoreDefinition stored, int tasks) {
+        Keys keys = combined(sample(changelog, suffixBytes(stored), () -> tasks));
         boolean hasRecordKeys = BY_RECORD_KEY.contains(stored.get(StoreDefinition.METHOD))
                 || !stored.get(StoreDefinition.WINDOWS).isEmpty();
         return keys == Keys.OTHER && !hasRecordKeys ? Keys.UNKNOWN : keys;
@@ -53,7 +73,7 @@ final class KeySamples {
                         ? input.substring(Placement.PATTERN.length())
                         : Pattern.quote(input));
         Set<Keys> found = EnumSet.noneOf(Keys.class);
-        topics.stream().filter(names.asMatchPredicate()).forEach(topic -> found.addAll(sample(topic, 0)));
+        topics.stream().filter(names.asMatchPredicate()).forEach(topic -> found.addAll(sample(topic, 0, () -> logClient.partitionCount(topic))));
         return combined(found);
     }
 
@@ -61,9 +81,10 @@ final class KeySamples {
         return found.contains(Keys.OTHER) ? Keys.OTHER : found.isEmpty() ? Keys.UNKNOWN : Keys.HASHED;
     }
 
-    private Set<Keys> sample(String topic, int suffixBytes) {
+    private Set<Keys> sample(String topic, int suffixBytes, IntSupplier partitions) {
         try {
-            return topics.contains(topic) ? samples.computeIfAbsent(topic, any -> read(topic, suffixBytes)) : Set.of();
+            int count = topics.contains(topic) ? partitions.getAsInt() : 0;
+            return samples.computeIfAbsent(topic + "/" + count, any -> read(topic, suffixBytes, count));
         } catch (LogAccessFailure e) {
             if (LogAccessFailure.isTimeout(e)) {
                 throw e;
@@ -73,9 +94,8 @@ final class KeySamples {
         }
     }
 
-    private Set<Keys> read(String topic, int suffixBytes) {
+    private Set<Keys> read(String topic, int suffixBytes, int count) {
         Set<Keys> found = EnumSet.noneOf(Keys.class);
-        int count = logClient.partitionCount(topic);
         for (int number = 0; number < count && !found.contains(Keys.OTHER); number++) {
             int partition = number;
             readEnds(topic, partition, (timestampMs, key, keyAt, keyLength, value, valueAt, valueLength) -> {

@@ -1,7 +1,10 @@
 package io.splashdam.streams.engine.changes;
 
+import io.splashdam.state.StateException;
 import io.splashdam.streams.engine.dsl.GeneratedNames;
+import io.splashdam.streams.engine.plan.TaskCountChange;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -49,9 +52,10 @@ public record StatePlan(
             remedies.add(renaming(comparison.declared(), proposed));
         }
         // Only what is left after the proposal needs a confirmation.
-        List<StateChange> renamed =
-                changes(new Comparison(comparison.declared(), comparison.stored(), proposed), exchange);
+        Comparison afterwards = new Comparison(comparison.declared(), comparison.stored(), proposed);
+        List<StateChange> renamed = changes(afterwards, exchange);
         List<StateChange> left = conflicts(renamed, accepted);
+        afterwards.taskCountChanges().map(TaskCountChange::remedy).distinct().forEach(remedies::add);
         if (comparison.declared().stores().stream()
                 .anyMatch(store -> !comparison.movedKeys(store).isEmpty())) {
             remedies.add(
@@ -69,6 +73,7 @@ public record StatePlan(
                         change.outcome() == StateChange.Outcome.CHANGED && !exchange.equals(Optional.of(change)))) {
             remedies.add("To let a changed store start empty, give it a new name.");
         }
+        effects(afterwards, left).forEach(remedies::add);
         if (left.stream().anyMatch(change -> change.outcome() == StateChange.Outcome.GIVEN_UP)) {
             remedies.add("If an unused store or topic has a successor, add NEW=OLD to " + StateNames.SETTING + ".");
         }
@@ -81,8 +86,25 @@ public record StatePlan(
             remedies.add("To go on with " + (proposed.equals(comparison.names()) ? "this" : "the rest")
                     + " as described, set " + ACCEPT + "=" + confirmations);
         }
-        remedies.add("To process the input again with empty state, use splashdam reset.");
+        remedies.add("To process the input again with empty state, use " + StateException.RESET + ".");
         return remedies;
+    }
+
+    /** Returns what the user has to know before a store with a conflict starts empty, or keeps its data. */
+    private static Set<String> effects(Comparison comparison, List<StateChange> conflicts) {
+        Set<String> effects = new LinkedHashSet<>();
+        for (StateChange change : conflicts) {
+            StoreDefinition before = comparison.stored().definition(comparison.names().storedName(change.name()));
+            if (before.isKnown() && comparison.declared().stores().size() > 1) {
+                effects.add("If a store loses its data, give new names to the tables that are derived from it too,"
+                        + " because they would keep its old rows.");
+            }
+            comparison.declared().stores().stream()
+                    .filter(store -> store.name().equals(change.name()) && change.confirmation().contains("@"))
+                    .flatMap(store -> store.definition().effectsSince(before))
+                    .forEach(effects::add);
+        }
+        return effects;
     }
 
     private static String renaming(DeclaredState declared, StateNames proposed) {

@@ -7,9 +7,11 @@ import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.ResetMarker;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.ExchangeMode;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.ToIntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -60,6 +62,9 @@ final class StateReader {
             }
         }
         KeySamples samples = new KeySamples(logClient, topics);
+        Map<String, Integer> known = new HashMap<>();
+        ToIntFunction<String> tasks = store -> known.computeIfAbsent(
+                store, any -> tasks(store, definitions.getOrDefault(store, StoreDefinition.UNKNOWN), samples));
         return new StoredState(
                 definitions,
                 schemas,
@@ -68,12 +73,31 @@ final class StateReader {
                 this::isWritten,
                 this::hasUnread,
                 this::isProcessed,
+                tasks,
                 (store, before, now) -> {
                     String changelog = EngineConfig.changelogTopic(applicationId, store);
-                    return samples.placement(changelog, definitions.getOrDefault(store, StoreDefinition.UNKNOWN))
-                                    .movesKeys(before, now)
-                            && logClient.partitionCount(changelog) != 1;
+                    StoreDefinition stored = definitions.getOrDefault(store, StoreDefinition.UNKNOWN);
+                    return samples.placement(changelog, stored, () -> tasks.applyAsInt(store)).movesKeys(before, now)
+                            && logClient.partitionCount(changelog) != 1
+                            && tasks.applyAsInt(store) != 1;
                 });
+    }
+
+    /**
+     * Returns the number of tasks that have written a changelog, or 0 if none has. Kafka Streams and version 0.1.0 record
+     * no number. Their changelogs have a partition for each task, unless the keys show that partitions were added.
+     */
+    private int tasks(String store, StoreDefinition stored, KeySamples samples) {
+        String changelog = EngineConfig.changelogTopic(applicationId, store);
+        Map<TopicPartition, Long> ends = ends(changelog);
+        int used = ends.entrySet().stream()
+                .mapToInt(end -> end.getValue() > 0 ? end.getKey().partition() + 1 : 0)
+                .max()
+                .orElse(0);
+        if (used > 0 && used <= stored.tasks()) {
+            return stored.tasks();
+        }
+        return used == 0 || (used < ends.size() && samples.isHashedOver(used, changelog, stored)) ? used : ends.size();
     }
 
     private boolean isGeneratedStore(String store) {

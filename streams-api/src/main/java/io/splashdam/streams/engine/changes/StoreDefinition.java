@@ -76,7 +76,7 @@ public record StoreDefinition(Map<String, String> fields) {
     /** The repartition topics directly before a store whose operators have times or hold records, or {@link #NONE}. Offsets keep these times. */
     static final String REPARTITIONS = "repartitions";
 
-    /** The number of tasks of a store without a changelog. Other stores have it in their changelogs. */
+    /** The number of tasks over which the keys are spread. Version 0.1.0 has it only for stores without a changelog. */
     static final String TASKS = "tasks";
 
     /** The methods of the table joins whose results a table is derived from. They decide which rows it has. */
@@ -124,6 +124,11 @@ public record StoreDefinition(Map<String, String> fields) {
 
     List<String> inputs() {
         return List.of(get(INPUTS).split(","));
+    }
+
+    /** Returns {@link #TASKS}, or 0 if it is absent. */
+    int tasks() {
+        return Integer.parseInt(fields.getOrDefault(TASKS, "0"));
     }
 
     boolean isKnown() {
@@ -178,7 +183,9 @@ public record StoreDefinition(Map<String, String> fields) {
             compared.add(GRACE);
         }
         compared.addAll(movedKeys);
-        Stream.of(TASKS, TABLE_JOINS).filter(field -> differs(field, stored)).forEach(compared::add);
+        if (differs(TABLE_JOINS, stored)) {
+            compared.add(TABLE_JOINS);
+        }
         // A final result does not replace the updates that an aggregation has already added.
         if (differs(WINDOW_RESULTS, stored) && get(WINDOW_RESULTS).equals(FINAL_RESULTS)) {
             compared.add(WINDOW_RESULTS);
@@ -201,6 +208,21 @@ public record StoreDefinition(Map<String, String> fields) {
                 .filter(field -> !get(field).equals(stored.get(field)))
                 .map(field -> field + " from " + stored.shown(field) + " to " + shown(field))
                 .toList();
+    }
+
+    /** Returns sentences that say how the results are affected if the store continues with the data of {@code stored}. */
+    Stream<String> effectsSince(StoreDefinition stored) {
+        return Stream.of(KEYS, WINDOWS, GRACE, EMIT, WINDOW_RESULTS, TABLE_JOINS)
+                .filter(field -> differs(field, stored))
+                .map(field -> switch (field) {
+                    case KEYS -> "Another key serde finds the entries only if it writes the same bytes.";
+                    case WINDOWS -> "The results of earlier records are not calculated again for other windows.";
+                    case GRACE -> "A longer grace period opens closed windows again, and expired ones start empty.";
+                    case TABLE_JOINS -> "Rows keep the results of the previous join until they are updated.";
+                    default ->
+                        "Results of open windows can be lost or repeated, unless you first end the input of the previous"
+                                + " version (run --exit-at-end, or endInput). Later records of these windows are then late.";
+                });
     }
 
     /** Returns true if both definitions have a field, with different values. */

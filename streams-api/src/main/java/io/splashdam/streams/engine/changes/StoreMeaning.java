@@ -37,7 +37,7 @@ record StoreMeaning(
         @Nullable Serde<?> defaultKeys) {
     static final Set<String> JOINS = Set.of("join", "leftJoin", "outerJoin");
 
-    private static final Set<String> AGGREGATIONS = Set.of("count", "reduce", "aggregate");
+    static final Set<String> AGGREGATIONS = Set.of("count", "reduce", "aggregate");
 
     /** Returns fields of a {@link StoreDefinition}. Those that do not apply are absent or empty. */
     Map<String, String> fields() {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
  * @param isWritten tests whether the changelog of a store has ever had a record
  * @param hasUnread tests whether a repartition topic has records that the application has not processed
  * @param isProcessed tests whether the application has processed records of a topic, given by its name in the log
+ * @param changelogTasks returns the number of tasks that have written the changelog of a store
  * @param keyMoves compares two {@linkplain Placement placements} of a store
  */
 record StoredState(
@@ -29,6 +31,7 @@ record StoredState(
         Predicate<String> isWritten,
         Predicate<String> hasUnread,
         Predicate<String> isProcessed,
+        ToIntFunction<String> changelogTasks,
         KeyMoves keyMoves) {
     interface KeyMoves {
         boolean movesKeys(String store, String before, String now);
@@ -56,6 +59,15 @@ record StoredState(
                 .filter(topic -> !definition(topic).isGivenUp())
                 .sorted()
                 .toList();
+    }
+
+    /** Returns the number of tasks that have the entries of a store, or 0 if it is unknown or there are no entries. */
+    int tasks(String store) {
+        StoreDefinition definition = definition(store);
+        if (definition.isKnown() && !definition.get(StoreDefinition.CHANGELOG).equals(StoreDefinition.OWN)) {
+            return definition.inputs().stream().anyMatch(isProcessed) ? definition.tasks() : 0;
+        }
+        return changelogs.contains(store) ? changelogTasks.applyAsInt(store) : 0;
     }
 
     /** Returns true if a store may have entries, in its changelog or else in the files of an instance. */

@@ -236,7 +236,7 @@ public final class StateDirectory implements AutoCloseable {
             throw new StartFailure(
                     StartFailure.Kind.UNUSABLE_STATE_DIRECTORY,
                     "The damaged stores in " + stores + " could not be moved to " + aside + " (" + FailureText.of(e)
-                            + "); delete both directories: the stores are restored from their changelogs");
+                            + "); delete both directories: the stores are restored from their changelogs, and those without one start empty");
         }
     }
 

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.log;
 
+import io.splashdam.state.StateException;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.plan.TaskPlan;
@@ -48,7 +49,12 @@ public final class RepartitionTopics {
                         "Repartition topic " + topic + " has " + present
                                 + " partitions, but the topology"
                                 + " needs " + partitions
-                                + ": was a source topic given more partitions? Reset the application with `splashdam reset`");
+                                + (present < partitions
+                                        ? ". If an input has grown, keep the topic with Repartitioned.numberOfPartitions("
+                                                + present + ")"
+                                        : ". If partitions were added to it, give the repartitioning a new name, which"
+                                                + " loses its unread records")
+                                + ". Or use " + StateException.RESET);
             }
         });
     }

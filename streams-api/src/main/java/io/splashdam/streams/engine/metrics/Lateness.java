@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.metrics;
 
+import io.splashdam.state.StateException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.IntStream;
@@ -46,7 +47,8 @@ public final class Lateness {
         return "Half of them came within " + covering(total / 2.0).text + " after their window, and a grace period of "
                 + needed.text + " would have kept 99.9 % of them. "
                 + (needed.durationMs > DAY_MS
-                        ? "The input is not ordered by time, as in a snapshot of a database. Reset the application, and load it with run --backfill"
+                        ? "The input is not ordered by time, as in a snapshot of a database. Load it with run --backfill after "
+                                + StateException.RESET
                         : "Set that grace period, or save such records with withLateRecords");
     }
 

@@ -12,7 +12,7 @@ import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.ChangelogSettings;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
-import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.plan.TaskCountChange;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.stores.own.StoreEnvironment;
 import io.splashdam.streams.engine.stores.own.TaskBackends;
@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Opens the stores of tasks and restores them from their changelogs. Owned by the thread that uses it. */
@@ -75,14 +76,17 @@ public final class TaskStores {
             boolean isOfCalls = CallStore.hasName(store.name());
             if (isOfCalls ? present < tasks : present != tasks && mayGrow(part, tasks, present)) {
                 logClient.growTopic(topic, tasks);
-            } else if (present != tasks && !isOfCalls) {
-                throw new StartFailure(
-                        StartFailure.Kind.MISCONFIGURED_INTERNAL_TOPIC,
-                        "Changelog " + topic + " has " + present + " partitions, but its sub-topology has " + tasks
-                                + " tasks. The number of partitions of a source topic may have been changed. Reset the"
-                                + " application with `splashdam reset`");
+            } else if (present != tasks && !isOfCalls && !hasSparePartitions(topic, tasks, present)) {
+                throw new TaskCountChange(present, tasks, true).failure(store.name());
             }
         });
+    }
+
+    /** Partitions that were added by mistake cannot be removed. They do no harm while they are empty. */
+    private boolean hasSparePartitions(String changelog, int tasks, int present) {
+        return present > tasks
+                && IntStream.range(tasks, present)
+                        .allMatch(partition -> logClient.endOffset(new TopicPartition(changelog, partition)) == 0);
     }
 
     /** A changelog is larger than the plan if another instance has noticed the new partitions of a source first. */

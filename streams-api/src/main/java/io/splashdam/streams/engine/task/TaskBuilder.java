@@ -415,6 +415,7 @@ public final class TaskBuilder {
                         serdes.outputKey(RequiredSerdes.user(topology, sink.name()), sink.keySerde()),
                         serdes.outputValue(RequiredSerdes.user(topology, sink.name()), sink.valueSerde()));
         TopicSink operator = new TopicSink(placement.place(sink), topicInLog(topic), target, format, policy, partition);
+        operator.setPlannedPartitions(environment.partitions().hashed().applyAsInt(topic));
         if (!format.hasValues()
                 && environment.handlers().deadLetterTopic() != null
                 && (sink.valueSerde() != null || serdes.value() != null)) {

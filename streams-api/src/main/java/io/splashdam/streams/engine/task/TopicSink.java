@@ -51,6 +51,7 @@ final class TopicSink implements Operator {
     private final ByteSink value = new ByteSink(256);
     private final Row out = Row.reusable();
     private long bytesWithoutKey;
+    private int plannedPartitions;
 
     /** Writes the values that only a dead letter would need. Null if they are left out. */
     private @Nullable Codec<?> unreadValues;
@@ -100,6 +101,11 @@ final class TopicSink implements Operator {
         writerInHeader = writer;
     }
 
+    /** Ignores partitions that are added to a repartition topic, because keys must stay with their state. 0 uses all partitions. */
+    void setPlannedPartitions(int count) {
+        plannedPartitions = count;
+    }
+
     /** Writes values although no operator reads them, so that the dead letters of later operators have them. */
     void keepUnreadValues(Codec<?> codec) {
         unreadValues = codec;
@@ -114,7 +120,7 @@ final class TopicSink implements Operator {
         if (!isAccepted(in, out)) {
             return;
         }
-        int[] chosen = partitioner == null ? null : partitioner.partitions(topic, in, target.partitionCount());
+        int[] chosen = partitioner == null ? null : partitioner.partitions(topic, in, partitionCount());
         if (chosen == null) {
             append(partition(out), in, out);
             return;
@@ -235,6 +241,10 @@ final class TopicSink implements Operator {
         return false;
     }
 
+    private int partitionCount() {
+        return plannedPartitions > 0 ? plannedPartitions : target.partitionCount();
+    }
+
     private int partition(Row out) {
         Field bytes = out.key();
         if (keyEndBytes == 0 && target.hasProducer()) {
@@ -242,9 +252,9 @@ final class TopicSink implements Operator {
         }
         if (!bytes.isNull()) {
             int length = Math.max(0, bytes.length() - keyEndBytes);
-            return PartitionHash.partition(bytes.bytes(), bytes.at(), length, target.partitionCount());
+            return PartitionHash.partition(bytes.bytes(), bytes.at(), length, partitionCount());
         }
-        int sticky = (int) (bytesWithoutKey / STICKY_BYTES % target.partitionCount());
+        int sticky = (int) (bytesWithoutKey / STICKY_BYTES % partitionCount());
         // A step of several partitions could skip some of them for ever.
         bytesWithoutKey += Math.min(TopicLimits.batchBytes(out), STICKY_BYTES);
         return sticky;

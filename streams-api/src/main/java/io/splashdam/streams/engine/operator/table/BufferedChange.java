@@ -106,7 +106,7 @@ public record BufferedChange(
             // Reported below.
         }
         throw new StateException("Store " + store + " holds records in the format of an earlier snapshot of Splashdam,"
-                + " or of Kafka Streams before 2.6. Reset the application with `splashdam reset`");
+                + " or of Kafka Streams before 2.6. Use " + StateException.RESET);
     }
 
     private static BufferedChange read(ByteBuffer from) {

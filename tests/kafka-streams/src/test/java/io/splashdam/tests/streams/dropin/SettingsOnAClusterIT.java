@@ -2,6 +2,7 @@ package io.splashdam.tests.streams.dropin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.apache.kafka.common.utils.Utils;
 import org.example.dropin.dsl.LowerCaseKeys;
 import org.example.dropin.dsl.SettingsOnACluster;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -83,6 +85,28 @@ class SettingsOnAClusterIT {
                 assertThat(topics.read("out", 2, second))
                         .as(second.output())
                         .containsExactly("k first for one 20", "k second for " + restored + " 30");
+            }
+        }
+    }
+
+    @Test
+    @Tag("soak")
+    void refusesAChangelogThatHasGrownWithItsInput() throws Exception {
+        try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
+            Topics topics = new Topics(splashdam.listen(0));
+            topics.create(List.of("orders", "prices", "out"));
+            topics.write(List.of(record("prices", 10, "one"), record("orders", 20, "first")));
+            try (Program first = lowerCaseKeys(Library.SPLASHDAM, topics, "none")) {
+                assertThat(topics.read("out", 1, first)).containsExactly("k first for one 20");
+                first.stop();
+            }
+            topics.names().stream()
+                    .filter(topic -> topic.matches("orders|prices|.*-changelog"))
+                    .forEach(topic -> Broker.of(splashdam).client().growTopic(topic, 8));
+
+            try (Program second = lowerCaseKeys(Library.SPLASHDAM, topics, "none")) {
+                second.awaitEnd();
+                assertThat(second.output()).containsSubsequence(" stops: ", "8 tasks instead of");
             }
         }
     }

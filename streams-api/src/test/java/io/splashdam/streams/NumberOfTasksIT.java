@@ -1,0 +1,221 @@
+package io.splashdam.streams;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.splashdam.streams.Rig.Mode;
+import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.KTable;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Repartitioned;
+import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.state.KeyValueStore;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.common.utils.Bytes;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Counts 100 keys in two tasks, adds partitions, and follows the advice of the refusal. */
+class NumberOfTasksIT {
+    private static final String CHANGELOG = "app-counts-changelog";
+
+    private final Map<String, Long> counts = new ConcurrentHashMap<>();
+    private final Rig rig;
+    private Mode mode = Mode.EMBEDDED;
+
+    NumberOfTasksIT(@TempDir Path temp) {
+        rig = new Rig(temp);
+        rig.client.growTopic("in", 2);
+        writeEachKey();
+    }
+
+    @AfterEach
+    void close() {
+        rig.close();
+    }
+
+    /** State without definitions is that of Kafka Streams. Those of 0.1.0 lack the number of tasks too. */
+    @ParameterizedTest
+    @CsvSource({
+        "EMBEDDED, fail, false, true, false",
+        "EMBEDDED, fail, true, true, false",
+        "EMBEDDED, warn, true, true, true",
+        "EMBEDDED, fail, false, false, false",
+        "EMBEDDED, warn, true, false, false",
+        "MEMBER, fail, true, true, false",
+        "MEMBER, fail, true, true, true"
+    })
+    void stateContinuesOnlyWithItsNumberOfTasks(
+            Mode how, String changes, boolean growsAll, boolean hasDefinitions, boolean isRekeyed) throws Exception {
+        mode = how;
+        UnaryOperator<KStream<String, String>> keys = in -> isRekeyed ? in.map(KeyValue::pair) : in;
+        run(counting(keys));
+        if (!hasDefinitions) {
+            rig.client.deleteTopic("app-store-definitions");
+        }
+        Stream.of("in", CHANGELOG, "app-counts-repartition")
+                .filter(topic -> growsAll ? rig.client.partitionCount(topic) > 0 : topic.equals("in"))
+                .forEach(topic -> rig.client.growTopic(topic, 4));
+        writeEachKey();
+
+        Repartitioned<String, String> advice = advice(refusal(counting(keys), "state.changes", changes));
+        run(counting(in -> keys.apply(in).repartition(advice)));
+        writeEachKey();
+        run(counting(in -> keys.apply(in).repartition(advice)));
+
+        assertThat(counts.values()).hasSize(100).containsOnly(3L);
+    }
+
+    @Test
+    void adviceWorksForUnnamedWindowsWithTheSettingsOfKafkaStreams() throws Exception {
+        mode = Mode.MEMBER;
+        Function<String, Object[]> withNames = names -> new Object[] {
+            "exchange", "topic", "processing.order", "arrival", "processing.guarantee", "at_least_once", "state.names", names
+        };
+        Consumer<KStream<String, String>> windows = in -> in.groupByKey()
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofHours(1)))
+                .count()
+                .toStream((window, count) -> window.key())
+                .foreach(counts::put);
+        Consumer<StreamsBuilder> direct = builder -> windows.accept(builder.stream("in"));
+        run(direct, withNames.apply(""));
+        rig.client.growTopic("in", 3);
+        writeEachKey();
+
+        Repartitioned<String, String> advice = advice(refusal(direct, withNames.apply("")));
+        Consumer<StreamsBuilder> changed =
+                builder -> windows.accept(builder.<String, String>stream("in").repartition(advice));
+        String names = refusal(changed, withNames.apply("")).replaceFirst("(?s).*set state.names=(\\S+).*", "$1");
+        run(changed, withNames.apply(names));
+
+        assertThat(counts.values()).hasSize(100).containsOnly(2L);
+    }
+
+    @Test
+    void firstStartRecordsTheNumberOfEarlierState() throws Exception {
+        run(counting(in -> in));
+        String recorded = rig.lines.values("app-store-definitions").get(0);
+        rig.lines.writeByKey("app-store-definitions", "counts", recorded.replace("tasks=2\n", ""));
+
+        run(counting(in -> in));
+
+        assertThat(rig.lines.values("app-store-definitions")).last().asString().contains("tasks=2\n");
+    }
+
+    /** With three partitions, keys also move between the two that the application reads. */
+    @Test
+    void runningApplicationStopsBeforeAKeyReachesAnotherTask() throws Exception {
+        KafkaStreams app = rig.start(mode, counting(in -> in));
+        Rig.catchUp(app);
+        rig.client.growTopic(CHANGELOG, 3);
+        rig.client.growTopic("in", 3);
+        writeEachKey();
+
+        Repartitioned<String, String> advice = advice(Rig.failureOf(app).getMessage());
+        run(counting(in -> in.repartition(advice)));
+
+        assertThat(counts.values()).hasSize(100).containsOnly(2L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"topic", "packed"})
+    void grownRepartitionTopicIsReplacedByANewName(String exchange) throws Exception {
+        Object[] settings = {"exchange", exchange, "processing.order", "arrival"};
+        Function<String, Consumer<StreamsBuilder>> named = name -> counting(in -> in.repartition(Repartitioned.as(name)));
+        try (KafkaStreams app = rig.start(mode, named.apply("old"), settings)) {
+            Rig.catchUp(app);
+            rig.client.growTopic("app-old-repartition", 3);
+            writeEachKey();
+            Rig.eventually(() -> assertThat(counts.values()).containsOnly(2L));
+        }
+        writeEachKey();
+
+        assertThat(refusal(named.apply("old"), settings)).contains("a new name");
+        run(named.apply("new"), settings);
+
+        assertThat(counts.values()).hasSize(100).containsOnly(3L);
+    }
+
+    @Test
+    void tableKeepsItsRowsBehindARepartitioning() throws Exception {
+        Consumer<KTable<String, String>> countRows = table -> table.groupBy((key, value) -> KeyValue.pair(value, key))
+                .count(Materialized.as("counts"))
+                .toStream()
+                .foreach(counts::put);
+        Consumer<StreamsBuilder> direct = builder -> countRows.accept(builder.table("in", Materialized.as("rows")));
+        run(direct);
+        rig.client.growTopic("in", 4);
+        IntStream.range(0, 70).forEach(key -> rig.lines.writeByKey("in", "k" + key, "w"));
+
+        Repartitioned<String, String> advice = advice(refusal(direct));
+        run(builder -> countRows.accept(
+                builder.<String, String>stream("in").repartition(advice).toTable(Materialized.as("rows"))));
+
+        assertThat(counts).isEqualTo(Map.of("v", 30L, "w", 70L));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void storeWithoutItsOwnChangelogIsRefusedToo(boolean isRestoredFromInput) throws Exception {
+        Properties settings = rig.settings("topology.optimization", "all", "default.dsl.store", "rocksDB");
+        Materialized<String, String, KeyValueStore<Bytes, byte[]>> rows = Materialized.as("rows");
+        StreamsBuilder builder = new StreamsBuilder();
+        if (isRestoredFromInput) {
+            builder.table("in", rows);
+        } else {
+            builder.<String, String>stream("in").toTable(rows.withLoggingDisabled());
+        }
+        Topology topology = builder.build(settings);
+        try (KafkaStreams app = rig.start(mode, topology, settings)) {
+            Rig.catchUp(app);
+        }
+        rig.client.growTopic("in", 4);
+
+        assertThatThrownBy(() -> rig.start(mode, topology, settings))
+                .hasMessageContainingAll("4 tasks instead of 2", "repartition()", "splashdam reset")
+                .hasMessageNotContainingAny("state.changes.accept", "To keep the state");
+    }
+
+    private Consumer<StreamsBuilder> counting(UnaryOperator<KStream<String, String>> before) {
+        return builder -> before.apply(builder.stream("in"))
+                .groupByKey()
+                .count(Materialized.as("counts"))
+                .toStream()
+                .foreach(counts::put);
+    }
+
+    private void writeEachKey() {
+        IntStream.range(0, 100).forEach(key -> rig.lines.writeByKey("in", "k" + key, "v"));
+    }
+
+    private void run(Consumer<StreamsBuilder> topology, Object... settings) throws InterruptedException {
+        try (KafkaStreams app = rig.start(mode, topology, settings)) {
+            Rig.catchUp(app);
+        }
+    }
+
+    private String refusal(Consumer<StreamsBuilder> topology, Object... settings) {
+        return assertThatThrownBy(() -> run(topology, settings)).actual().getMessage();
+    }
+
+    private static Repartitioned<String, String> advice(String refusal) {
+        Matcher number = Pattern.compile("Repartitioned.numberOfPartitions\\((\\d+)\\)").matcher(refusal);
+        assertThat(number.find()).as(refusal).isTrue();
+        return Repartitioned.numberOfPartitions(Integer.parseInt(number.group(1)));
+    }
+}
