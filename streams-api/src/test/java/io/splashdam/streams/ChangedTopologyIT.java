@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.errors.TopologyException;
@@ -460,6 +461,9 @@ class ChangedTopologyIT {
     /** A later version. */
     record Renamed(long total) {}
 
+    /** A later version that reads the first one too. */
+    record Aliased(@JsonAlias("sum") long total) {}
+
     private static <T> Consumer<StreamsBuilder> totals(Serde<T> serde, T value) {
         return builder -> filtered(builder, 0)
                 .groupByKey()
@@ -489,6 +493,17 @@ class ChangedTopologyIT {
         assertThat(Rig.failureOf(app))
                 .hasMessageStartingWith("The store totals of aggregate (ChangedTopologyIT.java:")
                 .hasMessageNotContaining("Topic in");
+
+        Consumer<StreamsBuilder> readingBoth = builder -> filtered(builder, 0)
+                .groupByKey()
+                .aggregate(
+                        () -> new Aliased(0),
+                        (key, added, before) -> new Aliased(before.total() + 1),
+                        Materialized.<String, Aliased, StateStore>as("totals").withValueSerde(JsonSerde.of(Aliased.class)))
+                .toStream()
+                .foreach(results::put);
+        run(0, readingBoth, "state.changes.accept", proposed("state.changes.accept", refusal(readingBoth)));
+        assertThat(results).containsEntry("k", new Aliased(2));
     }
 
     @Test

@@ -71,7 +71,7 @@ class PipelineFileIT {
 
     @Test
     void runThatDropsManyLateRecordsFailsAndNamesTheRemedy() throws IOException {
-        appendSnapshot();
+        List<String> rows = appendSnapshot();
 
         CommandRun run = run("a>minutes:raw:result");
 
@@ -79,6 +79,15 @@ class PipelineFileIT {
         assertThat(run.out()).containsPattern("READ +WRITTEN +SAVED +DROPPED\nsums-a +50 +1 +0 +49\n");
         assertThat(run.err())
                 .contains("49 of 50", "within 30 days", "grace period of 90 days", "snapshot", "--backfill");
+
+        String file = TestPipelines.file(temp, "a>minutes:raw:result");
+        String data = temp.resolve("data").toString();
+        assertThat(CommandRun.of("reset", file, "--embedded", data, "--execute").exitCode()).isZero();
+        // The reset leaves the target of the sink to the user.
+        Files.move(temp.resolve("out"), temp.resolve("incomplete"));
+        CommandRun again = CommandRun.of("run", file, "--embedded", data, "--backfill");
+        assertThat(again.exitCode()).as(again.err()).isZero();
+        assertThat(TestPipelines.results(temp)).containsExactlyInAnyOrderElementsOf(rows);
     }
 
     @Test
