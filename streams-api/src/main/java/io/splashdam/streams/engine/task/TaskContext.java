@@ -300,8 +300,8 @@ final class TaskContext {
         }
 
         @Override
-        public boolean isInitialValueOld() {
-            return !isOrderOfTime() && !order.isOrdered(part.id());
+        public boolean isInitialValueOld(boolean isStoreCached) {
+            return !(isStoreCached && environment.isCaching()) && !isOrderOfTime() && !order.isOrdered(part.id());
         }
 
         @Override
