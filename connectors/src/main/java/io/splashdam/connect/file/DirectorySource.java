@@ -104,7 +104,7 @@ final class DirectorySource implements Source {
             InboxPosition position = positions.get(arrival.key());
             boolean isDone = position != null
                     && position.state() != State.READING
-                    && (position.isUnchanged(arrival.file()) || position.isBackdated(arrival.file()));
+                    && position.hasSameContent(arrival.file());
             isEmpty &= isDone;
             if (!isDone && arrival.isSettled() && !arrival.file().equals(incomplete.get(arrival.key()))) {
                 waiting.put(arrival.key(), arrival.file());
@@ -128,7 +128,8 @@ final class DirectorySource implements Source {
             return 0;
         }
         InboxPosition position = positions.get(key);
-        boolean isContinued = position != null && position.isBeginningOf(file);
+        boolean isContinued = position != null
+                && (position.state() == State.READING ? position.isBeginningOf(file) : position.hasGrown(file));
         if (position != null && inbox.isMoved(key) && !isContinued) {
             // Other programs may edit a file after it was moved.
             forget(key);
@@ -143,6 +144,9 @@ final class DirectorySource implements Source {
                     file.size(),
                     watch.format() == null ? "The whole file is sent again" : "The rest is read",
                     watch.settleMs());
+        }
+        if (position != null && position.state() == State.READING && !isContinued) {
+            warnOverwritten(file, position.line());
         }
         if (watch.format() == null) {
             return whole(key, file, output);
@@ -159,6 +163,13 @@ final class DirectorySource implements Source {
             log.info("{} was removed before it was read", file.path());
         }
         return 0;
+    }
+
+    private static void warnOverwritten(LogFile file, long nextLine) {
+        log.warn(
+                "{} was overwritten after line {} of it had been read. It is read again from its beginning",
+                file.path(),
+                nextLine - 1);
     }
 
     private long whole(String key, LogFile file, SourceOutput output) throws IOException {
@@ -192,9 +203,9 @@ final class DirectorySource implements Source {
         return content.length + 1L;
     }
 
-    private void finish(String key, InboxPosition position) {
+    private void finish(String key, InboxPosition position) throws IOException {
         incomplete.remove(key);
-        remember(key, position);
+        remember(key, position.withChecksum(inbox.path(key)));
         toMove.add(key);
     }
 
@@ -218,16 +229,13 @@ final class DirectorySource implements Source {
             open.read(output, name, Long.MAX_VALUE - open.position(), true);
             finish(readingKey, position(open, file, open.isDamaged() ? State.BAD : State.DONE));
             close();
-        } else if (result == Result.CHANGED) {
-            log.warn(
-                    "{} was overwritten after line {} of it had been read. It is read again from its beginning",
-                    file.path(),
-                    open.line() - 1);
+        } else if (result == Result.CHANGED && position(open, file, State.READING).isUnchanged(LogFile.at(file.path()))) {
+            warnOverwritten(file, open.line());
             forget(readingKey);
             close();
         } else {
             remember(readingKey, position(open, file, State.READING));
-            if (result == Result.END) {
+            if (result != Result.MORE) {
                 // The rest is read when the file has settled again.
                 close();
             }
@@ -238,9 +246,9 @@ final class DirectorySource implements Source {
     /** A last line without a line end is complete only if nobody has written to the file since it settled. */
     private boolean isComplete(RecordReader open, LogFile file) throws IOException {
         LogFile now = LogFile.at(file.path());
-        boolean isReplaced = now == null || now.inode() != file.inode();
-        if (isReplaced) {
-            return true;
+        if (now == null || now.inode() != file.inode()) {
+            // A copy is finished instead of its original, because it may complete the last line.
+            return now == null || !position(open, file, State.READING).isBeginningOf(now);
         }
         if (open.file().isIncomplete() && !watch.isOnce()) {
             log.warn("{} is not a complete gzip file yet. The rest is read when it has grown", file.path());
@@ -285,7 +293,7 @@ final class DirectorySource implements Source {
                 if (moved != null) {
                     watchMoved(moved, position);
                 }
-            } else if (position.isUnchanged(file) || position.isBackdated(file)) {
+            } else if (position.hasSameContent(file)) {
                 Path moved = inbox.remove(file, position.state() == State.BAD);
                 forget(key);
                 if (moved != null && position.state() == State.DONE) {

@@ -1,6 +1,14 @@
 package io.splashdam.connect.file;
 
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records how far a file of a directory has been read.
@@ -9,8 +17,16 @@ import java.io.IOException;
  * @param position the byte after the last record, in the decompressed content
  * @param line the next line, counted from 1
  * @param fingerprint the fingerprint of the stored bytes before {@code position}, or of all bytes of a gzip file
+ * @param crc the checksum of all stored bytes of a finished file, or -1 if it is unknown
  */
-record InboxPosition(Stamp file, long position, long line, Fingerprint fingerprint, State state) {
+record InboxPosition(Stamp file, long position, long line, Fingerprint fingerprint, State state, long crc) {
+    /** Reading a larger file a second time would delay the commit. */
+    private static final long MAX_CHECKSUM_BYTES = 64 << 20;
+
+    InboxPosition(Stamp file, long position, long line, Fingerprint fingerprint, State state) {
+        this(file, position, line, fingerprint, state, -1);
+    }
+
     enum State {
         READING,
         /** Everything was read. The file is moved or deleted after the commit. */
@@ -36,7 +52,8 @@ record InboxPosition(Stamp file, long position, long line, Fingerprint fingerpri
                     Long.parseLong(words[7]),
                     Long.parseLong(words[9]),
                     Fingerprint.parse(words[11]),
-                    State.valueOf(words[12]));
+                    State.valueOf(words[12]),
+                    words.length > 14 ? Long.parseLong(words[14]) : -1);
         } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
             throw new IOException(
                     "the source offset '" + text + "' does not have the format of a directory; if another source or an"
@@ -48,11 +65,11 @@ record InboxPosition(Stamp file, long position, long line, Fingerprint fingerpri
     @Override
     public String toString() {
         return "inode " + file.inode() + " size " + file.size() + " written " + file.writtenMs() + " byte " + position
-                + " line " + line + " pieces " + fingerprint + " " + state;
+                + " line " + line + " pieces " + fingerprint + " " + state + " crc " + crc;
     }
 
-    boolean isUnchanged(LogFile now) {
-        return file.equals(Stamp.of(now));
+    boolean isUnchanged(@Nullable LogFile now) {
+        return now != null && file.equals(Stamp.of(now));
     }
 
     /** Returns true if the file still begins with everything that was read. */
@@ -65,16 +82,30 @@ record InboxPosition(Stamp file, long position, long line, Fingerprint fingerpri
         }
     }
 
+    /** Adds the checksum of the file at a path, if it is still the file that was read. */
+    InboxPosition withChecksum(Path path) throws IOException {
+        long all = file.size() <= MAX_CHECKSUM_BYTES ? checksum(path) : -1;
+        return isUnchanged(LogFile.at(path)) ? new InboxPosition(file, position, line, fingerprint, state, all) : this;
+    }
+
+    private static long checksum(Path path) throws IOException {
+        try (var in = new CheckedInputStream(Files.newInputStream(path), new CRC32())) {
+            in.transferTo(OutputStream.nullOutputStream());
+            return in.getChecksum().getValue();
+        } catch (NoSuchFileException | AccessDeniedException e) {
+            return -1;
+        }
+    }
+
     /**
-     * Returns true if only the modification time was set back, as {@code cp -p} and {@code scp -p} do after the last
-     * byte. A later time can mean that bytes outside of the fingerprint were overwritten.
+     * Returns true for the file that was read, and for a copy of it. Without a checksum, a later time can mean that bytes
+     * outside of the fingerprint have changed.
      */
-    boolean isBackdated(LogFile now) throws IOException {
-        Stamp stamp = Stamp.of(now);
-        return stamp.inode() == file.inode()
-                && stamp.size() == file.size()
-                && stamp.writtenMs() < file.writtenMs()
-                && isBeginningOf(now);
+    boolean hasSameContent(LogFile now) throws IOException {
+        if (isUnchanged(now) || now.size() != file.size()) {
+            return isUnchanged(now);
+        }
+        return crc >= 0 ? crc == checksum(now.path()) : Stamp.of(now).writtenMs() <= file.writtenMs() && isBeginningOf(now);
     }
 
     /** Returns true if more was written to the file after it had been read. */

@@ -3,6 +3,7 @@ package io.splashdam.connect.file;
 import io.splashdam.connect.file.TailPosition.State;
 import io.splashdam.connect.file.TailPosition.Version;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -21,9 +22,6 @@ import org.jspecify.annotations.Nullable;
  * file is tried first. A position whose inode is gone, or has other content, continues in a copy of its file.
  */
 final class LogIdentity {
-    /** A new active file that shares fewer bytes with its predecessor is read from its beginning. */
-    private static final int MIN_REPLACED_BYTES = 64;
-
     private final LogListing listing;
     private final LogPositions positions;
     private final Map<LogFile, String> keys = new HashMap<>();
@@ -101,7 +99,7 @@ final class LogIdentity {
     String bestKey(LogFile file, TextFile content, Fingerprint sample) throws IOException {
         String own = keys.get(file);
         long ownLength = own == null ? 0 : positions.of(own).position();
-        for (String key : unassignedLongestFirst()) {
+        for (String key : candidatesFor(file)) {
             TailPosition position = positions.of(key);
             Fingerprint read = position.fingerprint();
             // A short file that was deleted earlier must not hide the first lines of a new one.
@@ -118,24 +116,73 @@ final class LogIdentity {
         return own;
     }
 
+    /** Orders positions with equal content by what a copy usually keeps: its time, and that it is not the active file. */
+    private List<String> candidatesFor(LogFile rotated) {
+        long writtenNs = Version.of(rotated).writtenNs();
+        String active = positions.activeKey();
+        return unassigned.stream()
+                .sorted(Comparator.<String>comparingLong(key -> -positions.of(key).position())
+                        .thenComparing(key -> positions.of(key).file().writtenNs() != writtenNs)
+                        .thenComparing(key -> key.equals(active)))
+                .toList();
+    }
+
     /**
-     * Returns the key of the active file, or null if it is new. Editors and {@code rsync} replace a file with one that
-     * has another inode and begins with the same content.
+     * Returns the key of the active file, or null if it is new. The file continues the previous one at its path if it begins
+     * with what was read, unless that content has been found in a rotated file.
      */
     @Nullable
     String activeKey(LogFile active, TextFile content) throws IOException {
-        String latest = positions.all().keySet().stream()
-                .filter(key -> unassigned.contains(key) || positions.of(key).position() > 0)
-                .max(Comparator.comparingLong(key -> positions.of(key).file().writtenNs()))
-                .orElse(null);
-        if (keys.containsKey(active) || latest == null || !unassigned.contains(latest)) {
-            return keys.get(active);
+        String own = keys.get(active);
+        String previous = positions.activeKey();
+        boolean isCopy = previous != null
+                && unassigned.contains(previous)
+                && (own == null || positions.of(own).position() <= positions.of(previous).position())
+                && positions.of(previous).fingerprint().isBeginningOf(content);
+        return isCopy ? previous : own;
+    }
+
+    /** Returns true if a file without a position may be the first part of a copy of a file that is gone. */
+    boolean mayBecomeCopy(LogFile file, Fingerprint sample) {
+        return !keys.containsKey(file)
+                && unassigned.stream()
+                        .filter(key -> !file.equals(listing.active()) || key.equals(positions.activeKey()))
+                        .map(key -> positions.of(key).fingerprint())
+                        .anyMatch(read -> sample.length() < read.length() && sample.agreesWith(read));
+    }
+
+    /**
+     * Passes the position of each file that was put aside, such as {@code app.log~} or {@code logs.old/app.log}, to the copy
+     * that has taken its place at the path or beside it.
+     */
+    void followCopies(Path path) throws IOException {
+        Map<Path, LogFile> unknown = new HashMap<>();
+        listing.all().filter(file -> !keys.containsKey(file)).forEach(file -> unknown.put(file.path(), file));
+        for (LogFile file : listing.all().filter(keys::containsKey).toList()) {
+            String key = Objects.requireNonNull(keys.get(file));
+            boolean wasActive = key.equals(positions.activeKey());
+            boolean hasLeftLog = listing.renamed().contains(file);
+            LogFile copy = unknown.get(wasActive && hasLeftLog ? path : path.resolveSibling(file.path().getFileName()));
+            if (copy == null || keys.containsKey(copy) || wasActive != copy.equals(listing.active())) {
+                continue;
+            }
+            try (TextFile original = file.open();
+                    TextFile content = copy.open()) {
+                Fingerprint all = Fingerprint.sample(original, Long.MAX_VALUE);
+                if (all.isBeginningOf(content)) {
+                    keys.remove(file);
+                    keys.put(copy, key);
+                    TailPosition position = positions.of(key);
+                    // The copy may have more lines than a finished original.
+                    positions.put(key, position.in(copy).with(position.state() == State.SKIPPED ? State.SKIPPED : State.READING));
+                    if (!hasLeftLog) {
+                        keys.put(file, positions.add(position.atEndOfCopy(file, all)));
+                    }
+                }
+            } catch (TextFile.Unreadable e) {
+                // The scan reports the file.
+            }
         }
-        TailPosition position = positions.of(latest);
-        boolean isReplacement = !position.isMissing()
-                && position.position() >= MIN_REPLACED_BYTES
-                && position.fingerprint().isBeginningOf(content);
-        return isReplacement ? latest : null;
     }
 
     /**
@@ -176,7 +223,7 @@ final class LogIdentity {
                         && content.isIncomplete()
                         && file.written().compareTo(other.written()) >= 0;
                 try (TextFile original = other.open()) {
-                    if (!original.isGzip() && (isJustBegun || sample.isBeginningOf(original))) {
+                    if (!original.isGzip() && (isJustBegun || sample.isBeginningOf(original)) && !isLonger(file, content, other)) {
                         return other;
                     }
                 } catch (TextFile.Unreadable e) {
@@ -185,6 +232,14 @@ final class LogIdentity {
             }
         }
         return null;
+    }
+
+    /** The sample of a gzip file also fits an earlier, shorter version in a directory that was put aside. */
+    private static boolean isLonger(LogFile file, TextFile content, LogFile other) throws IOException {
+        return content.isGzip()
+                && !Objects.equals(file.path().getParent(), other.path().getParent())
+                && !content.endsAt(other.size())
+                && !content.isIncomplete();
     }
 
     /** Distinguishes a copy from an earlier file whose few lines were written again. */

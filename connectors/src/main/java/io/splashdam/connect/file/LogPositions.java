@@ -1,11 +1,16 @@
 package io.splashdam.connect.file;
 
 import io.splashdam.connect.SourceOutput;
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -18,15 +23,20 @@ import org.jspecify.annotations.Nullable;
  *   PATH TAB path      the latest real paths of the active file, one per line; they differ if a link was switched
  *   PATH TAB rotated   the setting rotated.files with which the positions were recorded
  * </pre>
+ *
+ * The position of the file that was last found at the path ends with {@code active} and the real name of that file.
  */
 final class LogPositions {
     private static final String REAL_PATHS = "\tpath";
     private static final String GLOBS = "\trotated";
+    private static final String ACTIVE = " active ";
 
     private final String name;
     private final Map<String, TailPosition> positions = new TreeMap<>();
     private final Map<String, String> properties = new HashMap<>();
     private final Map<String, @Nullable String> changes = new HashMap<>();
+    private @Nullable String activeKey;
+    private String activeName = "";
 
     private LogPositions(String name) {
         this.name = name;
@@ -34,15 +44,84 @@ final class LogPositions {
 
     static LogPositions parse(String name, Map<String, String> committed) throws IOException {
         LogPositions parsed = new LogPositions(name);
+        String earlier = committed.containsKey(name + GLOBS) ? name : earlierPath(name, committed);
         for (Map.Entry<String, String> entry : committed.entrySet()) {
-            String key = entry.getKey();
-            if (key.equals(name + REAL_PATHS) || key.equals(name + GLOBS)) {
-                parsed.properties.put(key, entry.getValue());
-            } else if (key.equals(name) || key.startsWith(name + "\t")) {
-                parsed.positions.put(key, TailPosition.parse(entry.getValue()));
+            if (entry.getKey().equals(earlier) || entry.getKey().startsWith(earlier + "\t")) {
+                String key = name + entry.getKey().substring(earlier.length());
+                parsed.load(key, entry.getValue());
+                if (!earlier.equals(name)) {
+                    parsed.changes.put(entry.getKey(), null);
+                    parsed.changes.put(key, entry.getValue());
+                }
             }
         }
+        if (!earlier.equals(name)) {
+            // Unknown old files in the new directory are skipped, as after a change of rotated.files.
+            parsed.properties.remove(name + GLOBS);
+        }
+        if (parsed.activeKey == null) {
+            // Version 0.1.0 did not mark the active file.
+            parsed.positions.keySet().stream()
+                    .max(Comparator.comparingLong(key -> parsed.of(key).file().writtenNs()))
+                    .ifPresent(parsed::setActive);
+        }
         return parsed;
+    }
+
+    /** Returns the path that the log had before its directory was moved or spelled differently, or else its present path. */
+    private static String earlierPath(String name, Map<String, String> committed) throws IOException {
+        Path path = Path.of(name);
+        for (String key : committed.keySet()) {
+            if (key.endsWith(GLOBS)) {
+                Path other = Path.of(key.substring(0, key.length() - GLOBS.length()));
+                if (Objects.equals(other.getFileName(), path.getFileName())
+                        && (Files.notExists(other)
+                                || (Files.exists(other) && Files.exists(path) && Files.isSameFile(other, path)))) {
+                    return other.toString();
+                }
+            }
+        }
+        return name;
+    }
+
+    private void load(String key, String value) throws IOException {
+        if (key.equals(name + REAL_PATHS) || key.equals(name + GLOBS)) {
+            properties.put(key, value);
+            return;
+        }
+        String[] parts = value.split(ACTIVE, 2);
+        positions.put(key, TailPosition.parse(parts[0]));
+        if (parts.length == 2) {
+            activeKey = key;
+            activeName = parts[1];
+        }
+    }
+
+    /** Returns the key of the file that was last found at the path, or null if a link now leads to another name. */
+    @Nullable
+    String activeKey() {
+        return activeName.equals(realName()) ? activeKey : null;
+    }
+
+    void setActive(String key) {
+        if (!key.equals(activeKey())) {
+            String before = activeKey;
+            activeKey = key;
+            activeName = realName();
+            markChanged(key);
+            if (before != null) {
+                markChanged(before);
+            }
+        }
+    }
+
+    private String realName() {
+        String path = realPaths().stream().findFirst().orElse(name);
+        return path.substring(path.lastIndexOf(File.separatorChar) + 1);
+    }
+
+    private void markChanged(String key) {
+        changes.put(key, of(key) + (key.equals(activeKey) ? ACTIVE + activeName : ""));
     }
 
     /** Returns a copy that a scan can change and discard. */
@@ -51,6 +130,8 @@ final class LogPositions {
         copy.positions.putAll(positions);
         copy.properties.putAll(properties);
         copy.changes.putAll(changes);
+        copy.activeKey = activeKey;
+        copy.activeName = activeName;
         return copy;
     }
 
@@ -90,7 +171,7 @@ final class LogPositions {
 
     void put(String key, TailPosition position) {
         if (!position.equals(positions.put(key, position))) {
-            changes.put(key, position.toString());
+            markChanged(key);
         }
     }
 
@@ -106,6 +187,7 @@ final class LogPositions {
 
     void remove(String key) {
         positions.remove(key);
+        activeKey = key.equals(activeKey) ? null : activeKey;
         changes.put(key, null);
     }
 

@@ -54,6 +54,7 @@ final class LogScan {
     boolean run(long nowMs) throws IOException {
         LogListing listing = snapshot.listing();
         positions.setRealPaths(listing.realPaths());
+        identity.followCopies(tail.path().toAbsolutePath());
         if (positions.setGlobs(tail.rotatedFiles())) {
             skipEarlierFiles(listing);
         }
@@ -61,7 +62,7 @@ final class LogScan {
         timers.update(rotated, nowMs);
         for (int i = 0; i < rotated.size(); i++) {
             boolean hasSuccessor = snapshot.activeContent().length() > 0
-                    || (i + 1 < rotated.size() && rotated.get(i + 1).hasContent());
+                    || rotated.subList(i + 1, rotated.size()).stream().anyMatch(later -> later.hasContent() && !isDone(later));
             if (pending.size() == MAX_OPEN_FILES || !selectRotated(rotated.get(i), hasSuccessor)) {
                 return false;
             }
@@ -69,10 +70,17 @@ final class LogScan {
         LogFile active = listing.active();
         // Without an active file, the directory may not be mounted. No position expires then.
         if (active != null) {
+            if (mayBecomeCopy(active, snapshot.activeContent()) && !timers.isActiveSettled(active)) {
+                return false;
+            }
             selectActive(active);
             expireUnassigned(nowMs);
         }
         return true;
+    }
+
+    private boolean mayBecomeCopy(LogFile file, Fingerprint sample) {
+        return !tail.isOnce() && identity.mayBecomeCopy(file, sample);
     }
 
     /** Returns the rotated files that have content or may still get some, oldest first. */
@@ -129,9 +137,7 @@ final class LogScan {
     /** Selects a rotated file if it has unread content. Returns false if later files have to wait for it. */
     private boolean selectRotated(LogFile file, boolean hasSuccessor) throws IOException {
         String key = identity.keyOf(file);
-        if (key != null
-                && positions.of(key).state() != State.READING
-                && positions.of(key).isUnchanged(file)) {
+        if (key != null && isDone(file)) {
             positions.put(key, positions.of(key).in(file));
             return true;
         }
@@ -140,8 +146,8 @@ final class LogScan {
             if (isCopy(file, content, sample)) {
                 return true;
             }
-            if (content.isGzip() && !timers.isSettled(file)) {
-                // The beginning of a file that is being compressed may be too short to recognize its original.
+            if (!timers.isSettled(file) && (content.isGzip() || mayBecomeCopy(file, sample))) {
+                // The beginning of a file that is being compressed or copied may be too short to recognize it.
                 return isFinished(file, content, sample);
             }
             key = identify(file, content, sample);
@@ -156,6 +162,13 @@ final class LogScan {
             warnings.add(e.getMessage() + ". Until then its lines are not read");
             return true;
         }
+    }
+
+    private boolean isDone(LogFile file) {
+        String key = identity.keyOf(file);
+        return key != null
+                && positions.of(key).state() != State.READING
+                && positions.of(key).isUnchanged(file);
     }
 
     /** Returns true if the lines of the file are to be read from its original, which still exists. */
@@ -206,7 +219,9 @@ final class LogScan {
             return;
         }
         try (TextFile content = file.open()) {
-            select(assign(file, identity.activeKey(file, content)), file, tail.isOnce());
+            String key = assign(file, identity.activeKey(file, content));
+            positions.setActive(key);
+            select(key, file, tail.isOnce());
         }
     }
 

@@ -277,6 +277,10 @@ final class RecordReader implements AutoCloseable {
                     beginning,
                     "has " + length + " bytes, more than max.record.bytes=" + settings.maxRecordBytes());
             tooLong = null;
+        } else if (line > 1 && contentBytes(text, end) == 0 && text.contentEnd(bytes, 0, at) == at) {
+            // This ends a line that was read when the file had no final line end.
+            take(end, 0);
+            return;
         } else {
             byte[] record = Arrays.copyOfRange(bytes, at, text.contentEnd(bytes, at, end));
             try {

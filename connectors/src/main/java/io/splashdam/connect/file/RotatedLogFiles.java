@@ -64,7 +64,10 @@ final class RotatedLogFiles {
             // The target has been renamed, and the next one does not exist yet.
             realPaths.add(path.resolveSibling(Files.readSymbolicLink(path)).toString());
         }
-        realPaths.addAll(positions.realPaths());
+        // Without a link, an earlier real path is the original of a directory that has been copied.
+        if (!realPaths.contains(path.normalize().toString())) {
+            realPaths.addAll(positions.realPaths());
+        }
         List<String> latest = realPaths.stream().limit(MAX_REAL_PATHS).toList();
         Set<Path> bases = new LinkedHashSet<>(List.of(path));
         latest.forEach(real -> bases.add(path.resolve(real)));

@@ -13,6 +13,7 @@ final class RotationTimers {
     private record Timer(Version version, long rotatedAtMs, long changedAtMs) {}
 
     private final long waitMs;
+    private final Settling active = new Settling();
     private Map<Long, Timer> timers = Map.of();
     private long nowMs;
 
@@ -44,6 +45,11 @@ final class RotationTimers {
     boolean isSettled(LogFile file) {
         Timer timer = timers.get(file.id());
         return timer != null && hasElapsed(timer.changedAtMs(), nowMs, waitMs);
+    }
+
+    /** Returns true if the active file has been the same in all calls during the wait. */
+    boolean isActiveSettled(LogFile file) {
+        return active.isSettled(file, nowMs, waitMs);
     }
 
     /** Returns true if a duration has elapsed. A clock that is set back ends the wait instead of extending it. */

@@ -49,7 +49,7 @@ final class TailSource implements Source {
         final RecordReader reader;
         boolean isComplete;
         boolean isAtEnd;
-        long unlistedSinceMs = -1;
+        long replacedSinceMs = -1;
 
         OpenFile(PendingFile selected, RecordReader reader) {
             this.key = selected.key();
@@ -133,13 +133,33 @@ final class TailSource implements Source {
     }
 
     /** Keeps reading a file that was deleted or moved away while it was open, until the program writes to another one. */
-    private void continueUnlisted(OpenFile open, LogSnapshot snapshot, long nowMs) {
-        if (open.unlistedSinceMs < 0) {
-            open.unlistedSinceMs = nowMs;
+    private void continueUnlisted(OpenFile open, LogSnapshot snapshot, long nowMs) throws IOException {
+        List<LogFile> successors = withNewContent(snapshot.listing().all());
+        if (open.replacedSinceMs < 0 && !successors.isEmpty()) {
+            open.replacedSinceMs = nowMs;
         }
-        boolean hasSuccessor = !withNewContent(snapshot.listing().all()).isEmpty();
-        open.isComplete = hasSuccessor && RotationTimers.hasElapsed(open.unlistedSinceMs, nowMs, tail.rotationWaitMs());
         open.reader.file().limitTo(null);
+        boolean hasEnded = !successors.isEmpty() && RotationTimers.hasElapsed(open.replacedSinceMs, nowMs, tail.rotationWaitMs());
+        if (hasEnded && hasCopy(open.reader.file(), successors)) {
+            // The last line may be completed in the copy.
+            hasSelectedAll = false;
+            closeCurrent();
+        }
+        open.isComplete = hasEnded;
+    }
+
+    private static boolean hasCopy(TextFile original, List<LogFile> files) throws IOException {
+        Fingerprint all = Fingerprint.sample(original);
+        for (LogFile file : files) {
+            try (TextFile content = file.open()) {
+                if (all.isBeginningOf(content)) {
+                    return true;
+                }
+            } catch (TextFile.Unreadable e) {
+                // The next LogScan reports the file.
+            }
+        }
+        return false;
     }
 
     /**
