@@ -22,6 +22,14 @@ public interface Sink extends AutoCloseable {
     }
 
     /**
+     * Returns true if each record replaces or deletes an entry by its key, so that writing it again does no harm. If the log
+     * was restored from a backup, {@link #write} is then called without records to set the positions back.
+     */
+    default boolean isIdempotent() {
+        return false;
+    }
+
+    /**
      * Writes the records atomically if the target supports it. When the method returns, the records are durable in the
      * target.
      *

@@ -151,6 +151,32 @@ record DatabaseTable(String name, String sql, Dialect dialect, List<DatabaseColu
         return names;
     }
 
+    /** Returns true if the database can provide a value of the primary key, so that a record without it inserts a row. */
+    boolean canGenerateKey(Connection connection) throws SQLException, IOException {
+        List<String> key = primaryKey(connection);
+        if (dialect == Dialect.POSTGRESQL) {
+            return !columnsWithoutDefault(connection).containsAll(key);
+        }
+        if (dialect == Dialect.SQLITE && key.size() == 1 && column(key.get(0)).typeName().equals("integer")) {
+            return true;
+        }
+        try (Statement statement = connection.createStatement();
+                ResultSet none = statement.executeQuery("SELECT * FROM " + sql + " WHERE 1 = 0")) {
+            ResultSetMetaData table = none.getMetaData();
+            try (ResultSet all = connection
+                    .getMetaData()
+                    .getColumns(table.getCatalogName(1), table.getSchemaName(1), table.getTableName(1), "%")) {
+                while (all.next()) {
+                    if (key.contains(all.getString("COLUMN_NAME"))
+                            && (all.getString("COLUMN_DEF") != null || "YES".equals(all.getString("IS_AUTOINCREMENT")))) {
+                        return true;
+                    }
+                }
+            }
+        }
+        return false;
+    }
+
     /** Runs a query of PostgreSQL's catalog, whose parameter is this table. */
     private List<String> names(Connection connection, String select) throws SQLException {
         List<String> names = new ArrayList<>();

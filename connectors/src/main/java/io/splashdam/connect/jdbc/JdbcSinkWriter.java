@@ -26,6 +26,7 @@ final class JdbcSinkWriter implements Sink {
     private final SinkStatements statements;
     private final TableWriter table;
     private final JsonRow rows;
+    private final boolean isIdempotent;
 
     /** The next offsets of the parts of the current {@link #write} that are already committed. */
     private final Map<TopicPartition, Long> committed = new HashMap<>();
@@ -41,6 +42,7 @@ final class JdbcSinkWriter implements Sink {
         this.table = new TableWriter(
                 connection, layout.columns(), RowKeys.of(connection, found, layout.columns(), layout.keys()));
         this.rows = new JsonRow(layout.fields(), sink.columns().isEmpty());
+        this.isIdempotent = layout.isKeyGiven() || (!layout.keys().isEmpty() && !found.canGenerateKey(connection));
         connection.commit();
     }
 
@@ -89,6 +91,11 @@ final class JdbcSinkWriter implements Sink {
     @Override
     public boolean storesPositions() {
         return true;
+    }
+
+    @Override
+    public boolean isIdempotent() {
+        return isIdempotent;
     }
 
     @Override

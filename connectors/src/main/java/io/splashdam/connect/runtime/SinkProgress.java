@@ -1,6 +1,8 @@
 package io.splashdam.connect.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.connect.RejectedRecords;
+import io.splashdam.connect.Sink;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.log.TopicStamps;
@@ -23,6 +25,8 @@ import org.slf4j.LoggerFactory;
 final class SinkProgress {
     private static final Logger log = LoggerFactory.getLogger(SinkProgress.class);
     private static final String LIMIT = "@limit";
+    private static final String REMEDY = "give the sink a new name and a new table or directory, which gets the records"
+            + " that the topic still has. Keep the old target: only it has the records that were lost or have expired";
 
     private final String group;
     private final LogClient logClient;
@@ -51,34 +55,52 @@ final class SinkProgress {
     /**
      * Returns the offset from which a partition is read.
      *
-     * @param positions the positions that the target has returned
-     * @throws IOException if the target has records that the log has lost
+     * @throws IOException if the target has records that the log has lost, and cannot replace them
      */
-    long start(TopicPartition partition, Map<TopicPartition, Long> positions) throws IOException {
+    long start(TopicPartition partition, Sink sink) throws IOException {
         long beginning = logClient.beginningOffset(partition);
-        long position = positions.getOrDefault(partition, beginning);
+        long position = sink.positions().getOrDefault(partition, beginning);
         long end = logClient.endOffset(partition);
         long limit = CommitMetadata.decode(committedMetadata.getOrDefault(partition, ""))
                 .emittedMs()
                 .getOrDefault(LIMIT, end);
-        if (position > Math.max(beginning, Math.min(end, limit))) {
+        boolean isAhead = position > Math.max(beginning, Math.min(end, limit));
+        boolean isUnchecked = position > beginning && !committed.containsKey(partition);
+        if (sink.isIdempotent() && (isAhead || isUnchecked)) {
+            long offset = committed.getOrDefault(partition, beginning);
+            position = offset <= end ? offset : beginning;
+            rewind(sink, partition, position);
+        } else if (isAhead) {
             throw new IOException("the target contains " + partition + " up to offset " + position + ", but the "
                     + (position > end ? "topic ends at " + end : "log has only passed it records up to " + limit)
-                    + "; if the log was restored from a backup or has lost records, empty the target and use another"
-                    + " connector name");
-        }
-        if (position > beginning && !committed.containsKey(partition)) {
+                    + "; if the log was restored from a backup or has lost records, " + REMEDY);
+        } else if (isUnchecked) {
             log.warn(
                     "{} continues {} at offset {} of its target, which cannot be checked because the group has no"
-                            + " offset. If the log was restored from a backup, empty the target and use another"
-                            + " connector name",
+                            + " offset. If the log was restored from a backup, {}",
                     group,
                     partition,
-                    position);
+                    position,
+                    REMEDY);
         }
         long start = Math.max(position, beginning);
         written.put(partition, start);
         return start;
+    }
+
+    /** Stores the offset in the target at once, because the next {@link #announce} can make its old position look valid. */
+    private void rewind(Sink sink, TopicPartition partition, long offset) throws IOException {
+        log.warn(
+                "{} writes {} again from offset {}, because its target is ahead of its group, as after a restore."
+                        + " Changes by records that the log has lost remain until their keys are written again",
+                group,
+                partition,
+                offset);
+        try {
+            sink.write(List.of(), Map.of(partition, offset));
+        } catch (RejectedRecords e) {
+            throw new IllegalStateException("Expected " + group + " to store an offset, but it rejected records", e);
+        }
     }
 
     /** Commits that the target is about to receive the records before these offsets. */

@@ -145,11 +145,11 @@ final class SinkTask extends ConnectorTask {
         RecordSource source = logClient.source(ProcessingGuarantee.EXACTLY_ONCE);
         recordSource = source;
         for (TopicPartition partition : partitions) {
-            long start = checked.start(partition, positions);
+            long start = checked.start(partition, openedSink);
             source.assign(partition, start);
             lags.advance(partition, start, InputLags.UNKNOWN_TIME);
             Long known = positions.get(partition);
-            if (known != null && known > committed.getOrDefault(partition, -1L)) {
+            if (known != null && known <= start && known > committed.getOrDefault(partition, -1L)) {
                 // The process was killed after the target had committed, but before the group had: commit the target's
                 // offset to the group.
                 firstPendingMs = clock.millis();

@@ -135,6 +135,25 @@ class DirectorySourceTest {
     }
 
     @Test
+    void filesThatAreMovedBackAfterARestoreContinueAtTheBackup() throws IOException {
+        write("1", "a\nb\n");
+        write("2", "c\n");
+        DirectoryWatch watch = watch().as(new TextLines(false));
+        try (Source source = watch.open(out.offsets)) {
+            source.poll(out, 1);
+            // The backup lacks the results of this poll.
+            source.poll(new CollectingOutput(), 1 << 20);
+            source.onCommitted();
+        }
+        Files.move(directory.resolve("done/1"), directory.resolve("1"));
+        Files.copy(directory.resolve("done/2"), directory.resolve("2"));
+        try (Source source = watch.open(out.offsets)) {
+            source.poll(out, 1 << 20);
+        }
+        assertThat(out.values).containsExactly("a", "b", "c");
+    }
+
+    @Test
     void aDirectoryThatIsReadOnceEnds() throws IOException {
         write("a", "first");
         try (Source source = watch().once().open(out.offsets)) {

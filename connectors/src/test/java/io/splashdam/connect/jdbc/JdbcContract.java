@@ -96,6 +96,24 @@ abstract class JdbcContract {
     }
 
     @Test
+    void aSinkIsIdempotentIfEachRecordMustHaveAKey() throws Exception {
+        Tables.execute(
+                connection,
+                "DROP TABLE IF EXISTS defaulted",
+                "CREATE TABLE defaulted (id VARCHAR(9) DEFAULT 'a' PRIMARY KEY)");
+        Map<JdbcSink, Boolean> cases = Map.of(
+                inserting(), false,
+                inserting().replacing("item"), true,
+                JdbcSink.into(database(), "prices"), true,
+                JdbcSink.into(database(), "defaulted"), false);
+        for (var each : cases.entrySet()) {
+            try (Sink sink = open(each.getKey())) {
+                assertThat(sink.isIdempotent()).as("%s", each).isEqualTo(each.getValue());
+            }
+        }
+    }
+
+    @Test
     void rowsOfAKeyAreReplacedAndDeleted() throws Exception {
         try (Sink sink = open(inserting().replacing("item"))) {
             sink.write(
