@@ -22,7 +22,8 @@ public interface SinkConnector {
 
     /** Returns what the user has to do before the target receives the results of a reset, without a full stop. */
     default String resetAdvice() {
-        return "its target keeps what it has received; empty it, or it gets these results twice";
+        return "its target keeps what it has received; empty it, or it gets these results twice."
+                + " Emptying loses the results whose input is not read again";
     }
 
     /** Returns what the sink receives instead of keys and values with the id of a schema, if there is a registry. */

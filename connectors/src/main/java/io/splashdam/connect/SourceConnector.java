@@ -27,7 +27,7 @@ public interface SourceConnector {
 
     /** Returns what the user has to know before the source starts from its beginning again, without a full stop. */
     default String resetAdvice() {
-        return "it reads only what its origin still has";
+        return "it reads only what its origin still has; all other records of its topic are lost";
     }
 
     /**

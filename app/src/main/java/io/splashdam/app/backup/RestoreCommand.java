@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
         name = "restore",
         description = {
             "Copy a backup into an empty data directory, and compare every file with its checksum.",
-            "Then start a broker there, with the settings that it had."
+            "Then start a broker there, with the settings that it had. Everything written after the backup is lost."
         },
         footerHeading = "%nExamples:%n",
         footer = {

@@ -62,7 +62,7 @@ final class Advisor {
             add(
                     "damaged",
                     "records of " + Words.examples(cluster.damaged()) + " cannot be read on a broker",
-                    "a cluster copies them from another replica. If there is none, restore a backup, or stop the broker and run `splashdam repair --data DIR`");
+                    "a cluster copies them from another replica. If there is none, restore a backup (later writes are lost), or stop the broker and run `splashdam repair --data DIR`");
         }
         if (!cluster.underMinInSync().isEmpty()) {
             add(

@@ -93,7 +93,8 @@ final class Stages {
                         Set.of(),
                         topics,
                         null,
-                        "its offsets are deleted; delete what the plugin keeps elsewhere, such as a replication slot or a schema history",
+                        "its offsets are deleted; delete what the plugin keeps elsewhere, such as a replication slot or a schema history."
+                                + " Records that its origin no longer has, such as earlier changes of rows, are lost",
                         null,
                         plugin)
                 : new Stage(
@@ -102,7 +103,8 @@ final class Stages {
                         topics,
                         Set.of(),
                         plugin.deadLetterTopic(),
-                        "empty its target, including any offsets that the plugin keeps there",
+                        "empty its target, including any offsets that the plugin keeps there."
+                                + " This loses the results whose input is not read again",
                         null,
                         plugin);
     }

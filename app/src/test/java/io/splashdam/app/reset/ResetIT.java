@@ -51,6 +51,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Resets a pipeline: file ─► raw ─► p ─► words ─► p-sum ─► sums ─► table. The first id is a prefix of the second. */
 class ResetIT {
@@ -137,6 +139,67 @@ class ResetIT {
         ok("reset FILE --to-latest --keep-topic words --execute");
         Files.writeString(temp.resolve("lines"), "d\n", StandardOpenOption.APPEND);
         assertThat(run()).isEqualTo(Map.of("d", 1L));
+    }
+
+    /** Each change of the file causes a message that recommends this reset. */
+    @ParameterizedTest
+    @Tag("soak")
+    @CsvSource({
+        "app.sum., app.total., ''",
+        "app.split.application.id=p, '', ''",
+        "words.partitions=3, words.partitions=5, ''",
+        "source.in., source.renamed., ' --reread-sources'"
+    })
+    void theResetThatAMessageRecommendsGivesTheResultsOfOneRun(String from, String to, String option) throws Exception {
+        run();
+        edit(from, to);
+        CommandRun changed = command("run FILE --exit-at-end");
+        // A renamed source only logs its advice.
+        assertThat(changed.err().contains("`splashdam reset`")).as(changed.err()).isEqualTo(option.isEmpty());
+
+        ok("reset FILE --execute" + option);
+        assertThat(run()).isEqualTo(ONCE);
+    }
+
+    @Test
+    void theNotesOnDirectoriesGiveTheResultsOfOneRun() throws Exception {
+        Path in = Files.createDirectory(temp.resolve("in"));
+        Path out = temp.resolve("out");
+        Files.move(temp.resolve("lines"), in.resolve("lines"));
+        edit("type=file", "type=directory\nsource.in.format=text\nsource.in.settle.ms=0");
+        edit("path=" + temp.resolve("lines"), "directory=" + in + "\nsink.copy.type=file\nsink.copy.topics=raw\nsink.copy.directory=" + out);
+        run();
+
+        assertThat(ok("reset FILE --reread-sources --execute").out())
+                .contains("back into " + in + ", or their records are lost", "rename directory " + out, "Emptying loses");
+        Files.move(in.resolve("done/lines"), in.resolve("lines"));
+        Files.move(out, temp.resolve("old"));
+
+        assertThat(run()).isEqualTo(ONCE);
+        try (var files = Files.newDirectoryStream(out, "raw-*")) {
+            List<String> lines = new ArrayList<>();
+            for (Path file : files) {
+                lines.addAll(Files.readAllLines(file));
+            }
+            assertThat(lines).containsExactly("a b c", "a b", "a");
+        }
+    }
+
+    /** The table is ahead of the backup, and has a row whose records have expired. */
+    @Test
+    void aRestoredPipelineNeedsNoReset() throws Exception {
+        run();
+        assertThat(CommandRun.of("backup", "--data", temp + "/data", temp + "/backup").exitCode()).isZero();
+        Files.writeString(temp.resolve("lines"), "a d\n", StandardOpenOption.APPEND);
+        ok("run FILE --exit-at-end");
+        sql("INSERT INTO sums VALUES ('old', 7)");
+
+        assertThat(CommandRun.of("restore", "--data", temp + "/restored", temp + "/backup").exitCode()).isZero();
+        place = "--embedded " + temp.resolve("restored");
+        Files.writeString(temp.resolve("lines"), "a\n", StandardOpenOption.APPEND);
+        ok("run FILE --exit-at-end");
+
+        assertThat(rows()).isEqualTo(Map.of("a", 5L, "b", 2L, "c", 1L, "d", 1L, "old", 7L));
     }
 
     @Test
@@ -301,6 +364,15 @@ class ResetIT {
     private Map<String, Long> run(String... options) throws SQLException {
         sql("TRUNCATE TABLE sums");
         ok("run FILE --exit-at-end" + String.join("", options));
+        return rows();
+    }
+
+    private void edit(String from, String to) throws IOException {
+        Path file = temp.resolve("p.properties");
+        Files.writeString(file, Files.readString(file).replace(from, to));
+    }
+
+    private Map<String, Long> rows() throws SQLException {
         Map<String, Long> rows = new HashMap<>();
         try (Connection connection = DriverManager.getConnection(url());
                 ResultSet found = connection.createStatement().executeQuery("SELECT word, total FROM sums")) {

@@ -118,7 +118,9 @@ public record DirectoryWatch(
 
     @Override
     public String resetAdvice() {
-        return "move the files that it has read back into " + directory;
+        return done == null
+                ? "it has deleted the files that it has read, so their records are lost"
+                : "move the files in " + done + " back into " + directory + ", or their records are lost";
     }
 
     @Override

@@ -54,7 +54,8 @@ public record FileSink(Path directory, String extension, long rollBytes, long ro
 
     @Override
     public String resetAdvice() {
-        return "rename or delete directory " + directory + " with its hidden files, or the sink refuses to start";
+        return "rename directory " + directory + ", or the sink refuses to start."
+                + " Deleting it loses the results whose input is not read again";
     }
 
     @Override

@@ -90,7 +90,7 @@ public record FileTail(
 
     @Override
     public String resetAdvice() {
-        return "it reads the active file again, but not the rotated ones";
+        return "it reads the active file again, but not the rotated ones, whose records are lost";
     }
 
     @Override

@@ -95,7 +95,8 @@ final class SinkOffsets {
         boolean hasRows = hasRow("SELECT 1 FROM " + table);
         if (hasRows && sink.keyColumns().isEmpty()) {
             throw new IOException("table " + sink.table() + " has rows of an earlier topic " + topic + ", which was"
-                    + " deleted or reset, and they could remain or be inserted twice; empty the table, or"
+                    + " deleted or reset, and they could remain or be inserted twice; empty the table, which loses"
+                    + " all rows that the new topic does not have, or"
                     + " keep its rows with DELETE FROM " + sink.offsetTable() + " WHERE connector = '" + id
                     + "' AND topic = '" + topic + "'");
         }
@@ -167,7 +168,7 @@ final class SinkOffsets {
                 epoch == null ? 0 : update(advance, nextOffset, id, partition.topic(), partition.partition(), epoch);
         if (changed != 1) {
             throw new IOException(sink.database() + ": another instance of " + id + " has taken over " + partition
-                    + "; stop one of them, or give this one another name");
+                    + "; stop one of them, or give this one another name, with which it writes all records again");
         }
     }
 

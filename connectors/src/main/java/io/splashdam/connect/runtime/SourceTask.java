@@ -109,7 +109,8 @@ final class SourceTask extends ConnectorTask implements SourceOutput {
             log.warn(
                     "Source {} has no position and starts from its beginning, but topic {} is not empty. If the source"
                             + " or its pipeline was renamed, the topic gets its records twice; in that case run"
-                            + " `splashdam reset --reread-sources`",
+                            + " `splashdam reset --reread-sources`, which loses the records that the sources cannot"
+                            + " read again",
                     name,
                     topic);
         }

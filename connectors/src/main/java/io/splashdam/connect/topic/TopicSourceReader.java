@@ -96,7 +96,8 @@ final class TopicSourceReader implements Source {
         if (copied > end) {
             throw new RetriableFailure(
                     partition + " ends at offset " + end + ", but was copied up to " + copied
-                            + "; if the partition has lost records, copy the topic again with a new connector name",
+                            + "; if the partition has lost records, copy the topic again with a new connector name"
+                            + " into a new topic, because the present one would get records twice",
                     null);
         }
         return Math.max(copied, beginning);

@@ -25,7 +25,7 @@ record Trouble(Kind kind, String topic, int partition, String detail) {
                         + " in their logs."),
         DAMAGED(
                 "Damaged",
-                "No other replica can take over. Start all brokers, restore a backup,"
+                "No other replica can take over. Start all brokers, restore a backup (later writes are lost),"
                         + " or see splashdam repair --help."),
         UNDER_MIN_ISR("Below min.insync.replicas", "Writes with acks=all fail. Start the missing brokers."),
         REPAIRING("Being repaired", "The broker copies the records from the leader again. Check its disk."),

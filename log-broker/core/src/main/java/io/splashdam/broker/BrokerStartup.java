@@ -273,7 +273,7 @@ final class BrokerStartup {
             report = directory.recover(
                     Replicas.expectedLogs(image, config.current()), loaded.isObsolete(), loaded.reasons());
         } catch (CorruptLogException e) {
-            String remedy = "restore a backup, or see what would be lost with `splashdam repair --data " + disk + "`";
+            String remedy = "restore a backup (later writes are lost), or see what would be lost with `splashdam repair --data " + disk + "`";
             throw image.isCluster() ? e : e.withRemedy(remedy);
         }
         LogRewrite.runRequested(

@@ -123,7 +123,7 @@ public final class LocalQuorum implements MetadataQuorum {
                     FILES.get(0) + " is damaged or missing at position "
                             + contents.get(0).valid().limit() + ", and its copy at position "
                             + contents.get(1).valid().limit()
-                            + ": restore a backup, or start with another data directory and copy the topics with splashdam restore-log");
+                            + ": restore a backup (later writes are lost), or start with another data directory and copy the topics with splashdam restore-log");
         }
         if (end > 0) {
             // A killed process may have left its last entry in the page cache only.

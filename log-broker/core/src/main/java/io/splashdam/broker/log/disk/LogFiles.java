@@ -55,7 +55,7 @@ public final class LogFiles {
             long size = file.size();
             if (size > Integer.MAX_VALUE - 8) {
                 throw new CorruptLogException(
-                        path, 0, "expected a small file, but it has " + size + " bytes: restore it from a backup");
+                        path, 0, "expected a small file, but it has " + size + " bytes: restore a backup (later writes are lost)");
             }
             ByteBuffer bytes = ByteBuffer.allocate((int) size);
             file.readFully(0, bytes);
