@@ -154,7 +154,7 @@ this.group = applicationId + "-" + name;
         source.setOutOfRangePolicy(OutOfRangePolicy.skippingDeleted(logClient, (partition, from, to) -> missed(partition.toString(), from, to)));
 var knownPartitions = new KnownPartitions(logClient, group, SourceOffsets.topicOf(applicationId));
 for (TopicPartition partition : partitions) {
-long start = checked.start(partition, positions);
+long start = checked.start(partition, openedSink);
 long reached = Math.max(positions.getOrDefault(partition, -1L), committed.getOrDefault(partition, -1L));
 if (reached >= 0) {
 missed(partition.toString(), reached, start);

@@ -95,7 +95,8 @@ changes.put(partition.toString(), Long.toString(start));
         if (copied > end) {
             throw new RetriableFailure(
                     partition + " ends at offset " + end + ", but was copied up to " + copied
-                            + "; if the partition has lost records, copy the topic again with a new connector name",
+                            + "; if the partition has lost records, copy the topic again with a new connector name"
+                            + " into a new topic, because the present one would get records twice",
                     null);
         }
         onDeleted(partition, copied, beginning);
