@@ -71,8 +71,7 @@ public record StoreFormat(
         if (kind != stored.kind
                 || retainsDuplicates != stored.retainsDuplicates
                 || differs(keySerde, stored.keySerde)
-                || differs(valueSerde, stored.valueSerde)
-                || losesSourceTopicOf(stored)) {
+                || differs(valueSerde, stored.valueSerde)) {
             return Compatibility.INCOMPATIBLE;
         }
         return layout == stored.layout

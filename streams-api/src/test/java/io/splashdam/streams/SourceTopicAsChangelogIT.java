@@ -47,7 +47,7 @@ class SourceTopicAsChangelogIT {
     }
 
     @Test
-    void optimizationCanBeSwitchedOnWithAConfirmationButNotOff() throws InterruptedException {
+    void optimizationCanBeSwitchedOnWithAConfirmationAndOffAgain() throws InterruptedException {
         try (Splashdam splashdam = Splashdam.inMemory()) {
             splashdam.client().createTopicIfAbsent("people", 1, Map.of());
             splashdam.client().createTopicIfAbsent("inhabitants", 1, Map.of());
@@ -61,12 +61,14 @@ class SourceTopicAsChangelogIT {
             run(Embedded.on(splashdam), "state", StreamsConfig.OPTIMIZE, "cities@input");
 
             move(splashdam, "ada", "lima");
-            assertThatThrownBy(() -> run(Embedded.on(splashdam), "state", StreamsConfig.NO_OPTIMIZATION))
-                    .hasStackTraceContaining("has used topic people as its changelog")
-                    .hasStackTraceContaining("Set topology.optimization");
-
             run(Embedded.on(splashdam), "state");
             assertThat(inhabitants(splashdam)).isEqualTo(Map.of("oslo", 0L, "rome", 0L, "lima", 1L));
+
+            // The changelog of the first runs still says rome.
+            run(Embedded.on(splashdam), "state", StreamsConfig.NO_OPTIMIZATION);
+            move(splashdam, "ada", "oslo");
+            run(Embedded.on(splashdam), "empty", StreamsConfig.NO_OPTIMIZATION);
+            assertThat(inhabitants(splashdam)).isEqualTo(Map.of("oslo", 1L, "rome", 0L, "lima", 0L));
         }
     }
 

@@ -69,7 +69,7 @@ final class Changelogs implements AutoCloseable {
             values.forEach((store, definition) -> stores.put(store, StoreDefinition.parse(definition)));
             stores.remove(StoreDefinitions.EXCHANGE);
             stores.remove(StoreDefinitions.OUTLINE);
-            stores.keySet().removeIf(key -> key.startsWith(StoreDefinitions.SCHEMA));
+            stores.keySet().removeIf(key -> key.startsWith(StoreDefinitions.SCHEMA) || key.startsWith(StoreDefinitions.FILL));
             return stores;
         }
         for (String topic : topics) {

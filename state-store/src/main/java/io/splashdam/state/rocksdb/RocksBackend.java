@@ -6,6 +6,7 @@ import io.splashdam.state.StateCursor;
 import io.splashdam.state.StateException;
 import io.splashdam.state.StateWrite;
 import io.splashdam.state.StoreFormat;
+import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.StoreType;
 import java.io.IOException;
@@ -180,7 +181,7 @@ public final class RocksBackend implements StateBackend {
     private void checkStoreFormat(int store, StoreFormat expected, StoreFormat stored) {
         StoreFormat.Compatibility compatibility = expected.compatibilityWith(stored);
         StoreSpec spec = specs.get(store);
-        if (expected.losesSourceTopicOf(stored)) {
+        if (expected.losesSourceTopicOf(stored) && (!spec.isLogged() || spec.shape().isExpiring())) {
             throw new StateException("Store " + spec.name() + " in " + directory + " has used topic "
                     + stored.sourceTopic() + " as its changelog, but the topology no longer does, so the store would"
                     + " lose its rows. Set topology.optimization to all or reuse.ktable.source.topics again, or reset"
@@ -196,7 +197,13 @@ public final class RocksBackend implements StateBackend {
                     + ", but the topology now has " + expected.describe()
                     + " with this name. Use another name, or reset the application with `splashdam reset`");
         }
-        if (compatibility == StoreFormat.Compatibility.RESTORE_REQUIRED) {
+        if (expected.losesSourceTopicOf(stored)
+                && spec.shape().equals(StoreShape.KEY_VALUE)
+                && expected.layout() == stored.layout()) {
+            // The input may have deleted some of the rows, so they stay for the new changelog (ADR 133).
+            write.position(store, 0, inSyncMs[store]);
+            write.apply();
+        } else if (compatibility == StoreFormat.Compatibility.RESTORE_REQUIRED) {
             discard(store);
         }
     }

@@ -152,7 +152,7 @@ public final class KeyReader {
     }
 
     /** Returns a range of entries, including expired entries that have not been deleted yet. */
-    StateCursor entries(byte @Nullable [] from, byte @Nullable [] to) {
+    public StateCursor entries(byte @Nullable [] from, byte @Nullable [] to) {
         return new MergedCursor(unwrittenBetween(from, to), backend.range(index, from, to));
     }
 

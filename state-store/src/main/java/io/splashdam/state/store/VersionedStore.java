@@ -85,6 +85,11 @@ public final class VersionedStore {
         return PREFIX_BYTES;
     }
 
+    /** Returns true if a key in {@link #entries} is that of a latest version. */
+    public static boolean isLatest(byte[] storedKey) {
+        return (long) LONG.get(storedKey, 0) == LATEST;
+    }
+
     /**
      * Returns the key of a latest version in {@link #entries}. For null, returns the position before the latest
      * versions of all keys.

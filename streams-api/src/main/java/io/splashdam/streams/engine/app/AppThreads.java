@@ -135,6 +135,7 @@ public final class AppThreads {
             globalStreamThread = globalThread(openStores);
         }
         changes.record(context.clock().millis());
+        openStores.setFills(changes.fills());
         TopicWatch watch = new TopicWatch(topology, context, changes.separateApplications(), this::usePlan);
         topicWatch = watch;
         changes.onTopicsCreated(context.clock().millis());

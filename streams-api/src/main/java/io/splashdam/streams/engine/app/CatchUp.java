@@ -4,6 +4,7 @@ import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.engine.commit.EndOffsetCheck;
 import io.splashdam.streams.engine.commit.OpenCallsCheck;
+import io.splashdam.streams.engine.log.Fills;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.time.OrderPlan;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -173,8 +175,9 @@ public record CatchUp(Lifecycle app) {
                 check.partitions(),
                 app.started().topology(),
                 app.context().logClient());
+        Fills fills = Objects.requireNonNull(app.started().stores()).fills();
         // The stores can be queried only when they have been restored.
-        while (app.state() != State.RUNNING || !check.isCommitted() || !calls.areFinished()) {
+        while (app.state() != State.RUNNING || !fills.areFinished(app.context().logClient()) || !check.isCommitted() || !calls.areFinished()) {
             if (app.state().hasCompletedShutdown() || System.nanoTime() - deadlineNs > 0) {
                 return false;
             }

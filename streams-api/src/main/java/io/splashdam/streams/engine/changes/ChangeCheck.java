@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.changes;
 
 import io.splashdam.streams.engine.commit.OpenCallsCheck;
 import io.splashdam.streams.engine.dsl.GeneratedNames;
+import io.splashdam.streams.engine.log.Fills;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.ExchangeMode;
@@ -40,6 +41,8 @@ public final class ChangeCheck {
     private DeclaredState declared;
     private StoredState stored;
     private StatePlan plan;
+    private FillCheck.Plan fillPlan;
+    private Fills fills = Fills.NONE;
     private StoreDefinition outline;
     private boolean losesCalls;
 
@@ -62,7 +65,7 @@ public final class ChangeCheck {
         this.names = StateNames.of(settings);
 
         compare();
-        if (!plan.conflicts().isEmpty()) {
+        if (!plan.conflicts().isEmpty() || !fillPlan.added.isEmpty()) {
             // Another instance may have created its topics after they were listed.
             compare();
         }
@@ -80,10 +83,11 @@ public final class ChangeCheck {
         Map<String, StoreDefinition> schemas = new TreeMap<>(definitions);
         schemas.keySet().removeIf(key -> !key.startsWith(StoreDefinitions.SCHEMA));
         definitions.keySet().removeAll(schemas.keySet());
+        FillCheck fillCheck = new FillCheck(topology, logClient, this::taskCount, Map.copyOf(definitions));
+        definitions.keySet().removeIf(key -> key.startsWith(StoreDefinitions.FILL));
         exchange = new ExchangeCheck(topology, settings, logClient, topics, recorded, orderWith);
         expectOrder(settings, orderWith.apply(exchange.exchange()));
         declared = DeclaredState.of(topology, settings, exchange.exchange(), this::taskCount);
-        losesCalls = hasCallsOfAnother(topology, topics);
         stored = topics.isEmpty()
                 ? new StoredState(
                         definitions,
@@ -96,9 +100,13 @@ public final class ChangeCheck {
                         (store, before, now) -> false)
                 : new StateReader(logClient, applicationId)
                         .read(topics, definitions, schemas, Comparison.storedNames(declared, names));
+        Comparison comparison = new Comparison(declared, stored, names);
+        fillPlan = fillCheck.plan(comparison);
+        losesCalls = hasCallsOfAnother(topology, topics);
         plan = StatePlan.of(
                 applicationId,
-                new Comparison(declared, stored, names),
+                comparison,
+                fillCheck,
                 exchange.change(),
                 settings.list(StatePlan.ACCEPT));
     }
@@ -130,15 +138,16 @@ public final class ChangeCheck {
         }
     }
 
-    /** Returns true if records wait for asynchronous calls at a place that the topology may not have. */
+    /** Returns true if records wait for asynchronous calls at a place that the topology may not have, or could change a table during a fill. */
     private boolean hasCallsOfAnother(ProcessorTopology topology, Set<String> topics) {
         if (topics.stream().noneMatch(topic -> CallStore.isChangelog(applicationId, topic))) {
             return false;
         }
         boolean isLocal = exchange.exchange() == ExchangeMode.LOCAL;
         return OpenCallsCheck.stored(applicationId, logClient).values().stream()
-                .anyMatch(calls -> calls.layout() != CallStore.layoutOfCalls(topology, isLocal)
-                        && calls.layout() != CallStore.layoutOfEdges(topology, isLocal));
+                .anyMatch(calls -> !fillPlan.added.isEmpty()
+                        || (calls.layout() != CallStore.layoutOfCalls(topology, isLocal)
+                                && calls.layout() != CallStore.layoutOfEdges(topology, isLocal)));
     }
 
     /** An application that would use another exchange may go on without them: it never reads a block as a record. */
@@ -221,7 +230,9 @@ public final class ChangeCheck {
         if (!effect.isEmpty()) {
             log.warn("Application {}: exchange={} {}", applicationId, exchange(), effect);
         }
-        Map<String, StoreDefinition> changed = new LinkedHashMap<>();
+        // The steps come first, because a store with a definition is no longer new.
+        Map<String, StoreDefinition> changed = new LinkedHashMap<>(fillPlan.added);
+        fills = new Fills(StoreDefinitions.topic(applicationId), fillPlan.open);
         declared.stores().forEach(store -> addDefinition(store, changed));
         for (StateChange change : plan.changes()) {
             if (change.outcome() == StateChange.Outcome.GIVEN_UP) {
@@ -253,6 +264,9 @@ public final class ChangeCheck {
                         return true;
                     },
                     false);
+            if (!isRecorded && !fillPlan.open.isEmpty()) {
+                skipFills();
+            }
             if (!isRecorded && exchange() == ExchangeMode.PACKED && changed.containsKey(StoreDefinitions.EXCHANGE)) {
                 throw new StartFailure("Application " + applicationId + " cannot record exchange=packed in topic "
                         + StoreDefinitions.topic(applicationId)
@@ -260,6 +274,21 @@ public final class ChangeCheck {
                         + " Allow it to create, write and read this topic, or set exchange=topic");
             }
         }
+    }
+
+    private void skipFills() {
+        String message = "Application " + applicationId + " cannot fill its new stores. Allow it to create, write and"
+                + " read topic " + StoreDefinitions.topic(applicationId);
+        if (settings.text("state.changes").equals("fail")) {
+            throw new StartFailure(message);
+        }
+        log.warn("{}. It starts anyway, because state.changes is warn.", message);
+        fills = Fills.NONE;
+    }
+
+    /** Returns the unfinished steps that fill new stores. Called after {@link #record}. */
+    public Fills fills() {
+        return fills;
     }
 
     /** A schema is written before the definition that refers to it. */

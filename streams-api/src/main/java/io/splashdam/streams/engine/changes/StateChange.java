@@ -17,6 +17,8 @@ public record StateChange(String name, String label, Outcome outcome, String pro
         KEPT,
         /** It starts empty. */
         NEW,
+        /** It gets the rows that its table or its input topic already has. */
+        FILLED,
         /** It has data that was written for something else. */
         CHANGED,
         /** It is no longer used. Its topic is not deleted. */

@@ -24,25 +24,25 @@ public record StatePlan(
 
     /** @param accepted the entries of {@code state.changes.accept} */
     static StatePlan of(
-            String applicationId, Comparison comparison, Optional<StateChange> exchange, List<String> accepted) {
-        List<StateChange> changes = changes(comparison, exchange);
+            String applicationId, Comparison comparison, FillCheck fills, Optional<StateChange> exchange, List<String> accepted) {
+        List<StateChange> changes = changes(comparison, fills, exchange);
         List<StateChange> conflicts = conflicts(changes, accepted);
         return new StatePlan(
                 applicationId,
                 changes,
                 conflicts,
-                conflicts.isEmpty() ? List.of() : remedies(comparison, exchange, accepted));
+                conflicts.isEmpty() ? List.of() : remedies(comparison, fills, exchange, accepted));
     }
 
-    private static List<StateChange> changes(Comparison comparison, Optional<StateChange> exchange) {
-        return Stream.concat(comparison.changes().stream(), exchange.stream()).toList();
+    private static List<StateChange> changes(Comparison comparison, FillCheck fills, Optional<StateChange> exchange) {
+        return Stream.concat(fills.plan(comparison).changes().stream(), exchange.stream()).toList();
     }
 
     private static List<StateChange> conflicts(List<StateChange> changes, List<String> accepted) {
         return changes.stream().filter(change -> change.isConflict(accepted)).toList();
     }
 
-    private static List<String> remedies(Comparison comparison, Optional<StateChange> exchange, List<String> accepted) {
+    private static List<String> remedies(Comparison comparison, FillCheck fills, Optional<StateChange> exchange, List<String> accepted) {
         List<String> remedies = new ArrayList<>();
         StateNames proposed = Pairing.propose(comparison.declared(), comparison.stored(), comparison.names());
         if (!proposed.equals(comparison.names())) {
@@ -50,7 +50,7 @@ public record StatePlan(
         }
         // Only what is left after the proposal needs a confirmation.
         List<StateChange> renamed =
-                changes(new Comparison(comparison.declared(), comparison.stored(), proposed), exchange);
+                changes(new Comparison(comparison.declared(), comparison.stored(), proposed), fills, exchange);
         List<StateChange> left = conflicts(renamed, accepted);
         if (comparison.declared().stores().stream()
                 .anyMatch(store -> !comparison.movedKeys(store).isEmpty())) {

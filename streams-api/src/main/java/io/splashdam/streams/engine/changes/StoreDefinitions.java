@@ -25,6 +25,9 @@ public final class StoreDefinitions {
     /** Begins the keys of the entries that contain the schemas of stores. */
     public static final String SCHEMA = "@schema-";
 
+    /** Begins the keys of the entries for the steps that fill new stores, and for their progress. */
+    public static final String FILL = "@fill/";
+
     private StoreDefinitions() {}
 
     /** Returns the name of the topic. */

@@ -33,13 +33,15 @@ final class DslGroupedTable<K, V> implements KGroupedTable<K, V> {
     private final Graph graph;
     private final String node;
     private final Grouped<K, V> grouped;
+    private final TableOrigin origin;
     /** The sink and the source of a repartitioning that the application has named. Empty until it is used. */
     private List<String> shared = List.of();
 
-    DslGroupedTable(Graph graph, String node, Grouped<K, V> grouped) {
+    DslGroupedTable(Graph graph, String node, Grouped<K, V> grouped, TableOrigin origin) {
         this.graph = graph;
         this.node = node;
         this.grouped = grouped;
+        this.origin = origin;
     }
 
     @Override
@@ -177,6 +179,7 @@ final class DslGroupedTable<K, V> implements KGroupedTable<K, V> {
         TableRequirements demand = new TableRequirements();
         OperatorFactory operator = TableAggregate.of(table.kept(), demand, steps);
         table.addTo(graph);
+        graph.builder().useTable(origin, table.kept().name(), node, shared.isEmpty() ? sink : shared.get(0));
         graph.add(new ProcessorNode(
                 name, List.of(parent), operator, List.of(table.kept().name())));
         return new DslTable<>(

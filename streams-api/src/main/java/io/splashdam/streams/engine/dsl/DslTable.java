@@ -76,6 +76,7 @@ final class DslTable<K, V> extends KTableImpl<K, V> {
     public KStream<K, V> toStream(Named named) {
         String name = graph.name(given(named), "KTABLE-TOSTREAM-");
         graph.addProcessor(name, node, PassThrough.factory().withOrderUse(OrderUse.STREAMS_UPDATES));
+        graph.builder().useTable(origin, "", name);
         return new DslStream<>(graph, name, keySerde, valueSerde, false);
     }
 
@@ -186,6 +187,7 @@ final class DslTable<K, V> extends KTableImpl<K, V> {
                 node,
                 TableMap.stored(table.kept(), mapper, isDropping, demand).withOrderUse(OrderUse.CONVERGES));
         table.addTo(graph, name);
+        graph.builder().useTable(origin, table.kept().name(), name);
         return new DslTable<>(
                 graph,
                 name,
@@ -243,6 +245,10 @@ final class DslTable<K, V> extends KTableImpl<K, V> {
                 BuiltInStoreBuilder.storesOf(supplier),
                 stateStoreNames);
         table.addTo(graph, name);
+        // A transformer could change its own stores a second time for the same row.
+        if (stores.isEmpty()) {
+            graph.builder().useTable(origin, table.kept().name(), name);
+        }
         return new DslTable<>(
                 graph,
                 name,
@@ -262,7 +268,7 @@ final class DslTable<K, V> extends KTableImpl<K, V> {
         String name = graph.name(grouped.named(), "KTABLE-SELECT-");
         origin.sendOldValues(true);
         graph.addProcessor(name, node, TableRegroup.of((key, value) -> entry(select.apply(key, value))));
-        return new DslGroupedTable<>(graph, name, grouped);
+        return new DslGroupedTable<>(graph, name, grouped, origin);
     }
 
     @SuppressWarnings("NullAway") // null says: in no group

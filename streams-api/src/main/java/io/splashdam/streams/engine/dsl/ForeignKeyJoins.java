@@ -141,7 +141,11 @@ record ForeignKeyJoins<K, V, KO, VO, R>(
                 List.of(right.node()),
                 ForeignTableJoin.of(join).withOrderUse(OrderUse.CONVERGES),
                 List.of(store)));
-        return result(join, named, List.of(answer, change), materialized);
+        KTable<K, R> joined = result(join, named, List.of(answer, change), materialized);
+        for (String filled : List.of(store, Objects.requireNonNull(joined.queryableStoreName()))) {
+            graph.builder().useTable(left.origin(), filled, send, askingSink);
+        }
+        return joined;
     }
 
     private KTable<K, R> result(

@@ -224,6 +224,7 @@ public final class Graph {
         TableRequirements demand = new TableRequirements();
         addProcessor(name, parent, TableSource.of(table.kept(), demand));
         TableOrigin origin = TableOrigin.source(this, name, table, demand);
+        builder.useTable(origin, table.kept().name(), name);
         boolean isNamed = materialized.named() != null;
         if (isNamed || table.shape().isExpiring()) {
             origin.view(); // kept from the beginning

@@ -6,16 +6,18 @@ import io.splashdam.streams.engine.operator.join.TableTableJoin;
 import io.splashdam.streams.engine.operator.table.AggregateStore;
 import io.splashdam.streams.engine.operator.table.Suppress;
 import io.splashdam.streams.engine.operator.table.TableRequirements;
+import io.splashdam.streams.engine.operator.table.TableScan;
 import io.splashdam.streams.engine.operator.table.TableTransform;
 import io.splashdam.streams.engine.operator.table.TableView;
 import io.splashdam.streams.engine.operator.table.ValueTransform;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What stands behind a {@link KTable} while its topology is built: how it is looked into, and whether it says what its changes replace. */
-interface TableOrigin {
+interface TableOrigin extends TableScan.Table {
     /**
      * Asks for what each change replaces.
      *
@@ -28,6 +30,7 @@ interface TableOrigin {
     void sendEachChange();
 
     /** How another operator looks into the table; one that must be kept for that is kept from now on. */
+    @Override
     TableView view();
 
     /** Returns the windows that are the keys of the table, or null if it has none. */
@@ -65,6 +68,12 @@ interface TableOrigin {
             }
 
             @Override
+            public List<String> keyStores() {
+                // A deleted row is only in the buffer until its deletion is forwarded. Windows are read from their store.
+                return above.windows() != null ? above.keyStores() : both(above.keyStores(), List.of(store));
+            }
+
+            @Override
             public TableView view() {
                 demand.requireStore();
                 return Suppress.view(store, buffer, above.view());
@@ -89,6 +98,11 @@ interface TableOrigin {
             @Override
             public void sendEachChange() {
                 demand.requireEachChange();
+            }
+
+            @Override
+            public List<String> keyStores() {
+                return List.of(store.name());
             }
 
             @Override
@@ -118,6 +132,11 @@ interface TableOrigin {
             }
 
             @Override
+            public List<String> keyStores() {
+                return kept.keyStores();
+            }
+
+            @Override
             public TableView view() {
                 return kept.view();
             }
@@ -141,6 +160,11 @@ interface TableOrigin {
             @Override
             public void sendEachChange() {
                 demand.requireEachChange();
+            }
+
+            @Override
+            public List<String> keyStores() {
+                return view.stores();
             }
 
             @Override
@@ -173,6 +197,11 @@ interface TableOrigin {
             @Override
             public void sendEachChange() {
                 above.sendEachChange();
+            }
+
+            @Override
+            public List<String> keyStores() {
+                return above.keyStores();
             }
 
             @Override
@@ -211,6 +240,11 @@ interface TableOrigin {
             @Override
             public void sendEachChange() {
                 above.sendEachChange();
+            }
+
+            @Override
+            public List<String> keyStores() {
+                return above.keyStores();
             }
 
             @Override
@@ -253,6 +287,11 @@ interface TableOrigin {
             }
 
             @Override
+            public List<String> keyStores() {
+                return both(left.keyStores(), right.keyStores());
+            }
+
+            @Override
             public TableView view() {
                 return TableTableJoin.view(left.view(), right.view(), join);
             }
@@ -292,6 +331,11 @@ interface TableOrigin {
             }
 
             @Override
+            public List<String> keyStores() {
+                return demand.isStoreRequired() ? List.of(table.kept().name()) : List.of();
+            }
+
+            @Override
             public TableView view() {
                 keep();
                 return TableView.ofStore(table.kept());
@@ -306,5 +350,9 @@ interface TableOrigin {
 
     private static long historyMsOf(StoreShape shape) {
         return shape.kind() == StoreShape.Kind.VERSIONED ? shape.retentionMs() : NO_VERSIONS;
+    }
+
+    private static List<String> both(List<String> first, List<String> second) {
+        return Stream.concat(first.stream(), second.stream()).distinct().toList();
     }
 }

@@ -83,6 +83,7 @@ record TableTableJoins<K, V, O, R>(Graph graph, DslTable<K, V> left, DslTable<K,
                 joinOther,
                 TableSource.ofChanges(table.kept(), kept).withOrderUse(OrderUse.CONVERGES));
         table.addTo(graph, merge);
+        graph.builder().useTable(joined, store, merge);
         return new DslTable<>(graph, merge, keys, values, store, origin.askingToo(joined));
     }
 

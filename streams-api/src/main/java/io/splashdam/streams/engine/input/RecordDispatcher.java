@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.input;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.log.Fills;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.log.SourceBatch;
@@ -106,6 +107,11 @@ public final class RecordDispatcher {
     public void attach(RecordSource source, Executor roundReader) {
         context.attach(source);
         writerProgress.attach(roundReader, timeSlice::wakeup);
+    }
+
+    /** Lets ordered records wait until all instances have filled their new stores. */
+    public void awaitFills(Fills fills) {
+        writerProgress.awaitFills(fills);
     }
 
     public void setTime(long nowMs) {

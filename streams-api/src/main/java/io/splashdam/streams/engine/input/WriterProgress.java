@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.input;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.log.Fills;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.operator.WaitingRecords;
 import io.splashdam.streams.engine.plan.TaskPlan;
@@ -59,6 +60,7 @@ final class WriterProgress {
     private Executor executor = Runnable::run;
     private Runnable wakeup = () -> {};
     private @Nullable CompletableFuture<Result> running;
+    private Fills fills = Fills.NONE;
     private long endedMs;
     private long activeMs;
     private boolean isFailing;
@@ -85,6 +87,10 @@ final class WriterProgress {
     void attach(Executor reader, Runnable onResult) {
         executor = reader;
         wakeup = onResult;
+    }
+
+    void awaitFills(Fills awaited) {
+        fills = awaited;
     }
 
     /** Called when records have arrived or have been processed. */
@@ -155,6 +161,10 @@ final class WriterProgress {
     }
 
     private Result read(long round, Set<TopicPartition> own, Set<Merged> merged, long nowMs) {
+        if (!fills.areFinished(logClient)) {
+            // The offsets of a writer do not show that it still has the rows of a table to send.
+            return new Result(round, Map.of(), Map.of());
+        }
         Map<String, Set<String>> topics = upstream.topics(merged.stream().flatMap(each -> each.writers.stream()));
         Map<Input, Committed> commits = new HashMap<>();
         topics.forEach((id, ofApplication) -> logClient.latestCommits(id).forEach((partition, commit) -> {

@@ -6,6 +6,7 @@ import io.splashdam.state.StoreSpec;
 import io.splashdam.state.changelog.ChangelogRestore;
 import io.splashdam.state.changelog.RestorePlan;
 import io.splashdam.state.changelog.RestoreProgress;
+import io.splashdam.streams.engine.log.Fills;
 import io.splashdam.streams.engine.log.KafkaPartitions;
 import io.splashdam.streams.engine.restore.FollowedStores;
 import io.splashdam.streams.engine.restore.StoreOpener;
@@ -36,6 +37,7 @@ public final class AppStores implements StoreOpener {
     private final Supplier<@Nullable GlobalStores> globals;
     private final StorePositions positions = new StorePositions();
     private final FollowedStores followed = new FollowedStores();
+    private volatile Fills fills = Fills.NONE;
 
     /** @param globals returns null if the topology has no global stores */
     public AppStores(
@@ -163,5 +165,15 @@ public final class AppStores implements StoreOpener {
 
     private TopicPartition changelog(TaskId task, String store) {
         return databases.changelog(task, store);
+    }
+
+    /** Must be called before the threads are created. */
+    public void setFills(Fills recorded) {
+        fills = recorded;
+    }
+
+    @Override
+    public Fills fills() {
+        return fills;
     }
 }

@@ -77,6 +77,13 @@ public final class Output {
         excludedName = child;
     }
 
+    /** Disconnects all other children until the returned action is run. */
+    public Runnable keepOnly(List<String> kept) {
+        Child[] all = children;
+        children = Stream.of(all).filter(child -> kept.contains(child.name)).toArray(Child[]::new);
+        return () -> children = all;
+    }
+
     /** Replaces the handler for the exceptions of the children. */
     public void setFailureHandler(OperatorFailureHandler other) {
         failureHandler = other;

@@ -4,6 +4,7 @@ import io.splashdam.state.StateBackend;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.changelog.ChangelogRestore;
 import io.splashdam.state.changelog.RestoreProgress;
+import io.splashdam.streams.engine.log.Fills;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.processor.TaskId;
 import java.nio.file.Path;
@@ -88,4 +89,9 @@ public interface StoreOpener {
      * returns if this can no longer happen.
      */
     default void awaitGlobalStores() {}
+
+    /** Returns the steps that fill new stores after the restoration. */
+    default Fills fills() {
+        return Fills.NONE;
+    }
 }

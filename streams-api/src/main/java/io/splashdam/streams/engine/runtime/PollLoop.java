@@ -101,6 +101,9 @@ final class PollLoop {
     }
 
     private long waitMs() {
+        if (mayFill()) {
+            return 0;
+        }
         if (mayProcess() && engine.hasNext()) {
             return isAwaitingPlan ? 1 : 0;
         }
@@ -110,10 +113,18 @@ final class PollLoop {
 
     /** While the group is rebalancing, commits have to wait, so the thread stops at its limits. */
     private boolean mayProcess() {
-        return !isPaused && !isAwaitingCalls && (tasks.canCommit() || committer.pressure() == Pressure.NONE);
+        return !isPaused && !isAwaitingCalls && !engine.isFilling() && (tasks.canCommit() || committer.pressure() == Pressure.NONE);
+    }
+
+    private boolean mayFill() {
+        return engine.isFilling() && !isPaused && tasks.canCommit() && !engine.hasPendingAsyncCalls();
     }
 
     private void process() {
+        if (mayFill()) {
+            engine.fill();
+            return;
+        }
         int records = mayProcess() && !isAwaitingPlan ? engine.processTimeSlice() : 0;
         if (records > 0) {
             metrics.processed(records);

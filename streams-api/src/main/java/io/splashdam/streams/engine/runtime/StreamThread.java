@@ -302,7 +302,7 @@ public final class StreamThread {
     }
 
     private void startReadyTasks() {
-        boolean isSettledNow = tasks.startReadyTasks();
+        boolean isSettledNow = tasks.startReadyTasks() && (isPaused || !engine.isFilling());
         if (isSettledNow != isRunningAllTasks) {
             isRunningAllTasks = isSettledNow;
             if (isSettledNow) {

@@ -14,6 +14,7 @@ import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.log.SourceBatch;
+import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.TaskPlan;
@@ -46,6 +47,7 @@ public final class TaskEngine implements AutoCloseable {
     /** How long the results of workers and calls are processed before the engine closes. */
     private static final long MAX_FINISH_MS = 5_000;
 
+    private final ProcessorTopology topology;
     private final EngineConfig config;
     private final LogClient logClient;
     private final OutputTransaction transaction;
@@ -57,6 +59,7 @@ public final class TaskEngine implements AutoCloseable {
     private final TaskCommitter committer;
     private final StoreFlush storeFlush;
     private final GroupRestore groupRestore;
+    private final StoreFiller filler;
     private volatile RunningTasks running = RunningTasks.of(List.of());
     private boolean isOutdated;
 
@@ -84,6 +87,7 @@ public final class TaskEngine implements AutoCloseable {
             LogClient logClient,
             StoreOpener stores,
             OutputTransaction transaction) {
+        this.topology = topology;
         this.config = config;
         this.logClient = logClient;
         this.transaction = transaction;
@@ -99,6 +103,7 @@ public final class TaskEngine implements AutoCloseable {
         this.storeFlush = new StoreFlush(stores);
         this.committer =
                 new TaskCommitter(topology, config, logClient, transaction, stores, registry, taskExecutor, storeFlush);
+        this.filler = new StoreFiller(stores.fills(), logClient, registry, taskExecutor, committer);
         this.groupRestore = new GroupRestore(
                 taskPlan,
                 new TaskStores(taskPlan, config, logClient, stores),
@@ -248,7 +253,22 @@ public final class TaskEngine implements AutoCloseable {
     private void run(List<Task> upstreamFirst) {
         taskExecutor.setTaskOrder(upstreamFirst);
         committer.setTasks(upstreamFirst);
+        filler.onTasksChanged();
         running = RunningTasks.of(upstreamFirst);
+    }
+
+    /** Returns true if {@link #fill} has to be called instead of {@link #processTimeSlice}. */
+    boolean isFilling() {
+        return taskExecutor.isFilling();
+    }
+
+    /** See {@link StoreFiller#fill}. */
+    void fill() {
+        try {
+            filler.fill();
+        } catch (OperatorFailure e) {
+            throw ProcessingFailure.of(e, topology, "While filling a new store");
+        }
     }
 
     /**
@@ -473,7 +493,7 @@ public final class TaskEngine implements AutoCloseable {
     @Override
     public void close() {
         committer.abort();
-        try {
+        try (filler) {
             registry.close();
         } finally {
             transaction.close();

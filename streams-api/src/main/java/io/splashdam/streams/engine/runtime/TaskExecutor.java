@@ -58,6 +58,7 @@ final class TaskExecutor {
     private long nowMs;
     private long sentMs;
     private boolean isEndUnfinished;
+    private boolean isFilling;
     private long renewedMs;
 
     private volatile Map<TaskId, Long> idlingSinceMs = Map.of();
@@ -104,7 +105,17 @@ final class TaskExecutor {
 
     /** See {@link TaskEngine#hasNext}. */
     boolean hasNext() {
-        return dispatcher.hasNext();
+        return !isFilling && dispatcher.hasNext();
+    }
+
+    /** While the {@link StoreFiller} reads tables, neither records nor the time may change them. */
+    void setFilling(boolean isOn) {
+        isFilling = isOn;
+        upstreamFirst.forEach(task -> task.fill().setFrozen(isOn));
+    }
+
+    boolean isFilling() {
+        return isFilling;
     }
 
     /** See {@link TaskEngine#processTimeSlice}. */
@@ -129,6 +140,9 @@ final class TaskExecutor {
     boolean punctuate(long nowMs) {
         this.nowMs = nowMs;
         dispatcher.setTime(nowMs);
+        if (isFilling) {
+            return false;
+        }
         idlePartitions.forEach(
                 each -> each.advance(registry.queues().values().stream().map(RecordQueue::clock), nowMs));
         renewOffsetsIfDue();
@@ -165,7 +179,7 @@ final class TaskExecutor {
         }
     }
 
-    private void renewOffsets() {
+    void renewOffsets() {
         renewedMs = nowMs;
         registry.queues().forEach((partition, queue) -> dispatcher.nextOffsets().put(partition, queue.position()));
         hasUncommitted |= !dispatcher.nextOffsets().isEmpty();
@@ -311,7 +325,7 @@ final class TaskExecutor {
     void prepareCommit(Runnable flush) {
         do {
             drain();
-        } while (dispatcher.advanceClocks() || deferred.blocksCommit());
+        } while ((!isFilling && dispatcher.advanceClocks()) || deferred.blocksCommit());
         deferred.beginFlush();
         flush.run();
         Set<WaitingRecords> marked = deferred.store();

@@ -105,6 +105,7 @@ final class TaskRegistry {
                 metrics,
                 context,
                 () -> outputs.bufferedBytes() > config.maxCommitBytes());
+        dispatcher.awaitFills(stores.fills());
         this.queues = dispatcher.queues();
     }
 

@@ -55,6 +55,6 @@ record InputKeys(String topic, @Nullable Codec<?> writer) {
         return "The producer of topic " + topic + " writes a key as " + text(key) + ", but the application as "
                 + text(stored)
                 + ", so a table would lose rows with this topic as its changelog. Set topology.optimization to none,"
-                + " or to a list without reuse.ktable.source.topics, and run splashdam reset";
+                + " or to a list without reuse.ktable.source.topics";
     }
 }

@@ -58,6 +58,7 @@ public final class Task implements TimedTask, AutoCloseable {
     private final TaskClock clock;
     private final TaskClock.Receiver receiver = this::onWatermark;
     private final TaskOrder order;
+    private final TaskFill fill;
     private final boolean isSequenced;
     private final List<TaskInput> inputs;
     private long lastPunctuationMs = TaskProgress.NONE;
@@ -75,7 +76,9 @@ public final class Task implements TimedTask, AutoCloseable {
             Punctuations punctuations,
             TaskMeter meter,
             TaskOrder order,
+            TaskFill fill,
             Runnable onClosed) {
+        this.fill = fill;
         this.order = order;
         this.isSequenced = order.plan().isSequenced(id.subtopology());
         this.inputs = new ArrayList<>(sources.values());
@@ -157,6 +160,10 @@ public final class Task implements TimedTask, AutoCloseable {
 
     public TaskMeter meter() {
         return meter;
+    }
+
+    public TaskFill fill() {
+        return fill;
     }
 
     @Override
@@ -411,7 +418,9 @@ public final class Task implements TimedTask, AutoCloseable {
         }
         for (String node : stages.get(stage).keySet()) {
             call(node, operator -> {
-                operator.flush();
+                if (!fill.isFrozen(node)) {
+                    operator.flush();
+                }
                 return false;
             });
             if (!isIdle()) {

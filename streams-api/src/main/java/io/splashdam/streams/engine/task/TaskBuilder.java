@@ -216,6 +216,7 @@ public final class TaskBuilder {
                 context.punctuations,
                 meter,
                 environment.order(),
+                new TaskFill(context, part, stores),
                 onClosed);
         if (stores != null) {
             setPositions(task, stores);

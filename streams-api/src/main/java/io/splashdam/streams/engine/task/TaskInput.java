@@ -18,6 +18,7 @@ import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.operator.RecordIds;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.RowTimestampExtractor;
+import io.splashdam.streams.engine.operator.SerdeOutage;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.UnreadableRecord;
 import io.splashdam.streams.engine.serde.Codec;
@@ -296,6 +297,27 @@ public final class TaskInput {
         }
         if (finishCycle != null) {
             finishCycle.run();
+        }
+    }
+
+    /** Forwards a record that an earlier run has processed. It advances no time and causes no punctuation. */
+    public void replay(Row bytes, TopicPartition partition, long offset) {
+        raw.key().wrap(bytes.key().bytes(), bytes.key().at(), bytes.key().length(), format.key());
+        raw.value().wrap(bytes.value().bytes(), bytes.value().at(), bytes.value().length(), format.value());
+        raw.reuse(bytes.timestampMs(), PositionHeader.remove(bytes.headers()), origin.moveTo(partition, partition, offset));
+        Row row;
+        try {
+            row = prepare();
+        } catch (Exception e) {
+            // A handler that continues has already seen the record, and must not write a second dead letter.
+            if (!policy.isDeserializingEagerly() || SerdeOutage.in(e) != null) {
+                reject(e);
+            }
+            return;
+        }
+        if (row != null) {
+            partitionTimeMs = Math.max(partitionTimeMs, row.timestampMs());
+            output.forward(row);
         }
     }
 

@@ -24,6 +24,7 @@ public final class TopologyBuilder {
     private final Set<String> globalSources = new LinkedHashSet<>();
     private final Set<String> globalStores = new LinkedHashSet<>();
     private final List<ConnectorRef> connectors = new ArrayList<>();
+    private final List<TableUse> tableUses = new ArrayList<>();
     private final CallSites callSites = new CallSites();
     private @Nullable CallSite earlierCall;
     private boolean isDeferring;
@@ -263,10 +264,15 @@ public final class TopologyBuilder {
         return this;
     }
 
+    /** Declares a {@link TableUse}. */
+    public void useTable(TableUse.Table table, String store, String... path) {
+        tableUses.add(new TableUse(store, List.of(path), table));
+    }
+
     /** Returns the graph of everything that has been added so far. */
     public TopologyGraph graph() {
         return TopologyGraph.create(
-                nodes, stores, storeSerdes, repartitions, joined, globalSources, connectors, callSites.copy());
+                nodes, stores, storeSerdes, repartitions, joined, globalSources, connectors, tableUses, callSites.copy());
     }
 
     /** Returns a view through which the nodes that have been added can be changed. */

@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
  * @param subTopologies the sub-topologies that tasks run
  * @param globals the sub-topologies that fill a global store
  * @param connectors the connectors that run together with the topology
+ * @param tableUses in the order in which they were added
  * @param callSites where the application has added the nodes and stores
  */
 public record TopologyGraph(
@@ -35,6 +36,7 @@ public record TopologyGraph(
         List<SubTopology> subTopologies,
         List<SubTopology> globals,
         List<ConnectorRef> connectors,
+        List<TableUse> tableUses,
         CallSites callSites) {
     /** Copies the collections, so that the record is immutable. */
     public TopologyGraph {
@@ -46,6 +48,7 @@ public record TopologyGraph(
         subTopologies = List.copyOf(subTopologies);
         globals = List.copyOf(globals);
         connectors = List.copyOf(connectors);
+        tableUses = List.copyOf(tableUses);
     }
 
     /** Creates the graph and splits its nodes into sub-topologies. */
@@ -57,6 +60,7 @@ public record TopologyGraph(
             Map<String, Set<String>> joined,
             Set<String> globalSources,
             List<ConnectorRef> connectors,
+            List<TableUse> tableUses,
             CallSites callSites) {
         Map<Boolean, List<SubTopology>> cut = new SubTopologyPartitioner(nodes, stores)
                 .subTopologies().stream()
@@ -70,8 +74,7 @@ public record TopologyGraph(
                 joined,
                 cut.getOrDefault(false, List.of()),
                 cut.getOrDefault(true, List.of()),
-                connectors,
-                callSites);
+                connectors, tableUses, callSites);
     }
 
     /** Returns a copy in which {@code change} has replaced the sources that tasks read. */
@@ -101,7 +104,7 @@ public record TopologyGraph(
             ofPart.forEach(node -> changed.put(node.name(), node));
             parts.add(new SubTopology(part.id(), ofPart, part.stores()));
         }
-        return new TopologyGraph(changed, stores, storeSerdes, topics, joined, parts, globals, connectors, callSites);
+        return new TopologyGraph(changed, stores, storeSerdes, topics, joined, parts, globals, connectors, tableUses, callSites);
     }
 
     TopologyGraph merged() {
@@ -115,7 +118,7 @@ public record TopologyGraph(
                 .filter(node -> names.contains(node.name()))
                 .toList();
         List<SubTopology> one = all.isEmpty() ? List.of() : List.of(new SubTopology(0, all, used));
-        return new TopologyGraph(nodes, stores, storeSerdes, repartitions, joined, one, globals, connectors, callSites);
+        return new TopologyGraph(nodes, stores, storeSerdes, repartitions, joined, one, globals, connectors, tableUses, callSites);
     }
 
     /** Returns a copy in which {@code change} has replaced the specifications of the stores. */
@@ -138,8 +141,7 @@ public record TopologyGraph(
                 joined,
                 parts.apply(subTopologies),
                 parts.apply(globals),
-                connectors,
-                callSites);
+                connectors, tableUses, callSites);
     }
 
     List<Copartition> copartitions() {

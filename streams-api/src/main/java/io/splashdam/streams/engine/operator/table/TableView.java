@@ -10,7 +10,6 @@ import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.serde.Codec;
-import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.streams.engine.stores.SharedStore;
 import java.util.List;
@@ -146,9 +145,7 @@ public interface TableView {
                 return new WindowedLookup(
                         context,
                         opened,
-                        opened.spec().shape().kind() == StoreShape.Kind.SESSION
-                                ? Codecs.sessionWindowed(keys)
-                                : Codecs.timeWindowed(keys, context.storeWindowSizeMs(store.name())),
+                        WindowedLookup.keyCodec(context, opened, keys),
                         context.valueCodec(store.name(), store.valueSerde()));
             }
         };

@@ -7,6 +7,7 @@ import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.streams.engine.time.JoinLimit;
 import io.splashdam.streams.engine.time.OperatorTimes;
@@ -37,6 +38,12 @@ final class WindowedLookup implements TableView.Lookup {
                 .keepAside(progress.storedName(store.name()) + OperatorTimes.JOINED, limit::limitMs, limit::resume);
         store.time().keepForJoin(limit::limitMs);
         this.isLimitChecked = context.isOrderOfTime();
+    }
+
+    static Codec<?> keyCodec(OperatorContext context, RawStore store, Codec<?> keys) {
+        return store.spec().shape().kind() == StoreShape.Kind.SESSION
+                ? Codecs.sessionWindowed(keys)
+                : Codecs.timeWindowed(keys, context.storeWindowSizeMs(store.name()));
     }
 
     @Override

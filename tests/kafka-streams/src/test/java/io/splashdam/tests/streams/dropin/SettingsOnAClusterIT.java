@@ -61,10 +61,15 @@ class SettingsOnAClusterIT {
         }
     }
 
-    /** Both libraries restore the row under the producer's key, and look it up under the serde's key. */
+    /** Both libraries restore the row under the producer's key, and look it up under the serde's key. The warning's remedy keeps it. */
     @ParameterizedTest
-    @CsvSource({"APACHE, all, false, null", "SPLASHDAM, all, true, null", "SPLASHDAM, none, false, one"})
-    void warnsBeforeARestoreFromTheInputLosesARow(Library library, String optimization, boolean warns, String restored)
+    @CsvSource({
+        "APACHE, all, false, all, null",
+        "SPLASHDAM, all, true, all, null",
+        "SPLASHDAM, none, false, none, one",
+        "SPLASHDAM, all, true, none, one"
+    })
+    void warnsBeforeARestoreFromTheInputLosesARow(Library library, String optimization, boolean warns, String later, String restored)
             throws Exception {
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
             Topics topics = new Topics(splashdam.listen(0));
@@ -79,7 +84,7 @@ class SettingsOnAClusterIT {
             }
 
             topics.write(List.of(record("orders", 30, "second")));
-            try (Program second = lowerCaseKeys(library, topics, optimization)) {
+            try (Program second = lowerCaseKeys(library, topics, later)) {
                 assertThat(topics.read("out", 2, second))
                         .as(second.output())
                         .containsExactly("k first for one 20", "k second for " + restored + " 30");

@@ -1,0 +1,103 @@
+package io.splashdam.streams.engine.log;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.task.Outputs;
+import io.splashdam.streams.engine.topology.FillStep;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Holds the steps that were unfinished when an instance started. Tasks commit their progress to the topic of the store
+ * definitions, where it never expires (ADR 133). Thread-safe.
+ */
+public final class Fills {
+    public static final Fills NONE = new Fills("", List.of());
+
+    /** The only field of an entry with the progress of a task. */
+    public static final String NEXT = "next";
+
+    /** The value of {@link #NEXT} when the task has finished the step. */
+    public static final String DONE = "done";
+
+    private static final long CHECK_NS = 20_000_000;
+
+    /** Reading the topic can require a new consumer. */
+    private static final long READ_INTERVAL_NS = 1_000_000_000;
+
+    private final String topic;
+    private final List<Fill> steps;
+    private final Set<String> open = ConcurrentHashMap.newKeySet();
+    private volatile long readNs = System.nanoTime();
+
+    /** @param prefix begins the keys of the entries with the progress of the tasks */
+    public record Fill(FillStep step, String prefix, int tasks) {
+        public String key(int partition) {
+            return prefix + "/" + partition;
+        }
+
+        public Stream<String> keys() {
+            return IntStream.range(0, tasks).mapToObj(this::key);
+        }
+    }
+
+    public Fills(String topic, List<Fill> steps) {
+        this.topic = topic;
+        this.steps = steps;
+        steps.stream().flatMap(Fill::keys).forEach(open::add);
+    }
+
+    /** Returns the steps in the order in which they must run. */
+    public List<Fill> steps() {
+        return steps;
+    }
+
+    /** Returns false if the step of a task is known to be finished. */
+    public boolean isOpen(String key) {
+        return open.contains(key);
+    }
+
+    public void onFinished(String key) {
+        open.remove(key);
+    }
+
+    /** Returns true if the tasks of all instances have finished all steps. */
+    public boolean areFinished(LogClient logClient) {
+        if (!open.isEmpty() && System.nanoTime() - readNs > READ_INTERVAL_NS) {
+            readNs = System.nanoTime();
+            read(logClient);
+        }
+        return open.isEmpty();
+    }
+
+    /** Returns the progress by key. Waits for the open transactions of other threads, which hide later commits. */
+    public Map<String, String> awaitProgress(LogClient logClient) {
+        TopicPartition partition = new TopicPartition(topic, 0);
+        long end = logClient.logEndOffsets(Set.of(partition)).getOrDefault(partition, 0L);
+        while (logClient.endOffset(partition) < end) {
+            LockSupport.parkNanos(CHECK_NS);
+        }
+        return read(logClient);
+    }
+
+    private Map<String, String> read(LogClient logClient) {
+        Map<String, String> progress = CompactedTopic.read(logClient, topic);
+        progress.replaceAll((key, text) -> text.substring(text.indexOf('=') + 1));
+        open.removeIf(key -> DONE.equals(progress.get(key)));
+        return progress;
+    }
+
+    /** Adds the progress of a task to its next commit. */
+    public void write(Outputs outputs, String key, String next, long nowMs) {
+        Row row = Row.reusable();
+        row.key().wrapBytes(key.getBytes(StandardCharsets.UTF_8));
+        row.value().wrapBytes((NEXT + "=" + next).getBytes(StandardCharsets.UTF_8));
+        outputs.topic(topic).append(0, row.reuse(nowMs, List.of(), null));
+    }
+}

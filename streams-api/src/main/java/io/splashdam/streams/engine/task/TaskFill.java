@@ -1,0 +1,67 @@
+package io.splashdam.streams.engine.task;
+
+import io.splashdam.state.store.StateStores;
+import io.splashdam.streams.engine.operator.PassThrough;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.operator.table.TableScan;
+import io.splashdam.streams.engine.topology.FillStep;
+import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.topology.TopologyNode;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Connects a {@link FillStep} to the operators of a task. Owned by the task's thread. */
+public final class TaskFill {
+    private final TaskContext context;
+    private final SubTopology part;
+    private final @Nullable StateStores stores;
+    private boolean isFrozen;
+
+    TaskFill(TaskContext context, SubTopology part, @Nullable StateStores stores) {
+        this.context = context;
+        this.part = part;
+        this.stores = stores;
+    }
+
+    /** While a task is frozen, a commit does not flush its unchanged tables, which would delete their expired rows. */
+    public void setFrozen(boolean isOn) {
+        isFrozen = isOn;
+    }
+
+    boolean isFrozen(String node) {
+        StateStores opened = stores;
+        return isFrozen
+                && opened != null
+                && part.nodes().stream()
+                        .flatMap(each -> each instanceof ProcessorNode own && own.name().equals(node)
+                                ? own.stores().stream()
+                                : Stream.empty())
+                        .allMatch(store -> opened.store(store).dirtyCount() == 0);
+    }
+
+    /** Keeps the rows of a step on its path, until the returned action is run. */
+    public Runnable isolate(FillStep step) {
+        List<String> path = step.path().stream().map(TopologyNode::name).toList();
+        List<Runnable> undo = step.kind() == FillStep.Kind.STREAM
+                ? List.of()
+                : path.stream().map(node -> context.output(node).keepOnly(path)).toList();
+        return () -> undo.forEach(Runnable::run);
+    }
+
+    /** Opens the table of a step. Its failures are attributed to the node before the path. */
+    public TableScan scan(FillStep step, String position) {
+        TableScan.Table table = (TableScan.Table) step.table();
+        List<String> parents = step.path().get(0).parents();
+        var reader = new ProcessorNode(parents.get(0), parents, PassThrough.factory(), table.view().stores());
+        return new TableScan(context.of(reader, stores), table, position);
+    }
+
+    /** Passes a row of a {@link #scan} to the first node of the path. */
+    public void forward(FillStep step, Row row) {
+        TopologyNode first = step.path().get(0);
+        context.output(first.parents().get(0))
+                .process(step.kind() == FillStep.Kind.CLEAR ? row.withValue(null) : row, first.name());
+    }
+}

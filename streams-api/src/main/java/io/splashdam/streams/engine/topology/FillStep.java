@@ -1,0 +1,108 @@
+package io.splashdam.streams.engine.topology;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Describes one pass over the rows of a table, which each task of a sub-topology makes once (ADR 133).
+ *
+ * @param stores the stores that the rows are meant for
+ * @param path the nodes that the rows pass. Other children of these nodes get nothing
+ */
+public record FillStep(Kind kind, List<String> stores, SubTopology part, List<TopologyNode> path, TableUse.Table table) {
+    /** Says where the rows come from, and where they go. */
+    public enum Kind {
+        /** Deletes the outdated rows of a store that is about to be filled from its input. */
+        CLEAR,
+        /** Writes the rows in the local files of a store to its new changelog. */
+        COPY,
+        /** Passes the records of an input, up to the committed offset, to a store. */
+        INPUT,
+        /** Passes the rows of a table to a store of the same task. */
+        STORE,
+        /** Passes the rows of a table to a repartitioning, and so to all operators behind it. */
+        REPARTITION,
+        /** Passes the rows of a table to {@code toStream}, and so to all operators behind it. */
+        STREAM
+    }
+
+    /**
+     * Returns all steps that a topology may need, in the order in which they must run. Stores of the same task come first,
+     * because later steps read them. The other steps run downstream first, because their results continue as ordinary
+     * changes, and an operator must have the rows of its table before their changes.
+     */
+    public static List<FillStep> of(ProcessorTopology topology) {
+        Map<List<String>, List<TableUse>> byPath = topology.tableUses().stream()
+                .filter(use -> use.store().isEmpty() || topology.storeNames().contains(use.store()))
+                .collect(Collectors.groupingBy(TableUse::path, LinkedHashMap::new, Collectors.toList()));
+        List<FillStep> steps = new ArrayList<>();
+        Deque<FillStep> forwarding = new ArrayDeque<>();
+        for (List<TableUse> uses : byPath.values()) {
+            topology.subTopologies().stream()
+                    .flatMap(part -> of(topology, part, uses))
+                    .forEach(step -> {
+                        if (step.kind == Kind.REPARTITION || step.kind == Kind.STREAM) {
+                            forwarding.addFirst(step);
+                        } else {
+                            steps.add(step);
+                        }
+                    });
+        }
+        steps.addAll(forwarding);
+        return steps;
+    }
+
+    private static Stream<FillStep> of(ProcessorTopology topology, SubTopology part, List<TableUse> uses) {
+        TableUse use = uses.get(0);
+        List<TopologyNode> path = nodes(part, use.path());
+        if (path.isEmpty()) {
+            return Stream.empty();
+        }
+        List<String> stores = uses.stream().map(TableUse::store).toList();
+        Function<Kind, FillStep> step = kind -> new FillStep(kind, stores, part, path, use.table());
+        if (use.store().isEmpty() || path.size() > 1) {
+            return Stream.of(step.apply(use.store().isEmpty() ? Kind.STREAM : Kind.REPARTITION));
+        }
+        if (!isTableSource(path.get(0)) && !use.table().keyStores().isEmpty()) {
+            return Stream.of(step.apply(Kind.STORE));
+        }
+        // The table is read from a stream, or mapped from such a table without a store.
+        List<TopologyNode> fromInput = nodes(part, Reachable.from(use.path(), part::parentsOf));
+        boolean isOfInput = fromInput.get(0) instanceof SourceNode source
+                && source.topics().size() == 1
+                && !topology.isRepartition(source.topics().get(0))
+                && fromInput.stream().filter(FillStep::isTableSource).toList().equals(fromInput.subList(1, 2))
+                && fromInput.stream().allMatch(node -> !(node instanceof ProcessorNode own) || stores.containsAll(own.stores()));
+        return isOfInput
+                ? Stream.of(
+                        step.apply(Kind.CLEAR),
+                        step.apply(Kind.COPY),
+                        new FillStep(Kind.INPUT, stores, part, fromInput, use.table()))
+                : Stream.empty();
+    }
+
+    private static List<TopologyNode> nodes(SubTopology part, Collection<String> names) {
+        return part.nodes().stream().filter(node -> names.contains(node.name())).toList();
+    }
+
+    private static boolean isTableSource(TopologyNode node) {
+        return node instanceof ProcessorNode processor && processor.operator().isTableSource();
+    }
+
+    /** Returns the topic that a step of the kind {@link Kind#INPUT} reads. */
+    public String input() {
+        return ((SourceNode) path.get(0)).topics().get(0);
+    }
+
+    public TopologyNode last() {
+        return path.get(path.size() - 1);
+    }
+}
