@@ -151,7 +151,7 @@ public final class RunCommand implements Callable<Integer> {
     @Option(
             names = "--plan",
             description =
-                    "Print which state would be kept, new, changed and given up, and exit: with 5 if a start would"
+                    "Print which state would be kept, new, filled, changed and given up, and exit: with 5 if a start would"
                             + " be refused for that. Changes nothing.")
     boolean isPlanning;
 
