@@ -123,7 +123,7 @@ record FillCheck(
             }
             // The comparison sees no problem if the store has no changelog, or if a tool has set the offsets.
             boolean isAddedToTable = !wasInUse(store)
-                    && step.table().keyStores().stream().anyMatch(table -> isFilled(table) || wasInUse(table));
+                    && step.table().keyStores().stream().anyMatch(table -> isFilled(table) || hasRows(table));
             return change.outcome() == Outcome.NEW && (!change.problem().isEmpty() || isAddedToTable);
         }
 
@@ -199,6 +199,13 @@ record FillCheck(
         private boolean keepsFiles(String store) {
             return declared(store).inputs().stream().anyMatch(FillCheck.this::hasDeleted)
                     && !comparison.stored().hasData(comparison.names().storedName(store));
+        }
+
+        private boolean hasRows(String store) {
+            StoredState stored = comparison.stored();
+            return wasInUse(store)
+                    && (stored.hasData(comparison.names().storedName(store))
+                            || declared(store).inputs().stream().anyMatch(stored.isProcessed()));
         }
 
         private boolean isFilled(String store) {
