@@ -1,5 +1,6 @@
 package io.splashdam.broker;
 
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +35,7 @@ private TimeLapse() {}
 
 /**
  * Runs a broker whose clock is ahead by more than a week, until the offset of an ordinary group and an ordinary record
- * have expired, and no log has to be compacted.
+ * have expired, and the log cleaner has come to rest.
  */
 public static void pass(Path data, Duration time) throws IOException {
 try (Splashdam now = Splashdam.open(data)) {
@@ -49,10 +50,12 @@ LocalClient client = broker.client();
 await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
 assertThat(client.groupOffsets().committed(CONTROL).join()).isEmpty();
 assertThat(client.beginningOffset(CONTROL, 0)).isEqualTo(client.endOffset(CONTROL, 0));
-LogCleaner cleaner = broker.directory().cleaner();
-for (PartitionLog log : broker.directory().logs()) {
-assertThat(cleaner.isDue(log, cleaner.cleanablePart(log, log.endOffset(), later.millis()))).as("%s is dirty", log.id()).isFalse();
-}
+});
+// A log stays dirty if a transaction ends in its active segment, so only the progress of the cleaner can be awaited.
+AtomicLong before = new AtomicLong();
+await().atMost(Duration.ofMinutes(1)).during(Duration.ofMillis(500)).until(() -> {
+long cleaned = broker.directory().logs().stream().mapToLong(PartitionLog::cleanedTo).sum();
+return before.getAndSet(cleaned) == cleaned;
 });
 }
 }

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.restore;
 
+import io.splashdam.state.StateException;
 import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.log.KnownPartitions;
 import io.splashdam.broker.cluster.TopicPartition;
@@ -61,7 +62,7 @@ return known;
         Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
         for (TopicPartition partition : partitions) {
             if (!own.containsKey(partition) && !Profile.isKafkaStreams()) {
-known.expectNew(partition, "Or use `splashdam reset`, which discards the state and processes only the input that retention has kept");
+known.expectNew(partition, "Or use " + StateException.RESET);
 }
 offsets.put(partition, of(partition, valid.get(partition), nowMs));
         }
@@ -194,7 +195,7 @@ private void expectReset(TopicPartition partition, String problem) {
     private StartFailure unknown(Set<?> inputs) {
         return new StartFailure("Group " + config.applicationId() + " has no committed offset for any of " + inputs
                 + ", but its stores are not empty. The offsets may have expired, or have been deleted with their topics."
-                + " Set them again, or reset the application with `splashdam reset`");
+                + " Set them again, or use " + StateException.RESET);
     }
 
     private static boolean hasState(Task task) {
