@@ -21,12 +21,12 @@ public interface SourceOutput {
     void reject(String sourcePartition, String place, byte[] bytes, String reason);
 
     /**
- * Reports that the records from one offset up to, but not including, another were deleted before they could be read. The
- * connector continues, but the console shows the loss, and {@code run --exit-at-end} fails.
- */
-default void missed(String sourcePartition, long fromOffset, long toOffset) {}
+     * Reports that the records from one offset up to, but not including, another were deleted before they could be read. The
+     * connector continues, but the console shows the loss, and {@code run --exit-at-end} fails.
+     */
+    default void missed(String sourcePartition, long fromOffset, long toOffset) {}
 
-/**
+    /**
      * Sets the source offset after the records that were added before this call. Null deletes the offset of this source
      * partition.
      */

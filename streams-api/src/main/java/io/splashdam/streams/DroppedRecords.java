@@ -50,11 +50,13 @@ public record DroppedRecords(String operator, String label, Cause cause, long co
 
         /** An exception handler or {@code retry} has written the record as a dead letter. */
         DEAD_LETTER("became dead letters", "Their headers contain the exceptions"),
-/**
- * Retention or a tool has deleted input before it was read. The count is that of the skipped offsets, which can
- * include transaction markers and aborted records.
- */
-DELETED("were deleted before they were read", "To prevent further losses, raise retention.ms and retention.bytes of the topic");
+        /**
+         * Retention or a tool has deleted input before it was read. The count is that of the skipped offsets, which can
+         * include transaction markers and aborted records.
+         */
+        DELETED(
+                "were deleted before they were read",
+                "To prevent further losses, raise retention.ms and retention.bytes of the topic");
 
         private final String reason;
         private final String remedy;

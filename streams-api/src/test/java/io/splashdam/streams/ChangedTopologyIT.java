@@ -1,14 +1,14 @@
 package io.splashdam.streams;
 
-import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.embedded.Embedded;
-import io.splashdam.streams.engine.changes.StoreDefinitions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
 import io.splashdam.streams.Rig.Mode;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.changes.StoreDefinitions;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.Consumed;
@@ -338,7 +338,8 @@ class ChangedTopologyIT {
         run(1, builder -> builder.stream("in").foreach((key, value) -> results.put("seen", value)));
         run(1, builder -> builder.stream("in").foreach((key, value) -> results.put("seen", value)));
 
-        assertThat(StoreDefinitions.read(Embedded.on(rig.splashdam).unwrap(LogClient.class), "app")).isEmpty();
+        assertThat(StoreDefinitions.read(Embedded.on(rig.splashdam).unwrap(LogClient.class), "app"))
+                .isEmpty();
     }
 
     @Test
@@ -502,7 +503,8 @@ class ChangedTopologyIT {
                 .aggregate(
                         () -> new Aliased(0),
                         (key, added, before) -> new Aliased(before.total() + 1),
-                        Materialized.<String, Aliased, StateStore>as("totals").withValueSerde(JsonSerde.of(Aliased.class)))
+                        Materialized.<String, Aliased, StateStore>as("totals")
+                                .withValueSerde(JsonSerde.of(Aliased.class)))
                 .toStream()
                 .foreach(results::put);
         run(0, readingBoth, "state.changes.accept", proposed("state.changes.accept", refusal(readingBoth)));

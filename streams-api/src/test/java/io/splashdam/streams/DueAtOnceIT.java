@@ -133,9 +133,11 @@ class DueAtOnceIT {
             rig.lines.writeKeys("in", 1_000);
             rig.lines.write(IN, "later", "", LATER_MS);
 
-            catchUp(rig.start(Mode.EMBEDDED, builder -> held(builder, operator)
-                    .map((key, value) -> KeyValue.pair("", large))
-                    .to("out")));
+            catchUp(rig.start(
+                    Mode.EMBEDDED,
+                    builder -> held(builder, operator)
+                            .map((key, value) -> KeyValue.pair("", large))
+                            .to("out")));
 
             assertThat(rig.lines.records("out")).isEqualTo(1_000);
         }

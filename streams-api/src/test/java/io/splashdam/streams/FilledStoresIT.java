@@ -184,7 +184,8 @@ class FilledStoresIT {
 
     @Test
     void onlyAnOutputWithoutRecordsGetsTheRowsOfANewStore() throws Exception {
-        run(builder -> builder.table("people").mapValues(city -> city + "!").toStream().to("out"));
+        run(builder ->
+                builder.table("people").mapValues(city -> city + "!").toStream().to("out"));
 
         run(builder -> {
             var mapped = builder.table("people").mapValues(city -> city + "!", Materialized.as("mapped"));
@@ -254,9 +255,14 @@ class FilledStoresIT {
 
     @Test
     void foreignKeyJoinNeedsANewNameToGetAStore() throws Exception {
-        BiFunction<String, String, Consumer<StreamsBuilder>> named = (join, store) -> builder -> table(builder, "people")
-                .join(table(builder, "other"), city -> city, (a, b) -> b, TableJoined.as(join),
-                        store == null ? Materialized.with(null, null) : Materialized.as(store));
+        BiFunction<String, String, Consumer<StreamsBuilder>> named =
+                (join, store) -> builder -> table(builder, "people")
+                        .join(
+                                table(builder, "other"),
+                                city -> city,
+                                (a, b) -> b,
+                                TableJoined.as(join),
+                                store == null ? Materialized.with(null, null) : Materialized.as(store));
         write("other", "Oslo=NO");
         run(named.apply("first", null));
 
@@ -327,7 +333,8 @@ class FilledStoresIT {
 
     @Tag("soak")
     @ParameterizedTest
-    @CsvSource({"EMBEDDED, local, 300000", "STANDALONE, local, 60000", "MEMBER, topic, 60000", "MEMBER, packed, 150000"})
+    @CsvSource({"EMBEDDED, local, 300000", "STANDALONE, local, 60000", "MEMBER, topic, 60000", "MEMBER, packed, 150000"
+    })
     void interruptedFill(Mode how, String exchanged, int rows) throws Exception {
         mode = how;
         exchange = exchanged;
@@ -367,7 +374,8 @@ class FilledStoresIT {
         if (how == Mode.MEMBER) {
             stopped.set(instance.apply("first"));
         }
-        assertThat(instance.apply("second").awaitCaughtUp(Duration.ofMinutes(2))).isTrue();
+        assertThat(instance.apply("second").awaitCaughtUp(Duration.ofMinutes(2)))
+                .isTrue();
 
         Map<String, Long> counts = withoutZeros("each");
         assertThat(counts.size()).isEqualTo(rows);

@@ -97,28 +97,42 @@ class FollowedAdviceIT {
                         (topic, text) -> text.getBytes(StandardCharsets.UTF_8),
                         (topic, bytes) -> new String(bytes, StandardCharsets.UTF_8));
                 Serde<String> serde = isNew ? own : Serdes.String();
-                yield grouped.reduce(String::concat, Materialized.with(serde, serde)).toStream();
+                yield grouped.reduce(String::concat, Materialized.with(serde, serde))
+                        .toStream();
             }
-            case "grace" -> grouped.windowedBy(TimeWindows.ofSizeAndGrace(TEN, Duration.ofHours(isNew ? 1 : 0)))
-                    .reduce(String::concat).toStream();
-            case "gap" -> grouped.windowedBy(SessionWindows.ofInactivityGapWithNoGrace(growing))
-                    .reduce(String::concat).toStream();
-            case "join windows" -> in.join(
-                    builder.<String, String>stream("out"), String::concat, JoinWindows.ofTimeDifferenceWithNoGrace(growing));
-            case "all updates" -> windows.emitStrategy(emit.apply(!isNew)).reduce(String::concat).toStream();
+            case "grace" ->
+                grouped.windowedBy(TimeWindows.ofSizeAndGrace(TEN, Duration.ofHours(isNew ? 1 : 0)))
+                        .reduce(String::concat)
+                        .toStream();
+            case "gap" ->
+                grouped.windowedBy(SessionWindows.ofInactivityGapWithNoGrace(growing))
+                        .reduce(String::concat)
+                        .toStream();
+            case "join windows" ->
+                in.join(
+                        builder.<String, String>stream("out"),
+                        String::concat,
+                        JoinWindows.ofTimeDifferenceWithNoGrace(growing));
+            case "all updates" ->
+                windows.emitStrategy(emit.apply(!isNew)).reduce(String::concat).toStream();
             case "until close" -> {
                 var table = windows.reduce(String::concat);
                 yield (isNew ? table.suppress(untilClose.withName("held")) : table.suppress(forADay)).toStream();
             }
-            case "final sessions" -> grouped.windowedBy(SessionWindows.ofInactivityGapWithNoGrace(TEN))
-                    .emitStrategy(emit.apply(isNew)).reduce(String::concat).toStream();
+            case "final sessions" ->
+                grouped.windowedBy(SessionWindows.ofInactivityGapWithNoGrace(TEN))
+                        .emitStrategy(emit.apply(isNew))
+                        .reduce(String::concat)
+                        .toStream();
             case "final groups" -> {
                 var table = windows.reduce(String::concat);
                 yield countRows(isNew ? table.suppress(untilClose) : table, "rows");
             }
             case "joined groups" -> countRows(join(in, builder, isNew, Materialized.as("joined")), "rows");
-            case "closed groups" -> countRows(windows.emitStrategy(emit.apply(isNew)).reduce(String::concat), "rows");
-            case "left join" -> join(in, builder, isNew, Materialized.as("joined")).toStream();
+            case "closed groups" ->
+                countRows(windows.emitStrategy(emit.apply(isNew)).reduce(String::concat), "rows");
+            case "left join" ->
+                join(in, builder, isNew, Materialized.as("joined")).toStream();
             case "no suppress" -> {
                 var table = grouped.reduce(String::concat);
                 yield (isNew ? table : table.suppress(forADay)).toStream();
@@ -172,10 +186,17 @@ class FollowedAdviceIT {
 
     private void run(String input, Function<StreamsBuilder, KStream<?, ?>> topology, Object... settings)
             throws InterruptedException {
-        Pattern.compile("(\\w)(\\d+)").matcher(input).results().forEach(record -> rig.lines.writeByKey(
-                record.group(1).matches("[A-Z]") ? "out" : "in", "k", record.group(1), 1000 * Long.parseLong(record.group(2))));
-        Consumer<StreamsBuilder> observed = builder ->
-                topology.apply(builder).filter((key, value) -> value != null).foreach((key, value) -> results.add("" + value));
+        Pattern.compile("(\\w)(\\d+)")
+                .matcher(input)
+                .results()
+                .forEach(record -> rig.lines.writeByKey(
+                        record.group(1).matches("[A-Z]") ? "out" : "in",
+                        "k",
+                        record.group(1),
+                        1000 * Long.parseLong(record.group(2))));
+        Consumer<StreamsBuilder> observed = builder -> topology.apply(builder)
+                .filter((key, value) -> value != null)
+                .foreach((key, value) -> results.add("" + value));
         try (KafkaStreams app = rig.start(Mode.EMBEDDED, observed, settings)) {
             Rig.catchUp(app);
             assertThat(!input.endsWith(".") || app.endInput(Rig.TIMEOUT)).isTrue();

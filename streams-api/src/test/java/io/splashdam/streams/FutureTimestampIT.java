@@ -42,7 +42,8 @@ class FutureTimestampIT {
 
     FutureTimestampIT(@TempDir Path temp) {
         rig = new Rig(temp, Map.of("group.initial.rebalance.delay.ms", "0"));
-        Stream.of("prices", "orders", "own-prices", "own-orders").forEach(topic -> rig.client.createTopic(topic, 2, Map.of()));
+        Stream.of("prices", "orders", "own-prices", "own-orders")
+                .forEach(topic -> rig.client.createTopic(topic, 2, Map.of()));
     }
 
     @AfterEach
@@ -51,7 +52,14 @@ class FutureTimestampIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"EMBEDDED,DIRECT,prices,50", "MEMBER,DIRECT,prices,50", "EMBEDDED,EXTRACTED,orders,3", "EMBEDDED,LOCAL,orders,50", "MEMBER,PACKED,prices,3", "EMBEDDED,OWN_TOPIC,prices,50"})
+    @CsvSource({
+        "EMBEDDED,DIRECT,prices,50",
+        "MEMBER,DIRECT,prices,50",
+        "EMBEDDED,EXTRACTED,orders,3",
+        "EMBEDDED,LOCAL,orders,50",
+        "MEMBER,PACKED,prices,3",
+        "EMBEDDED,OWN_TOPIC,prices,50"
+    })
     void beforeARestart(Mode mode, Route route, String topic, int minutes) throws Exception {
         writeOutlier(topic, minutes);
         run(mode, route);
@@ -97,18 +105,28 @@ class FutureTimestampIT {
     /** The writer has passed the outlier on as its last record, and the reader finds it in a backlog. */
     @Test
     void inTheBacklogOfALaterApplication() throws Exception {
-        KafkaStreams writer = rig.start(Mode.EMBEDDED, builder -> {
-            builder.stream("prices").to("own-prices");
-            builder.stream("orders").to("own-orders");
-        }, "application.id", "writer", "ordered.topics", "own-prices,own-orders");
+        KafkaStreams writer = rig.start(
+                Mode.EMBEDDED,
+                builder -> {
+                    builder.stream("prices").to("own-prices");
+                    builder.stream("orders").to("own-orders");
+                },
+                "application.id",
+                "writer",
+                "ordered.topics",
+                "own-prices,own-orders");
         writeOutlier("prices", 50);
         Rig.catchUp(writer);
         writePairs(20);
         Rig.catchUp(writer);
 
-        Rig.catchUp(rig.start(Mode.EMBEDDED,
-                builder -> builder.<String, String>stream("own-orders").join(builder.<String, String>table("own-prices"), String::concat).to("out"),
-                "upstream.applications", "writer"));
+        Rig.catchUp(rig.start(
+                Mode.EMBEDDED,
+                builder -> builder.<String, String>stream("own-orders")
+                        .join(builder.<String, String>table("own-prices"), String::concat)
+                        .to("out"),
+                "upstream.applications",
+                "writer"));
 
         assertThat(rig.lines.values("out")).isEqualTo(expected);
     }
@@ -134,9 +152,14 @@ class FutureTimestampIT {
         rig.lines.write(new TopicPartition("orders", 0), "k", "last", timeMs + 50 * MINUTE_MS);
         expected.add("last");
 
-        Rig.catchUp(rig.start(Mode.EMBEDDED,
-                builder -> builder.stream("orders").selectKey((key, value) -> "all").repartition().to("out"),
-                "num.stream.threads", 3));
+        Rig.catchUp(rig.start(
+                Mode.EMBEDDED,
+                builder -> builder.stream("orders")
+                        .selectKey((key, value) -> "all")
+                        .repartition()
+                        .to("out"),
+                "num.stream.threads",
+                3));
 
         assertThat(rig.lines.values("out")).isEqualTo(expected);
     }
@@ -185,8 +208,11 @@ class FutureTimestampIT {
 
             run(Mode.EMBEDDED, Route.DIRECT);
 
-            assertThat(log.text()).containsOnlyOnce("ahead of the records after it")
-                    .contains("topic prices, partition " + partitionOfKey("prices").partition() + ", offset 2 has the timestamp 1970-01-01T00:50:00.004Z");
+            assertThat(log.text())
+                    .containsOnlyOnce("ahead of the records after it")
+                    .contains("topic prices, partition "
+                            + partitionOfKey("prices").partition()
+                            + ", offset 2 has the timestamp 1970-01-01T00:50:00.004Z");
         }
     }
 
@@ -197,7 +223,8 @@ class FutureTimestampIT {
     /** Writes an unrelated key that belongs to the same partition as the key of the pairs. */
     private void writeOutlier(String topic, int minutes) {
         String key = Stream.iterate(topic, name -> name + "+")
-                .filter(name -> PartitionHash.partition(name.getBytes(UTF_8), 0, name.length(), 2) == partitionOfKey(topic).partition())
+                .filter(name -> PartitionHash.partition(name.getBytes(UTF_8), 0, name.length(), 2)
+                        == partitionOfKey(topic).partition())
                 .findFirst()
                 .orElseThrow();
         rig.lines.writeByKey(topic, key, "outlier", timeMs + minutes * MINUTE_MS);
@@ -220,7 +247,9 @@ class FutureTimestampIT {
 
     private KafkaStreams start(Mode mode, Route route, Object... more) {
         StreamsBuilder builder = new StreamsBuilder();
-        KTable<String, String> prices = route == Route.DIRECT ? builder.table("prices") : read(builder, "prices", route).toTable();
+        KTable<String, String> prices = route == Route.DIRECT
+                ? builder.table("prices")
+                : read(builder, "prices", route).toTable();
         read(builder, "orders", route).join(prices, String::concat).to("out");
         Properties settings = rig.settings(more);
         if (route == Route.PACKED) {
@@ -232,7 +261,11 @@ class FutureTimestampIT {
     private static KStream<String, String> read(StreamsBuilder builder, String topic, Route route) {
         return switch (route) {
             case DIRECT -> builder.stream(topic);
-            case EXTRACTED -> builder.stream(topic, Consumed.<String, String>as(topic).withTimestampExtractor((record, previous) -> record.timestamp()));
+            case EXTRACTED ->
+                builder.stream(
+                        topic,
+                        Consumed.<String, String>as(topic)
+                                .withTimestampExtractor((record, previous) -> record.timestamp()));
             case LOCAL, PACKED -> builder.<String, String>stream(topic).repartition();
             case OWN_TOPIC -> {
                 builder.stream(topic).to("own-" + topic);

@@ -61,8 +61,11 @@ class InitialValueIT {
         return switch (kind) {
             case "count" -> grouped.count();
             case "cogroup" -> grouped.cogroup(last).aggregate(() -> "initial");
-            case "windows" -> grouped.windowedBy(TimeWindows.ofSizeWithNoGrace(hour)).count();
-            case "sliding" -> grouped.windowedBy(SlidingWindows.ofTimeDifferenceWithNoGrace(hour)).count();
+            case "windows" ->
+                grouped.windowedBy(TimeWindows.ofSizeWithNoGrace(hour)).count();
+            case "sliding" ->
+                grouped.windowedBy(SlidingWindows.ofTimeDifferenceWithNoGrace(hour))
+                        .count();
             default -> grouped.aggregate(() -> "initial", last);
         };
     }
@@ -74,7 +77,9 @@ class InitialValueIT {
         table.join(table, (value, same) -> see("join", value) + see("join", same), Materialized.as("joined"));
         table.filter((key, value) -> !see("filter", value).isEmpty())
                 .mapValues(value -> see("mapValues", value))
-                .groupBy((key, value) -> KeyValue.pair(see("groupBy", value), ""), Grouped.with(Serdes.String(), Serdes.String()))
+                .groupBy(
+                        (key, value) -> KeyValue.pair(see("groupBy", value), ""),
+                        Grouped.with(Serdes.String(), Serdes.String()))
                 .count();
     }
 

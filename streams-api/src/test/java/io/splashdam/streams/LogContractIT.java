@@ -72,9 +72,11 @@ class LogContractIT {
             this.mode = mode;
             var settings = Map.of("log.cleaner.delete.retention.ms", "5000", "log.cleaner.backoff.ms", "10");
             rig = closeLater(new Rig(temp, Splashdam.open(temp.resolve("data"), settings)));
-            log = closeLater(mode == Mode.EMBEDDED
-                    ? Embedded.on(rig.splashdam).unwrap(LogClient.class)
-                    : KafkaCluster.at(rig.bootstrap(), Map.of("fetch.max.wait.ms", 10, "retry.backoff.ms", 10)));
+            log = closeLater(
+                    mode == Mode.EMBEDDED
+                            ? Embedded.on(rig.splashdam).unwrap(LogClient.class)
+                            : KafkaCluster.at(
+                                    rig.bootstrap(), Map.of("fetch.max.wait.ms", 10, "retry.backoff.ms", 10)));
         }
 
         @AfterEach
@@ -100,12 +102,14 @@ class LogContractIT {
             }
             producer.flush();
             Map<Long, Long> counts = new ConcurrentHashMap<>();
-            KafkaStreams app = rig.start(mode, builder -> builder.<String, String>stream("in")
-                    .groupBy((key, value) -> value)
-                    .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMinutes(1)))
-                    .count()
-                    .toStream()
-                    .foreach((key, count) -> counts.put(key.window().start(), count)));
+            KafkaStreams app = rig.start(
+                    mode,
+                    builder -> builder.<String, String>stream("in")
+                            .groupBy((key, value) -> value)
+                            .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMinutes(1)))
+                            .count()
+                            .toStream()
+                            .foreach((key, count) -> counts.put(key.window().start(), count)));
             Rig.eventually(() -> assertThat(counts).isNotEmpty());
             assertThat(app.awaitCaughtUp(Duration.ofMillis(200))).isFalse();
 
@@ -167,7 +171,9 @@ class LogContractIT {
         void gapsOfCompactionAreSkipped() {
             var table = new TopicPartition("table", 0);
             log.createTopicIfAbsent(
-                    "table", 1, Map.of("cleanup.policy", "compact", "segment.ms", "1", "min.cleanable.dirty.ratio", "0"));
+                    "table",
+                    1,
+                    Map.of("cleanup.policy", "compact", "segment.ms", "1", "min.cleanable.dirty.ratio", "0"));
             rig.lines.write(table, "k", "old", 10);
             rig.lines.write(table, "k", "new", 20);
             rig.lines.write(table, "other", "last", 30);
@@ -248,7 +254,8 @@ class LogContractIT {
             assertThat(transaction.commit()).isEqualTo(Map.of(added, 2L));
 
             assertThat(readTo(source(added), 2)).containsExactly("0 @5", "1 null@5");
-            Rig.eventually(() -> assertThat(log.latestCommits("app")).isEqualTo(Map.of(IN, new LogClient.Commit(7, "text"))));
+            Rig.eventually(
+                    () -> assertThat(log.latestCommits("app")).isEqualTo(Map.of(IN, new LogClient.Commit(7, "text"))));
             assertThat(log.committedOffsets("app")).isEqualTo(Map.of(IN, 7L));
             assertThat(log.committedMetadata("app", Set.of(IN, OUT))).isEqualTo(Map.of(IN, "text", OUT, ""));
             assertThat(log.stableOffsets("app", Set.of(OUT))).containsEntry(OUT, OptionalLong.empty());
@@ -274,8 +281,16 @@ class LogContractIT {
 
         @Test
         void settingsOfAnOutputApply() {
-            log.createTopicIfAbsent("strict", 1, Map.of(
-                    "cleanup.policy", "compact", "max.message.bytes", "200", "message.timestamp.type", "LogAppendTime"));
+            log.createTopicIfAbsent(
+                    "strict",
+                    1,
+                    Map.of(
+                            "cleanup.policy",
+                            "compact",
+                            "max.message.bytes",
+                            "200",
+                            "message.timestamp.type",
+                            "LogAppendTime"));
             OutputTransaction transaction = transaction(ProcessingGuarantee.EXACTLY_ONCE);
             var output = transaction.topic("strict");
 
@@ -285,7 +300,10 @@ class LogContractIT {
             assertThat(output.refusal(row("k", "v".repeat(129)))).isNull();
             output.append(0, row("k", "v".repeat(129)));
             transaction.commit();
-            assertThat(readTo(source(new TopicPartition("strict", 0)), 1)).singleElement().asString().matches("0 v+@\\d{13}");
+            assertThat(readTo(source(new TopicPartition("strict", 0)), 1))
+                    .singleElement()
+                    .asString()
+                    .matches("0 v+@\\d{13}");
         }
 
         private <T extends AutoCloseable> T closeLater(T resource) {
@@ -295,7 +313,13 @@ class LogContractIT {
 
         private KafkaProducer<String, String> begin() {
             var producer = closeLater(new KafkaProducer<>(
-                    Map.of("bootstrap.servers", rig.bootstrap(), "transactional.id", "producer", "retry.backoff.ms", 10),
+                    Map.of(
+                            "bootstrap.servers",
+                            rig.bootstrap(),
+                            "transactional.id",
+                            "producer",
+                            "retry.backoff.ms",
+                            10),
                     new StringSerializer(),
                     new StringSerializer()));
             producer.initTransactions();
@@ -329,15 +353,21 @@ class LogContractIT {
     /** Returns "offset value@timestamp" of each record until the source has reached an offset. */
     private static List<String> readTo(RecordSource source, long endOffset) {
         List<String> read = new ArrayList<>();
-        await().pollInSameThread().pollInterval(Duration.ofMillis(1)).atMost(Rig.TIMEOUT).until(() -> {
-            SourceBatch batch = source.poll(10);
-            for (int i = 0; batch != null && i < batch.records().count(); i++) {
-                var values = batch.records().values();
-                String value = values.isNull(i) ? null : new String(values.bytes(), values.at(i), values.length(i), UTF_8);
-                read.add(batch.offset(i) + " " + value + "@" + batch.records().timestampMs(i));
-            }
-            return batch != null && batch.nextOffset() >= endOffset;
-        });
+        await().pollInSameThread()
+                .pollInterval(Duration.ofMillis(1))
+                .atMost(Rig.TIMEOUT)
+                .until(() -> {
+                    SourceBatch batch = source.poll(10);
+                    for (int i = 0; batch != null && i < batch.records().count(); i++) {
+                        var values = batch.records().values();
+                        String value = values.isNull(i)
+                                ? null
+                                : new String(values.bytes(), values.at(i), values.length(i), UTF_8);
+                        read.add(batch.offset(i) + " " + value + "@"
+                                + batch.records().timestampMs(i));
+                    }
+                    return batch != null && batch.nextOffset() >= endOffset;
+                });
         return read;
     }
 }

@@ -85,7 +85,14 @@ class NumberOfTasksIT {
     void adviceWorksForUnnamedWindowsWithTheSettingsOfKafkaStreams() throws Exception {
         mode = Mode.MEMBER;
         Function<String, Object[]> withNames = names -> new Object[] {
-            "exchange", "topic", "processing.order", "arrival", "processing.guarantee", "at_least_once", "state.names", names
+            "exchange",
+            "topic",
+            "processing.order",
+            "arrival",
+            "processing.guarantee",
+            "at_least_once",
+            "state.names",
+            names
         };
         Consumer<KStream<String, String>> windows = in -> in.groupByKey()
                 .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofHours(1)))
@@ -136,7 +143,8 @@ class NumberOfTasksIT {
     @CsvSource({"topic", "packed"})
     void grownRepartitionTopicIsReplacedByANewName(String exchange) throws Exception {
         Object[] settings = {"exchange", exchange, "processing.order", "arrival"};
-        Function<String, Consumer<StreamsBuilder>> named = name -> counting(in -> in.repartition(Repartitioned.as(name)));
+        Function<String, Consumer<StreamsBuilder>> named =
+                name -> counting(in -> in.repartition(Repartitioned.as(name)));
         try (KafkaStreams app = rig.start(mode, named.apply("old"), settings)) {
             Rig.catchUp(app);
             rig.client.growTopic("app-old-repartition", 3);
@@ -214,7 +222,8 @@ class NumberOfTasksIT {
     }
 
     private static Repartitioned<String, String> advice(String refusal) {
-        Matcher number = Pattern.compile("Repartitioned.numberOfPartitions\\((\\d+)\\)").matcher(refusal);
+        Matcher number =
+                Pattern.compile("Repartitioned.numberOfPartitions\\((\\d+)\\)").matcher(refusal);
         assertThat(number.find()).as(refusal).isTrue();
         return Repartitioned.numberOfPartitions(Integer.parseInt(number.group(1)));
     }

@@ -1,196 +1,251 @@
 package io.splashdam.streams;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.time.Duration;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import java.util.Map;
-import java.util.List;
-import java.util.Set;
-import java.util.Collection;
-import org.junit.jupiter.params.provider.EnumSource;
+
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.TimeLapse;
 import io.splashdam.streams.Rig.Mode;
-import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.embedded.TopicReader;
+import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Repartitioned;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks that an application continues exactly after a quiet time or a stop, or says what has been lost. */
 class QuietApplicationIT {
-private static final Duration MONTH = Duration.ofDays(30);
+    private static final Duration MONTH = Duration.ofDays(30);
 
-@TempDir
-Path temp;
+    @TempDir
+    Path temp;
 
-private Rig open(Map<String, String> ofBroker) {
-return new Rig(temp, Splashdam.open(temp.resolve("data"), ofBroker));
-}
+    private Rig open(Map<String, String> ofBroker) {
+        return new Rig(temp, Splashdam.open(temp.resolve("data"), ofBroker));
+    }
 
-private static void count(StreamsBuilder builder) {
-builder.<String, String>stream("events").groupByKey().count(Materialized.as("counts")).toStream()
-.mapValues((key, count) -> key + "=" + count).to("out");
-}
+    private static void count(StreamsBuilder builder) {
+        builder.<String, String>stream("events")
+                .groupByKey()
+                .count(Materialized.as("counts"))
+                .toStream()
+                .mapValues((key, count) -> key + "=" + count)
+                .to("out");
+    }
 
-/** The key is {@code a} in partition 0, and {@code d} in partition 1. */
-private static void write(Rig rig, String key, int records) {
-try (var writer = TopicWriter.of(rig.splashdam, "events", Serdes.String(), Serdes.String())) {
-for (int i = 0; i < records; i++) {
-writer.write(key, "event", System.currentTimeMillis());
-}
-}
-}
+    /** The key is {@code a} in partition 0, and {@code d} in partition 1. */
+    private static void write(Rig rig, String key, int records) {
+        try (var writer = TopicWriter.of(rig.splashdam, "events", Serdes.String(), Serdes.String())) {
+            for (int i = 0; i < records; i++) {
+                writer.write(key, "event", System.currentTimeMillis());
+            }
+        }
+    }
 
-private static Collection<String> counts(Rig rig) {
-return TopicReader.latest(rig.splashdam, "out", Serdes.String(), Serdes.String()).values();
-}
+    private static Collection<String> counts(Rig rig) {
+        return TopicReader.latest(rig.splashdam, "out", Serdes.String(), Serdes.String())
+                .values();
+    }
 
-private static List<DroppedRecords> run(Rig rig, Mode mode) throws InterruptedException {
-KafkaStreams app = rig.start(mode, QuietApplicationIT::count);
-Rig.catchUp(app);
-app.close(CloseOptions.groupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP));
-return app.droppedRecords();
-}
+    private static List<DroppedRecords> run(Rig rig, Mode mode) throws InterruptedException {
+        KafkaStreams app = rig.start(mode, QuietApplicationIT::count);
+        Rig.catchUp(app);
+        app.close(CloseOptions.groupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP));
+        return app.droppedRecords();
+    }
 
-@ParameterizedTest
-@EnumSource
-void countsContinueAfterAMonth(Mode mode) throws Exception {
-try (Rig rig = open(Map.of())) {
-rig.client.createTopic("events", 2, Map.of("retention.ms", "-1"));
-write(rig, "a", 10);
-write(rig, "d", 10);
-run(rig, mode);
-}
+    @ParameterizedTest
+    @EnumSource
+    void countsContinueAfterAMonth(Mode mode) throws Exception {
+        try (Rig rig = open(Map.of())) {
+            rig.client.createTopic("events", 2, Map.of("retention.ms", "-1"));
+            write(rig, "a", 10);
+            write(rig, "d", 10);
+            run(rig, mode);
+        }
 
-TimeLapse.pass(temp.resolve("data"), MONTH);
+        TimeLapse.pass(temp.resolve("data"), MONTH);
 
-try (Rig rig = open(Map.of())) {
-write(rig, "a", 1);
-write(rig, "d", 1);
-assertThat(run(rig, mode)).isEmpty();
-assertThat(counts(rig)).containsExactlyInAnyOrder("a=11", "d=11");
-}
-}
+        try (Rig rig = open(Map.of())) {
+            write(rig, "a", 1);
+            write(rig, "d", 1);
+            assertThat(run(rig, mode)).isEmpty();
+            assertThat(counts(rig)).containsExactlyInAnyOrder("a=11", "d=11");
+        }
+    }
 
-@ParameterizedTest
-@EnumSource(names = {"EMBEDDED", "MEMBER"})
-void inputThatExpiresUnreadIsCountedAlsoInAPartitionThatWasEmpty(Mode mode) throws Exception {
-try (Rig rig = open(Map.of())) {
-rig.client.createTopic("events", 2, Map.of());
-write(rig, "a", 10);
-run(rig, mode);
-write(rig, "a", 3);
-write(rig, "d", 4);
-}
+    @ParameterizedTest
+    @EnumSource(names = {"EMBEDDED", "MEMBER"})
+    void inputThatExpiresUnreadIsCountedAlsoInAPartitionThatWasEmpty(Mode mode) throws Exception {
+        try (Rig rig = open(Map.of())) {
+            rig.client.createTopic("events", 2, Map.of());
+            write(rig, "a", 10);
+            run(rig, mode);
+            write(rig, "a", 3);
+            write(rig, "d", 4);
+        }
 
-TimeLapse.pass(temp.resolve("data"), MONTH);
+        TimeLapse.pass(temp.resolve("data"), MONTH);
 
-try (Rig rig = open(Map.of())) {
-assertThat(run(rig, mode)).singleElement().asString().contains("were deleted before they were read: 7 so far", "topic events");
-assertThat(run(rig, mode)).isEmpty();
-}
-}
+        try (Rig rig = open(Map.of())) {
+            assertThat(run(rig, mode))
+                    .singleElement()
+                    .asString()
+                    .contains("were deleted before they were read: 7 so far", "topic events");
+            assertThat(run(rig, mode)).isEmpty();
+        }
+    }
 
-@ParameterizedTest
-@EnumSource(names = {"EMBEDDED", "MEMBER"})
-void lostOffsetIsRefusedUntilItIsSet(Mode mode) throws Exception {
-try (Rig rig = new Rig(temp); Admin admin = Admin.create(Map.of("bootstrap.servers", rig.bootstrap()))) {
-rig.client.createTopic("events", 2, Map.of());
-write(rig, "a", 10);
-write(rig, "d", 10);
-run(rig, mode);
-var lost = new TopicPartition("events", 1);
-admin.deleteConsumerGroupOffsets("app", Set.of(lost)).all().get();
-write(rig, "d", 1);
+    @ParameterizedTest
+    @EnumSource(names = {"EMBEDDED", "MEMBER"})
+    void lostOffsetIsRefusedUntilItIsSet(Mode mode) throws Exception {
+        try (Rig rig = new Rig(temp);
+                Admin admin = Admin.create(Map.of("bootstrap.servers", rig.bootstrap()))) {
+            rig.client.createTopic("events", 2, Map.of());
+            write(rig, "a", 10);
+            write(rig, "d", 10);
+            run(rig, mode);
+            var lost = new TopicPartition("events", 1);
+            admin.deleteConsumerGroupOffsets("app", Set.of(lost)).all().get();
+            write(rig, "d", 1);
 
-try (KafkaStreams app = rig.start(mode, QuietApplicationIT::count)) {
-assertThat(Rig.failureOf(app)).hasMessageContainingAll("no committed offset for events-1", "--reset-offsets");
-}
+            try (KafkaStreams app = rig.start(mode, QuietApplicationIT::count)) {
+                assertThat(Rig.failureOf(app))
+                        .hasMessageContainingAll("no committed offset for events-1", "--reset-offsets");
+            }
 
-// A member that has failed stays in its group until its session ends.
-await().atMost(Duration.ofMinutes(1)).ignoreExceptions().untilAsserted(() -> admin.alterConsumerGroupOffsets("app", Map.of(lost, new OffsetAndMetadata(10))).all().get());
-run(rig, mode);
-assertThat(counts(rig)).containsExactlyInAnyOrder("a=10", "d=11");
-}
-}
+            // A member that has failed stays in its group until its session ends.
+            await().atMost(Duration.ofMinutes(1))
+                    .ignoreExceptions()
+                    .untilAsserted(() -> admin.alterConsumerGroupOffsets("app", Map.of(lost, new OffsetAndMetadata(10)))
+                            .all()
+                            .get());
+            run(rig, mode);
+            assertThat(counts(rig)).containsExactlyInAnyOrder("a=10", "d=11");
+        }
+    }
 
-@ParameterizedTest
-@EnumSource
-void runningApplicationOutlastsItsProducerIdAndTransactionalId(Mode mode) throws Exception {
-try (Rig rig = open(Map.of("producer.id.expiration.ms", "500", "log.retention.check.interval.ms", "20",
-"transactional.id.expiration.ms", "1000", "transaction.remove.expired.transaction.cleanup.interval.ms", "20"));
-Admin admin = Admin.create(Map.of("bootstrap.servers", rig.bootstrap()))) {
-rig.client.createTopic("events", 2, Map.of());
-write(rig, "a", 10);
-KafkaStreams app = rig.start(mode, QuietApplicationIT::count);
-Rig.catchUp(app);
-var out = new TopicPartition("out", 0);
-Rig.eventually(() -> {
-assertThat(admin.describeProducers(Set.of(out)).partitionResult(out).get().activeProducers()).isEmpty();
-assertThat(admin.listTransactions().all().get()).hasSize(mode == Mode.EMBEDDED ? 1 : 0);
-});
+    @ParameterizedTest
+    @EnumSource
+    void runningApplicationOutlastsItsProducerIdAndTransactionalId(Mode mode) throws Exception {
+        try (Rig rig = open(Map.of(
+                        "producer.id.expiration.ms",
+                        "500",
+                        "log.retention.check.interval.ms",
+                        "20",
+                        "transactional.id.expiration.ms",
+                        "1000",
+                        "transaction.remove.expired.transaction.cleanup.interval.ms",
+                        "20"));
+                Admin admin = Admin.create(Map.of("bootstrap.servers", rig.bootstrap()))) {
+            rig.client.createTopic("events", 2, Map.of());
+            write(rig, "a", 10);
+            KafkaStreams app = rig.start(mode, QuietApplicationIT::count);
+            Rig.catchUp(app);
+            var out = new TopicPartition("out", 0);
+            Rig.eventually(() -> {
+                assertThat(admin.describeProducers(Set.of(out))
+                                .partitionResult(out)
+                                .get()
+                                .activeProducers())
+                        .isEmpty();
+                assertThat(admin.listTransactions().all().get()).hasSize(mode == Mode.EMBEDDED ? 1 : 0);
+            });
 
-write(rig, "a", 1);
+            write(rig, "a", 1);
 
-Rig.catchUp(app);
-assertThat(counts(rig)).containsExactly("a=11");
-}
-}
+            Rig.catchUp(app);
+            assertThat(counts(rig)).containsExactly("a=11");
+        }
+    }
 
-@Test
-void runningApplicationRenewsTheOffsetOfAQuietPartition() throws Exception {
-try (Rig rig = new Rig(temp); Admin admin = Admin.create(Map.of("bootstrap.servers", rig.bootstrap()))) {
-rig.lines.writeKeys("in", 10);
-Rig.catchUp(rig.start(Mode.STANDALONE, Rig::copy));
+    @Test
+    void runningApplicationRenewsTheOffsetOfAQuietPartition() throws Exception {
+        try (Rig rig = new Rig(temp);
+                Admin admin = Admin.create(Map.of("bootstrap.servers", rig.bootstrap()))) {
+            rig.lines.writeKeys("in", 10);
+            Rig.catchUp(rig.start(Mode.STANDALONE, Rig::copy));
 
-admin.deleteConsumerGroupOffsets("app", Set.of(new TopicPartition("in", 0))).all().get();
+            admin.deleteConsumerGroupOffsets("app", Set.of(new TopicPartition("in", 0)))
+                    .all()
+                    .get();
 
-await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(rig.client.groupOffsets().committed("app").join()).containsValue(10L));
-}
-}
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(
+                                    rig.client.groupOffsets().committed("app").join())
+                            .containsValue(10L));
+        }
+    }
 
-@Test
-void storesOfATaskThatHasMovedAreDeleted() throws Exception {
-try (Rig rig = new Rig(temp)) {
-rig.client.createTopic("events", 2, Map.of());
-write(rig, "a", 10);
-write(rig, "d", 10);
-KafkaStreams first = rig.start(Mode.MEMBER, QuietApplicationIT::count, "default.dsl.store", "rocksDB", "state.cleanup.delay.ms", 100, "num.standby.replicas", 0, "heartbeat.interval.ms", 100);
-Rig.catchUp(first);
-List<Path> tasks = List.of(temp.resolve("app/0_0"), temp.resolve("app/0_1"));
-assertThat(tasks).allMatch(Files::exists);
+    @Test
+    void storesOfATaskThatHasMovedAreDeleted() throws Exception {
+        try (Rig rig = new Rig(temp)) {
+            rig.client.createTopic("events", 2, Map.of());
+            write(rig, "a", 10);
+            write(rig, "d", 10);
+            KafkaStreams first = rig.start(
+                    Mode.MEMBER,
+                    QuietApplicationIT::count,
+                    "default.dsl.store",
+                    "rocksDB",
+                    "state.cleanup.delay.ms",
+                    100,
+                    "num.standby.replicas",
+                    0,
+                    "heartbeat.interval.ms",
+                    100);
+            Rig.catchUp(first);
+            List<Path> tasks = List.of(temp.resolve("app/0_0"), temp.resolve("app/0_1"));
+            assertThat(tasks).allMatch(Files::exists);
 
-KafkaStreams second = rig.start(Mode.MEMBER, QuietApplicationIT::count, "state.dir", temp.resolve("second").toString(), "num.standby.replicas", 0, "heartbeat.interval.ms", 100);
+            KafkaStreams second = rig.start(
+                    Mode.MEMBER,
+                    QuietApplicationIT::count,
+                    "state.dir",
+                    temp.resolve("second").toString(),
+                    "num.standby.replicas",
+                    0,
+                    "heartbeat.interval.ms",
+                    100);
 
-Rig.eventually(() -> assertThat(tasks).filteredOn(Files::exists).hasSize(1));
-second.close(CloseOptions.groupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP));
-write(rig, "a", 1);
-write(rig, "d", 1);
-Rig.eventually(() -> assertThat(counts(rig)).containsExactlyInAnyOrder("a=11", "d=11"));
-}
-}
+            Rig.eventually(() -> assertThat(tasks).filteredOn(Files::exists).hasSize(1));
+            second.close(CloseOptions.groupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP));
+            write(rig, "a", 1);
+            write(rig, "d", 1);
+            Rig.eventually(() -> assertThat(counts(rig)).containsExactlyInAnyOrder("a=11", "d=11"));
+        }
+    }
 
-@Test
-void shortRunsPurgeTheirRepartitionTopics() throws Exception {
-try (Rig rig = new Rig(temp)) {
-rig.lines.writeKeys("in", 10);
-for (int run = 0; run < 2; run++) {
-try (KafkaStreams app = rig.start(Mode.EMBEDDED, builder -> builder.stream("in").repartition(Repartitioned.as("keys")).to("out"), "exchange", "topic")) {
-Rig.catchUp(app);
-}
-}
-Rig.eventually(() -> assertThat(rig.client.beginningOffset("app-keys-repartition", 0)).isGreaterThanOrEqualTo(10));
-}
-}
+    @Test
+    void shortRunsPurgeTheirRepartitionTopics() throws Exception {
+        try (Rig rig = new Rig(temp)) {
+            rig.lines.writeKeys("in", 10);
+            for (int run = 0; run < 2; run++) {
+                try (KafkaStreams app = rig.start(
+                        Mode.EMBEDDED,
+                        builder -> builder.stream("in")
+                                .repartition(Repartitioned.as("keys"))
+                                .to("out"),
+                        "exchange",
+                        "topic")) {
+                    Rig.catchUp(app);
+                }
+            }
+            Rig.eventually(() -> assertThat(rig.client.beginningOffset("app-keys-repartition", 0))
+                    .isGreaterThanOrEqualTo(10));
+        }
+    }
 }

@@ -263,8 +263,14 @@ class WordCountAppIT {
                             .committed("word-count")
                             .join())
                     .isEqualTo(Map.of(
-                            new TopicPartition("lines", 0), 1L,
-                            new TopicPartition("lines", 1), 0L, new TopicPartition("lines", 2), 0L, new TopicPartition("others", 0), 1L));
+                            new TopicPartition("lines", 0),
+                            1L,
+                            new TopicPartition("lines", 1),
+                            0L,
+                            new TopicPartition("lines", 2),
+                            0L,
+                            new TopicPartition("others", 0),
+                            1L));
         }
     }
 

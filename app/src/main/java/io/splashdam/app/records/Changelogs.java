@@ -68,7 +68,7 @@ final class Changelogs implements AutoCloseable {
                     message -> new CommandFailure(ExitCode.FAILED, message, ""));
             values.forEach((store, definition) -> stores.put(store, StoreDefinition.parse(definition)));
             // These entries are not stores.
-stores.keySet().removeIf(key -> key.startsWith("@"));
+            stores.keySet().removeIf(key -> key.startsWith("@"));
             return stores;
         }
         for (String topic : topics) {

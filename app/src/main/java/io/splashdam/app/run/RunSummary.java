@@ -48,7 +48,7 @@ record RunSummary(List<KafkaStreams> apps) {
      * @throws CommandFailure if input was deleted before it was read, or an operator has dropped more than {@code
      *     late.records.max.percent} of its records
      */
-void expectComplete(List<ConnectorStatus> connectors) {
+    void expectComplete(List<ConnectorStatus> connectors) {
         List<String> losses = new ArrayList<>();
         for (KafkaStreams app : apps) {
             totals(app)
@@ -56,9 +56,13 @@ void expectComplete(List<ConnectorStatus> connectors) {
                             .context()
                             .lateLoss(node, sums.records())
                             .ifPresent(text -> losses.add(id(app) + ": " + text)));
-app.droppedRecords().stream().filter(each -> each.cause() == Cause.DELETED).forEach(each -> losses.add(id(app) + ": " + each));
-}
-connectors.stream().filter(each -> each.missed() > 0).forEach(each -> losses.add(each.name() + ": " + ConnectorReport.describeMissed(each.missed())));
+            app.droppedRecords().stream()
+                    .filter(each -> each.cause() == Cause.DELETED)
+                    .forEach(each -> losses.add(id(app) + ": " + each));
+        }
+        connectors.stream()
+                .filter(each -> each.missed() > 0)
+                .forEach(each -> losses.add(each.name() + ": " + ConnectorReport.describeMissed(each.missed())));
         if (!losses.isEmpty()) {
             throw new CommandFailure(ExitCode.FAILED, "the results are incomplete. " + String.join(".\n", losses), "");
         }

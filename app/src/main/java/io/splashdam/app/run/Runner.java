@@ -221,8 +221,8 @@ final class Runner {
         printDropped(pipeline.apps());
         print(progress.summary(pipeline.connectors().status(), System.nanoTime()));
         if (isEnding) {
-summary.expectComplete(pipeline.connectors().status());
-}
+            summary.expectComplete(pipeline.connectors().status());
+        }
     }
 
     private static void start(PipelineInstance pipeline, PipelineParts parts) {

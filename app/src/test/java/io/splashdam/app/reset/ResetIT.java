@@ -156,7 +156,9 @@ class ResetIT {
         edit(from, to);
         CommandRun changed = command("run FILE --exit-at-end");
         // A renamed source only logs its advice.
-        assertThat(changed.err().contains("`splashdam reset`")).as(changed.err()).isEqualTo(option.isEmpty());
+        assertThat(changed.err().contains("`splashdam reset`"))
+                .as(changed.err())
+                .isEqualTo(option.isEmpty());
 
         ok("reset FILE --execute" + option);
         assertThat(run()).isEqualTo(ONCE);
@@ -168,11 +170,14 @@ class ResetIT {
         Path out = temp.resolve("out");
         Files.move(temp.resolve("lines"), in.resolve("lines"));
         edit("type=file", "type=directory\nsource.in.format=text\nsource.in.settle.ms=0");
-        edit("path=" + temp.resolve("lines"), "directory=" + in + "\nsink.copy.type=file\nsink.copy.topics=raw\nsink.copy.directory=" + out);
+        edit(
+                "path=" + temp.resolve("lines"),
+                "directory=" + in + "\nsink.copy.type=file\nsink.copy.topics=raw\nsink.copy.directory=" + out);
         run();
 
         assertThat(ok("reset FILE --reread-sources --execute").out())
-                .contains("back into " + in + ", or their records are lost", "rename directory " + out, "Emptying loses");
+                .contains(
+                        "back into " + in + ", or their records are lost", "rename directory " + out, "Emptying loses");
         Files.move(in.resolve("done/lines"), in.resolve("lines"));
         Files.move(out, temp.resolve("old"));
 
@@ -190,12 +195,16 @@ class ResetIT {
     @Test
     void aRestoredPipelineNeedsNoReset() throws Exception {
         run();
-        assertThat(CommandRun.of("backup", "--data", temp + "/data", temp + "/backup").exitCode()).isZero();
+        assertThat(CommandRun.of("backup", "--data", temp + "/data", temp + "/backup")
+                        .exitCode())
+                .isZero();
         Files.writeString(temp.resolve("lines"), "a d\n", StandardOpenOption.APPEND);
         ok("run FILE --exit-at-end");
         sql("INSERT INTO sums VALUES ('old', 7)");
 
-        assertThat(CommandRun.of("restore", "--data", temp + "/restored", temp + "/backup").exitCode()).isZero();
+        assertThat(CommandRun.of("restore", "--data", temp + "/restored", temp + "/backup")
+                        .exitCode())
+                .isZero();
         place = "--embedded " + temp.resolve("restored");
         Files.writeString(temp.resolve("lines"), "a\n", StandardOpenOption.APPEND);
         ok("run FILE --exit-at-end");

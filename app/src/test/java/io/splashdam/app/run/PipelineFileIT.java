@@ -1,23 +1,23 @@
 package io.splashdam.app.run;
 
-import org.apache.kafka.common.serialization.Serdes;
-import io.splashdam.streams.embedded.TopicWriter;
-import io.splashdam.broker.TimeLapse;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.app.CommandRun;
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.TimeLapse;
 import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.engine.commit.EndOffsetCheck;
 import io.splashdam.streams.engine.log.LogClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,7 +86,8 @@ class PipelineFileIT {
 
         String file = TestPipelines.file(temp, "a>minutes:raw:result");
         String data = temp.resolve("data").toString();
-        assertThat(CommandRun.of("reset", file, "--embedded", data, "--execute").exitCode()).isZero();
+        assertThat(CommandRun.of("reset", file, "--embedded", data, "--execute").exitCode())
+                .isZero();
         // The reset leaves the target of the sink to the user.
         Files.move(temp.resolve("out"), temp.resolve("incomplete"));
         CommandRun again = CommandRun.of("run", file, "--embedded", data, "--backfill");
@@ -95,38 +96,39 @@ class PipelineFileIT {
     }
 
     @ParameterizedTest
-@ValueSource(strings = {"raw", "result"})
-void runFailsOnceIfRetentionHasDeletedUnreadInput(String topic) throws IOException {
-TestPipelines.append(temp, List.of());
-succeed("a>copy:raw:result");
-writeAndWaitAMonth(topic);
+    @ValueSource(strings = {"raw", "result"})
+    void runFailsOnceIfRetentionHasDeletedUnreadInput(String topic) throws IOException {
+        TestPipelines.append(temp, List.of());
+        succeed("a>copy:raw:result");
+        writeAndWaitAMonth(topic);
 
-CommandRun run = run("a>copy:raw:result");
+        CommandRun run = run("a>copy:raw:result");
 
-assertThat(run.exitCode()).isEqualTo(1);
-assertThat(run.err()).contains("incomplete", "deleted before they were read", "retention.ms");
-succeed("a>copy:raw:result");
-}
+        assertThat(run.exitCode()).isEqualTo(1);
+        assertThat(run.err()).contains("incomplete", "deleted before they were read", "retention.ms");
+        succeed("a>copy:raw:result");
+    }
 
-@Test
-void longerRetentionKeepsUnreadInput() throws IOException {
-TestPipelines.append(temp, List.of());
-succeed("a>copy:raw:result topic.raw.retention.ms=60d");
-writeAndWaitAMonth("raw");
+    @Test
+    void longerRetentionKeepsUnreadInput() throws IOException {
+        TestPipelines.append(temp, List.of());
+        succeed("a>copy:raw:result topic.raw.retention.ms=60d");
+        writeAndWaitAMonth("raw");
 
-succeed("a>copy:raw:result");
+        succeed("a>copy:raw:result");
 
-assertThat(TestPipelines.results(temp)).containsExactly(TestPipelines.json("k", 0, 1));
-}
+        assertThat(TestPipelines.results(temp)).containsExactly(TestPipelines.json("k", 0, 1));
+    }
 
-private void writeAndWaitAMonth(String topic) throws IOException {
-try (Splashdam splashdam = Splashdam.open(temp.resolve("data")); var writer = TopicWriter.of(splashdam, topic, Serdes.String(), Serdes.String())) {
-writer.write("k", TestPipelines.json("k", 0, 1), System.currentTimeMillis());
-}
-TimeLapse.pass(temp.resolve("data"), Duration.ofDays(30));
-}
+    private void writeAndWaitAMonth(String topic) throws IOException {
+        try (Splashdam splashdam = Splashdam.open(temp.resolve("data"));
+                var writer = TopicWriter.of(splashdam, topic, Serdes.String(), Serdes.String())) {
+            writer.write("k", TestPipelines.json("k", 0, 1), System.currentTimeMillis());
+        }
+        TimeLapse.pass(temp.resolve("data"), Duration.ofDays(30));
+    }
 
-@Test
+    @Test
     void settingAllowsMoreLateRecords() throws IOException {
         appendSnapshot();
 

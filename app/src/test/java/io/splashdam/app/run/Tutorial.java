@@ -1,6 +1,5 @@
 package io.splashdam.app.run;
 
-import java.util.function.Predicate;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -122,11 +122,11 @@ public final class Tutorial {
     /** Runs a command that is on the page, and returns its output. */
     String run(String command, int exitCode) throws IOException, InterruptedException {
         return awaitExit(start(command), exitCode);
-}
+    }
 
-/** Waits for a command, and returns its output. */
-String awaitExit(Process process, int exitCode) throws IOException, InterruptedException {
-try {
+    /** Waits for a command, and returns its output. */
+    String awaitExit(Process process, int exitCode) throws IOException, InterruptedException {
+        try {
             assertThat(process.waitFor(90, TimeUnit.SECONDS)).as(output()).isTrue();
         } finally {
             process.destroyForcibly();
@@ -151,18 +151,18 @@ try {
     }
 
     /** Appends the starter's reports of some networks again, with later times. All lines must have been written. */
-void repeatReports(Duration later, Predicate<String> isActive) throws IOException {
-for (String line : List.copyOf(reports.subList(1, LINES))) {
-String[] fields = line.split(",", -1);
-fields[1] = Instant.parse(fields[1]).plus(later).toString();
-if (isActive.test(fields[3])) {
-reports.add(String.join(",", fields));
-}
-}
-writeReportsUpTo(reports.size());
-}
+    void repeatReports(Duration later, Predicate<String> isActive) throws IOException {
+        for (String line : List.copyOf(reports.subList(1, LINES))) {
+            String[] fields = line.split(",", -1);
+            fields[1] = Instant.parse(fields[1]).plus(later).toString();
+            if (isActive.test(fields[3])) {
+                reports.add(String.join(",", fields));
+            }
+        }
+        writeReportsUpTo(reports.size());
+    }
 
-/** Compares the tables with a calculation from the lines that have been written. */
+    /** Compares the tables with a calculation from the lines that have been written. */
     public void expectSums(Duration window) throws SQLException {
         Map<String, DoubleSummaryStatistics> periods = new HashMap<>();
         Map<String, Integer> totals = new HashMap<>();

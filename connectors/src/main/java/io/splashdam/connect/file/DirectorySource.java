@@ -102,9 +102,8 @@ final class DirectorySource implements Source {
         isEmpty = true;
         for (Arrival arrival : inbox.arrivals()) {
             InboxPosition position = positions.get(arrival.key());
-            boolean isDone = position != null
-                    && position.state() != State.READING
-                    && position.hasSameContent(arrival.file());
+            boolean isDone =
+                    position != null && position.state() != State.READING && position.hasSameContent(arrival.file());
             isEmpty &= isDone;
             if (!isDone && arrival.isSettled() && !arrival.file().equals(incomplete.get(arrival.key()))) {
                 waiting.put(arrival.key(), arrival.file());
@@ -229,7 +228,8 @@ final class DirectorySource implements Source {
             open.read(output, name, Long.MAX_VALUE - open.position(), true);
             finish(readingKey, position(open, file, open.isDamaged() ? State.BAD : State.DONE));
             close();
-        } else if (result == Result.CHANGED && position(open, file, State.READING).isUnchanged(LogFile.at(file.path()))) {
+        } else if (result == Result.CHANGED
+                && position(open, file, State.READING).isUnchanged(LogFile.at(file.path()))) {
             warnOverwritten(file, open.line());
             forget(readingKey);
             close();

@@ -105,7 +105,9 @@ record InboxPosition(Stamp file, long position, long line, Fingerprint fingerpri
         if (isUnchanged(now) || now.size() != file.size()) {
             return isUnchanged(now);
         }
-        return crc >= 0 ? crc == checksum(now.path()) : Stamp.of(now).writtenMs() <= file.writtenMs() && isBeginningOf(now);
+        return crc >= 0
+                ? crc == checksum(now.path())
+                : Stamp.of(now).writtenMs() <= file.writtenMs() && isBeginningOf(now);
     }
 
     /** Returns true if more was written to the file after it had been read. */

@@ -121,7 +121,8 @@ final class LogIdentity {
         long writtenNs = Version.of(rotated).writtenNs();
         String active = positions.activeKey();
         return unassigned.stream()
-                .sorted(Comparator.<String>comparingLong(key -> -positions.of(key).position())
+                .sorted(Comparator.<String>comparingLong(
+                                key -> -positions.of(key).position())
                         .thenComparing(key -> positions.of(key).file().writtenNs() != writtenNs)
                         .thenComparing(key -> key.equals(active)))
                 .toList();
@@ -137,7 +138,9 @@ final class LogIdentity {
         String previous = positions.activeKey();
         boolean isCopy = previous != null
                 && unassigned.contains(previous)
-                && (own == null || positions.of(own).position() <= positions.of(previous).position())
+                && (own == null
+                        || positions.of(own).position()
+                                <= positions.of(previous).position())
                 && positions.of(previous).fingerprint().isBeginningOf(content);
         return isCopy ? previous : own;
     }
@@ -162,7 +165,10 @@ final class LogIdentity {
             String key = Objects.requireNonNull(keys.get(file));
             boolean wasActive = key.equals(positions.activeKey());
             boolean hasLeftLog = listing.renamed().contains(file);
-            LogFile copy = unknown.get(wasActive && hasLeftLog ? path : path.resolveSibling(file.path().getFileName()));
+            LogFile copy = unknown.get(
+                    wasActive && hasLeftLog
+                            ? path
+                            : path.resolveSibling(file.path().getFileName()));
             if (copy == null || keys.containsKey(copy) || wasActive != copy.equals(listing.active())) {
                 continue;
             }
@@ -174,7 +180,9 @@ final class LogIdentity {
                     keys.put(copy, key);
                     TailPosition position = positions.of(key);
                     // The copy may have more lines than a finished original.
-                    positions.put(key, position.in(copy).with(position.state() == State.SKIPPED ? State.SKIPPED : State.READING));
+                    positions.put(
+                            key,
+                            position.in(copy).with(position.state() == State.SKIPPED ? State.SKIPPED : State.READING));
                     if (!hasLeftLog) {
                         keys.put(file, positions.add(position.atEndOfCopy(file, all)));
                     }
@@ -223,7 +231,9 @@ final class LogIdentity {
                         && content.isIncomplete()
                         && file.written().compareTo(other.written()) >= 0;
                 try (TextFile original = other.open()) {
-                    if (!original.isGzip() && (isJustBegun || sample.isBeginningOf(original)) && !isLonger(file, content, other)) {
+                    if (!original.isGzip()
+                            && (isJustBegun || sample.isBeginningOf(original))
+                            && !isLonger(file, content, other)) {
                         return other;
                     }
                 } catch (TextFile.Unreadable e) {

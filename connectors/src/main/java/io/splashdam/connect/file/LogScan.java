@@ -62,7 +62,8 @@ final class LogScan {
         timers.update(rotated, nowMs);
         for (int i = 0; i < rotated.size(); i++) {
             boolean hasSuccessor = snapshot.activeContent().length() > 0
-                    || rotated.subList(i + 1, rotated.size()).stream().anyMatch(later -> later.hasContent() && !isDone(later));
+                    || rotated.subList(i + 1, rotated.size()).stream()
+                            .anyMatch(later -> later.hasContent() && !isDone(later));
             if (pending.size() == MAX_OPEN_FILES || !selectRotated(rotated.get(i), hasSuccessor)) {
                 return false;
             }

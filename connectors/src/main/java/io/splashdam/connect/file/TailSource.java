@@ -139,7 +139,8 @@ final class TailSource implements Source {
             open.replacedSinceMs = nowMs;
         }
         open.reader.file().limitTo(null);
-        boolean hasEnded = !successors.isEmpty() && RotationTimers.hasElapsed(open.replacedSinceMs, nowMs, tail.rotationWaitMs());
+        boolean hasEnded =
+                !successors.isEmpty() && RotationTimers.hasElapsed(open.replacedSinceMs, nowMs, tail.rotationWaitMs());
         if (hasEnded && hasCopy(open.reader.file(), successors)) {
             // The last line may be completed in the copy.
             hasSelectedAll = false;

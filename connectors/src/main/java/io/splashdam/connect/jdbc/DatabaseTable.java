@@ -157,7 +157,9 @@ record DatabaseTable(String name, String sql, Dialect dialect, List<DatabaseColu
         if (dialect == Dialect.POSTGRESQL) {
             return !columnsWithoutDefault(connection).containsAll(key);
         }
-        if (dialect == Dialect.SQLITE && key.size() == 1 && column(key.get(0)).typeName().equals("integer")) {
+        if (dialect == Dialect.SQLITE
+                && key.size() == 1
+                && column(key.get(0)).typeName().equals("integer")) {
             return true;
         }
         try (Statement statement = connection.createStatement();
@@ -168,7 +170,8 @@ record DatabaseTable(String name, String sql, Dialect dialect, List<DatabaseColu
                     .getColumns(table.getCatalogName(1), table.getSchemaName(1), table.getTableName(1), "%")) {
                 while (all.next()) {
                     if (key.contains(all.getString("COLUMN_NAME"))
-                            && (all.getString("COLUMN_DEF") != null || "YES".equals(all.getString("IS_AUTOINCREMENT")))) {
+                            && (all.getString("COLUMN_DEF") != null
+                                    || "YES".equals(all.getString("IS_AUTOINCREMENT")))) {
                         return true;
                     }
                 }

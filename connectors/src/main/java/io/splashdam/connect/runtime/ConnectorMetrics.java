@@ -21,7 +21,10 @@ public record ConnectorMetrics(ConnectorReport report) implements MetricSource {
                 .add(report.rejected(), labels());
         page.counter("splashdam_connector_retries_total", "Attempts after temporary failures.")
                 .add(report.retries(), labels());
-page.counter("splashdam_connector_missed_records_total", "Offsets of the input that were deleted before they were read.").add(report.missed(), labels());
+        page.counter(
+                        "splashdam_connector_missed_records_total",
+                        "Offsets of the input that were deleted before they were read.")
+                .add(report.missed(), labels());
         report.inputs().forEach(input -> {
             String[] labels = labels("topic", input.topic(), "partition", String.valueOf(input.partition()));
             page.gauge(

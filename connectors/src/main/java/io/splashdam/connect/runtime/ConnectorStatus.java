@@ -18,11 +18,20 @@ public record ConnectorStatus(
         ConnectorState state,
         long records,
         long rejected,
-        long retries, long missed, @Nullable String error) {
-/** Creates the status of a connector that has missed no input. */
-public ConnectorStatus(String name, boolean isSource, ConnectorState state, long records, long rejected, long retries, @Nullable String error) {
-this(name, isSource, state, records, rejected, retries, 0, error);
-}
+        long retries,
+        long missed,
+        @Nullable String error) {
+    /** Creates the status of a connector that has missed no input. */
+    public ConnectorStatus(
+            String name,
+            boolean isSource,
+            ConnectorState state,
+            long records,
+            long rejected,
+            long retries,
+            @Nullable String error) {
+        this(name, isSource, state, records, rejected, retries, 0, error);
+    }
 
     @Override
     public String toString() {

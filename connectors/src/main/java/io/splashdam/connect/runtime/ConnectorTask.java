@@ -1,18 +1,18 @@
 package io.splashdam.connect.runtime;
 
-import io.splashdam.connect.SourceOutput;
-import java.util.Objects;
-import java.util.HashMap;
-import java.util.Map;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.connect.RetriableFailure;
+import io.splashdam.connect.SourceOutput;
 import io.splashdam.streams.engine.log.CommitFailure;
 import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -54,8 +54,8 @@ abstract class ConnectorTask implements Runnable {
     final LongAdder rejected = new LongAdder();
     private final LongAdder retries = new LongAdder();
     private final LongAdder missed = new LongAdder();
-private final Map<String, Long> missedTo = new HashMap<>();
-private final Backoff backoff;
+    private final Map<String, Long> missedTo = new HashMap<>();
+    private final Backoff backoff;
     private final Thread thread;
     private volatile TargetState targetState = TargetState.RUN;
     private volatile boolean isRestartRequested;
@@ -116,14 +116,19 @@ private final Backoff backoff;
     }
 
     /** Implements {@link SourceOutput#missed}, also for sinks. After a retry, a connector finds the same range again. */
-public final void missed(String partition, long fromOffset, long toOffset) {
-if (fromOffset < toOffset && !Objects.equals(missedTo.put(partition, toOffset), toOffset)) {
-missed.add(toOffset - fromOffset);
-log.warn("Connector {}: the offsets {} to {} of {} were deleted before they could be copied", name, fromOffset, toOffset - 1, partition);
-}
-}
+    public final void missed(String partition, long fromOffset, long toOffset) {
+        if (fromOffset < toOffset && !Objects.equals(missedTo.put(partition, toOffset), toOffset)) {
+            missed.add(toOffset - fromOffset);
+            log.warn(
+                    "Connector {}: the offsets {} to {} of {} were deleted before they could be copied",
+                    name,
+                    fromOffset,
+                    toOffset - 1,
+                    partition);
+        }
+    }
 
-final boolean shouldRun() {
+    final boolean shouldRun() {
         return targetState == TargetState.RUN && !isRestartRequested;
     }
 
@@ -185,7 +190,8 @@ final boolean shouldRun() {
     }
 
     final ConnectorStatus status() {
-        return new ConnectorStatus(name, isSource(), state, records.sum(), rejected.sum(), retries.sum(), missed.sum(), error);
+        return new ConnectorStatus(
+                name, isSource(), state, records.sum(), rejected.sum(), retries.sum(), missed.sum(), error);
     }
 
     // ---------------------------------------------------------------- the thread

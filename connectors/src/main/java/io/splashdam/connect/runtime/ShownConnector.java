@@ -65,7 +65,8 @@ record ShownConnector(String pipeline, ConnectorTask task) implements ConnectorC
                 task.clock.millis(),
                 status.records(),
                 status.rejected(),
-                status.retries(), status.missed(),
+                status.retries(),
+                status.missed(),
                 ends.position(),
                 InputLags.inputs(lags(status, timeoutMs)),
                 Objects.requireNonNullElse(status.error(), ""));

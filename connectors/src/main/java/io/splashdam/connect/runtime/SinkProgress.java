@@ -1,9 +1,9 @@
 package io.splashdam.connect.runtime;
 
-import io.splashdam.streams.engine.commit.OffsetRenewal;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.RejectedRecords;
 import io.splashdam.connect.Sink;
+import io.splashdam.streams.engine.commit.OffsetRenewal;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.log.TopicStamps;
@@ -118,11 +118,11 @@ final class SinkProgress {
     }
 
     /** Commits the offsets of all partitions. Must not be called between {@link #announce} and its commit. */
-void renew(OffsetRenewal renewal, OutputTransaction transaction, long nowMs) {
-commit(renewal.renew(written, logClient, nowMs), transaction);
-}
+    void renew(OffsetRenewal renewal, OutputTransaction transaction, long nowMs) {
+        commit(renewal.renew(written, logClient, nowMs), transaction);
+    }
 
-private void commit(
+    private void commit(
             Map<TopicPartition, Long> offsets, Map<TopicPartition, Long> limits, OutputTransaction transaction) {
         Map<TopicPartition, String> metadata = new HashMap<>();
         stamps.metadata(offsets).forEach((partition, text) -> {

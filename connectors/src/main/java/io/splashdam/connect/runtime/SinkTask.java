@@ -1,9 +1,5 @@
 package io.splashdam.connect.runtime;
 
-import io.splashdam.streams.engine.commit.OffsetRenewal;
-import io.splashdam.streams.engine.log.OutOfRangePolicy;
-import io.splashdam.streams.engine.log.KnownPartitions;
-import java.util.Set;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.RejectedRecords;
 import io.splashdam.connect.RetriableFailure;
@@ -11,8 +7,11 @@ import io.splashdam.connect.Sink;
 import io.splashdam.connect.SinkConnector;
 import io.splashdam.connect.SinkRecord;
 import io.splashdam.streams.engine.commit.EndOffsetCheck;
+import io.splashdam.streams.engine.commit.OffsetRenewal;
 import io.splashdam.streams.engine.log.Election;
+import io.splashdam.streams.engine.log.KnownPartitions;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.OutOfRangePolicy;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.log.SourceBatch;
@@ -28,6 +27,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +47,7 @@ final class SinkTask extends ConnectorTask {
     private static final long CHECK_INTERVAL_MS = 2_000;
 
     private final String applicationId;
-private final String group;
+    private final String group;
     private final List<String> topics;
     private final SinkConnector connector;
     private final String system;
@@ -64,7 +64,7 @@ private final String group;
     private @Nullable SinkProgress progress;
     private Map<String, String> topicIds = Map.of();
     private @Nullable OffsetRenewal renewal;
-private long nextCheckMs;
+    private long nextCheckMs;
     private long pendingBytes;
     private long firstPendingMs;
     private volatile boolean isComplete = true;
@@ -82,7 +82,7 @@ private long nextCheckMs;
             RandomGenerator random) {
         super(name, settings, clock, random);
         this.applicationId = applicationId;
-this.group = applicationId + "-" + name;
+        this.group = applicationId + "-" + name;
         this.topics = List.copyOf(topics);
         this.connector = connector;
         this.system = connector.system();
@@ -151,30 +151,30 @@ this.group = applicationId + "-" + name;
         Map<TopicPartition, Long> positions = openedSink.positions();
         RecordSource source = logClient.source(ProcessingGuarantee.EXACTLY_ONCE);
         recordSource = source;
-        source.setOutOfRangePolicy(OutOfRangePolicy.skippingDeleted(logClient, (partition, from, to) -> missed(partition.toString(), from, to)));
-var knownPartitions = new KnownPartitions(logClient, group, SourceOffsets.topicOf(applicationId));
-for (TopicPartition partition : partitions) {
-long start = checked.start(partition, openedSink);
-long reached = Math.max(positions.getOrDefault(partition, -1L), committed.getOrDefault(partition, -1L));
-if (reached >= 0) {
-missed(partition.toString(), reached, start);
-} else if (!openedSink.storesPositions()) {
-knownPartitions.expectNew(partition, "To write all records again, use another connector name");
-}
+        source.setOutOfRangePolicy(OutOfRangePolicy.skippingDeleted(
+                logClient, (partition, from, to) -> missed(partition.toString(), from, to)));
+        var knownPartitions = new KnownPartitions(logClient, group, SourceOffsets.topicOf(applicationId));
+        for (TopicPartition partition : partitions) {
+            long start = checked.start(partition, openedSink);
+            long reached = Math.max(positions.getOrDefault(partition, -1L), committed.getOrDefault(partition, -1L));
+            if (reached >= 0) {
+                missed(partition.toString(), reached, start);
+            } else if (!openedSink.storesPositions()) {
+                knownPartitions.expectNew(partition, "To write all records again, use another connector name");
+            }
             source.assign(partition, start);
             lags.advance(partition, start, InputLags.UNKNOWN_TIME);
-            
         }
         // The source notices only those topics that are created again after their assignment.
         if (!topicIds().equals(topicIds)) {
             throw new RetriableFailure("one of the topics " + topics + " was deleted while " + name + " started", null);
         }
-// This also commits what the target has stored shortly before a crash.
-renewal = new OffsetRenewal(opened.offsetRenewalMs());
-checked.renew(renewal, opened, clock.millis());
-if (!openedSink.storesPositions()) {
-knownPartitions.onCommitted(Set.copyOf(partitions), clock.millis());
-}
+        // This also commits what the target has stored shortly before a crash.
+        renewal = new OffsetRenewal(opened.offsetRenewalMs());
+        checked.renew(renewal, opened, clock.millis());
+        if (!openedSink.storesPositions()) {
+            knownPartitions.onCommitted(Set.copyOf(partitions), clock.millis());
+        }
     }
 
     private Map<String, String> topicIds() {
@@ -221,9 +221,9 @@ knownPartitions.onCommitted(Set.copyOf(partitions), clock.millis());
             isCompletionRequested = false;
         }
         if (open(renewal).isDue(clock.millis())) {
-open(progress).renew(open(renewal), open(transaction), clock.millis());
-}
-if (nextOffsets.isEmpty() && clock.millis() >= nextCheckMs) {
+            open(progress).renew(open(renewal), open(transaction), clock.millis());
+        }
+        if (nextOffsets.isEmpty() && clock.millis() >= nextCheckMs) {
             openAgainIfGrown();
         }
         // The poll has already waited, so the caller need not.

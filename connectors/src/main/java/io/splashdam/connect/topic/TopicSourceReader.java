@@ -1,9 +1,5 @@
 package io.splashdam.connect.topic;
 
-import io.splashdam.streams.engine.log.OutOfRangePolicy;
-import java.util.function.Consumer;
-import java.util.ArrayList;
-import java.util.List;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.RetriableFailure;
 import io.splashdam.connect.Source;
@@ -11,6 +7,7 @@ import io.splashdam.connect.SourceOutput;
 import io.splashdam.connect.SourceRecord;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.OutOfRangePolicy;
 import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.operator.Column;
@@ -18,9 +15,12 @@ import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,7 +48,7 @@ final class TopicSourceReader implements Source {
     private final Map<String, @Nullable String> changes = new HashMap<>();
 
     private final List<Consumer<SourceOutput>> unreported = new ArrayList<>();
-private int partitions;
+    private int partitions;
     private long nextCheckMs;
 
     TopicSourceReader(
@@ -69,7 +69,7 @@ private int partitions;
             changes.put(topic, topicId);
         }
         this.source = logClient.source(ProcessingGuarantee.EXACTLY_ONCE);
-source.setOutOfRangePolicy(OutOfRangePolicy.skippingDeleted(logClient, this::onDeleted));
+        source.setOutOfRangePolicy(OutOfRangePolicy.skippingDeleted(logClient, this::onDeleted));
         try {
             assign(partitions, isSame ? committed : Map.of());
         } catch (IOException | RuntimeException e) {
@@ -84,9 +84,9 @@ source.setOutOfRangePolicy(OutOfRangePolicy.skippingDeleted(logClient, this::onD
             String offset = committed.get(partition.toString());
             long beginning = logClient.beginningOffset(partition);
             long start = offset == null ? beginning : startOffset(partition, parse(partition, offset), beginning);
-source.assign(partition, start);
-// A quiet partition needs an offset too, so that a later run notices deleted records.
-changes.put(partition.toString(), Long.toString(start));
+            source.assign(partition, start);
+            // A quiet partition needs an offset too, so that a later run notices deleted records.
+            changes.put(partition.toString(), Long.toString(start));
         }
     }
 
@@ -100,16 +100,16 @@ changes.put(partition.toString(), Long.toString(start));
                     null);
         }
         onDeleted(partition, copied, beginning);
-return Math.max(copied, beginning);
+        return Math.max(copied, beginning);
     }
 
     private void onDeleted(TopicPartition partition, long fromOffset, long toOffset) {
-if (fromOffset < toOffset) {
-unreported.add(output -> output.missed(partition.toString(), fromOffset, toOffset));
-}
-}
+        if (fromOffset < toOffset) {
+            unreported.add(output -> output.missed(partition.toString(), fromOffset, toOffset));
+        }
+    }
 
-private static long parse(TopicPartition partition, String offset) throws IOException {
+    private static long parse(TopicPartition partition, String offset) throws IOException {
         try {
             return Long.parseLong(offset);
         } catch (NumberFormatException e) {
@@ -145,8 +145,8 @@ private static long parse(TopicPartition partition, String offset) throws IOExce
                 left -= batch.bytes();
                 batch = left > 0 ? source.poll(0) : null;
             }
-unreported.forEach(each -> each.accept(output));
-unreported.clear();
+            unreported.forEach(each -> each.accept(output));
+            unreported.clear();
         } catch (LogAccessFailure e) {
             throw toRetriable(e);
         }

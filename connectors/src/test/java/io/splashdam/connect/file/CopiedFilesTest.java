@@ -129,7 +129,8 @@ class CopiedFilesTest {
         temp = temp.toRealPath();
         shell("mkdir d && seq 3 > d/in");
         run(tail("d/in"));
-        out.offsets.put(temp.resolve("d/in") + "\tpath", temp.resolve("original/in").toString());
+        out.offsets.put(
+                temp.resolve("d/in") + "\tpath", temp.resolve("original/in").toString());
         replace("mv d original && cp -R original d && echo other >> original/in", false, tail("d/in"));
         assertLines(3);
     }
@@ -172,7 +173,9 @@ class CopiedFilesTest {
     }
 
     private DirectoryWatch inbox() {
-        return DirectoryWatch.of(temp.resolve("d")).as(new TextLines(false)).withClock(() -> Instant.ofEpochMilli(nowMs));
+        return DirectoryWatch.of(temp.resolve("d"))
+                .as(new TextLines(false))
+                .withClock(() -> Instant.ofEpochMilli(nowMs));
     }
 
     /** Reads the first bytes in the directory, and moves no file. */
@@ -234,6 +237,7 @@ class CopiedFilesTest {
     private void assertLines(int numbered, String... others) {
         Stream<String> numbers = IntStream.rangeClosed(1, numbered).mapToObj(String::valueOf);
         assertThat(out.values.size()).isEqualTo(numbered + others.length);
-        assertThat(out.values).isEqualTo(Stream.concat(numbers, Stream.of(others)).toList());
+        assertThat(out.values)
+                .isEqualTo(Stream.concat(numbers, Stream.of(others)).toList());
     }
 }

@@ -156,7 +156,8 @@ class RestoredLogIT {
                     .until(() -> runner.status(name).state() == ConnectorState.FAILED
                             || Stream.of(new TopicPartition("in", 0), new TopicPartition("in", 1))
                                     .allMatch(each -> embedded.endOffset(each)
-                                            == embedded.committedOffsets("app-" + name).getOrDefault(each, 0L)));
+                                            == embedded.committedOffsets("app-" + name)
+                                                    .getOrDefault(each, 0L)));
             return runner.status(name).error();
         } finally {
             log.close();

@@ -202,7 +202,8 @@ final class Monitor implements AutoCloseable {
                 System.currentTimeMillis(),
                 sum(name, isSource ? "source-record-write-total" : "sink-record-send-total"),
                 sum(name, "total-records-skipped"),
-                sum(name, "total-retries"), 0,
+                sum(name, "total-retries"),
+                0,
                 context.secrets().hide(positions.getOrDefault(name, "")),
                 inputs.getOrDefault(name, List.of()),
                 shown.trace() == null ? "" : PluginErrors.of(context.secrets().hide(shown.trace())));

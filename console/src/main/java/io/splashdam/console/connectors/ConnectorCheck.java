@@ -21,9 +21,10 @@ public final class ConnectorCheck implements Check {
             ConnectorReport report = connector.report();
             Subject subject = Subject.ofConnector(connector);
             if (report.missed() > 0) {
-found.add(Finding.bad(subject, "records.deleted", ConnectorReport.describeMissed(report.missed()) + "."));
-}
-if (report.state().equals("FAILED")) {
+                found.add(
+                        Finding.bad(subject, "records.deleted", ConnectorReport.describeMissed(report.missed()) + "."));
+            }
+            if (report.state().equals("FAILED")) {
                 found.add(Finding.bad(subject, "connector.failed", "The connector has failed: " + report.error()));
             } else if (!report.error().isEmpty()) {
                 found.add(Finding.slow(subject, "connector.retrying", "The connector is retrying: " + report.error())

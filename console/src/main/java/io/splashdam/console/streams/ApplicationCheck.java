@@ -48,7 +48,7 @@ public record ApplicationCheck(History history) implements Check {
             cause.ifPresent(found::add);
             waiting.ifPresent(found::add);
             lateLoss(application).ifPresent(found::add);
-deletedInput(application).ifPresent(found::add);
+            deletedInput(application).ifPresent(found::add);
             if (cause.isEmpty()) {
                 failingCalls(application).ifPresent(found::add);
             }
@@ -91,12 +91,20 @@ deletedInput(application).ifPresent(found::add);
     }
 
     private static Optional<Finding> deletedInput(ApplicationState application) {
-long offsets = application.reports().flatMap(report -> report.operators().values().stream())
-.mapToLong(operator -> operator.dropped().getOrDefault("deleted", 0L)).sum();
-return offsets == 0 ? Optional.empty() : Optional.of(Finding.bad(Subject.ofApplication(application.id()), "records.deleted", ConnectorReport.describeMissed(offsets) + "."));
-}
+        long offsets = application
+                .reports()
+                .flatMap(report -> report.operators().values().stream())
+                .mapToLong(operator -> operator.dropped().getOrDefault("deleted", 0L))
+                .sum();
+        return offsets == 0
+                ? Optional.empty()
+                : Optional.of(Finding.bad(
+                        Subject.ofApplication(application.id()),
+                        "records.deleted",
+                        ConnectorReport.describeMissed(offsets) + "."));
+    }
 
-/** Names a task of the first sub-topology that waits, because later ones often wait for that task. */
+    /** Names a task of the first sub-topology that waits, because later ones often wait for that task. */
     private static Optional<Finding> waiting(long nowMs, ApplicationState application) {
         List<InstanceReport.Task> tasks = application
                 .reports()

@@ -1,50 +1,53 @@
 package io.splashdam.console.streams;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.time.Duration;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import java.util.Map;
-import java.util.List;
-import io.splashdam.broker.Splashdam;
+
 import io.splashdam.broker.Broker;
-import io.splashdam.broker.local.LocalClient;
+import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.local.LocalClient;
 import io.splashdam.console.Api;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
-import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicWriter;
+import io.splashdam.streams.kstream.Consumed;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class DeletedInputIT {
-@Test
-void inputThatWasDeletedUnreadIsAFinding(@TempDir Path temp) {
-try (Splashdam splashdam = Splashdam.inMemory()) {
-Api api = new Api(splashdam.console(0));
-LocalClient client = Broker.of(splashdam).client();
-client.createTopic("orders", 1, Map.of());
-try (var writer = TopicWriter.of(splashdam, "orders", Serdes.String(), Serdes.String())) {
-List.of("a", "b", "c", "d").forEach(key -> writer.write(key, "order", 0));
-}
-client.groupOffsets().commit("shop", Map.of(new TopicPartition("orders", 0), 1L)).join();
-client.deleteRecordsBefore("orders", 0, 4).join();
-StreamsBuilder builder = new StreamsBuilder();
-builder.stream("orders", Consumed.with(Serdes.String(), Serdes.String())).foreach((key, order) -> {});
+    @Test
+    void inputThatWasDeletedUnreadIsAFinding(@TempDir Path temp) {
+        try (Splashdam splashdam = Splashdam.inMemory()) {
+            Api api = new Api(splashdam.console(0));
+            LocalClient client = Broker.of(splashdam).client();
+            client.createTopic("orders", 1, Map.of());
+            try (var writer = TopicWriter.of(splashdam, "orders", Serdes.String(), Serdes.String())) {
+                List.of("a", "b", "c", "d").forEach(key -> writer.write(key, "order", 0));
+            }
+            client.groupOffsets()
+                    .commit("shop", Map.of(new TopicPartition("orders", 0), 1L))
+                    .join();
+            client.deleteRecordsBefore("orders", 0, 4).join();
+            StreamsBuilder builder = new StreamsBuilder();
+            builder.stream("orders", Consumed.with(Serdes.String(), Serdes.String()))
+                    .foreach((key, order) -> {});
 
-try (var app = new KafkaStreams(builder.build(), StreamsConfig.of("shop").with("state.dir", temp), Embedded.on(splashdam))) {
-app.start();
+            try (var app = new KafkaStreams(
+                    builder.build(), StreamsConfig.of("shop").with("state.dir", temp), Embedded.on(splashdam))) {
+                app.start();
 
-await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(api.get("overview").body()).contains("records.deleted", "Up to 3 records were deleted"));
-}
-}
-}
+                await().atMost(Duration.ofMinutes(1))
+                        .untilAsserted(() -> assertThat(api.get("overview").body())
+                                .contains("records.deleted", "Up to 3 records were deleted"));
+            }
+        }
+    }
 }

@@ -273,7 +273,9 @@ final class BrokerStartup {
             report = directory.recover(
                     Replicas.expectedLogs(image, config.current()), loaded.isObsolete(), loaded.reasons());
         } catch (CorruptLogException e) {
-            String remedy = "restore a backup (later writes are lost), or see what would be lost with `splashdam repair --data " + disk + "`";
+            String remedy =
+                    "restore a backup (later writes are lost), or see what would be lost with `splashdam repair --data "
+                            + disk + "`";
             throw image.isCluster() ? e : e.withRemedy(remedy);
         }
         LogRewrite.runRequested(
@@ -376,7 +378,8 @@ final class BrokerStartup {
                 partitions,
                 storage.ring(),
                 expiryClock,
-                readers, config.current().cleaning()));
+                readers,
+                config.current().cleaning()));
         config.addListener(changed -> cleaner.reconfigure(changed.cleaning()));
         cleaner.start();
         monitoring.metrics().add(new CleanerMetrics(cleaner::isAlive, cleaner::uncleanablePartitions));

@@ -1,114 +1,144 @@
 package io.splashdam.broker;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.time.Duration;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import java.util.Map;
-import java.util.stream.LongStream;
-import io.splashdam.broker.local.LocalClient;
+
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.local.GroupOffsets;
 import io.splashdam.broker.local.GroupOffsets.Committed;
+import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.local.LocalTransactionalProducer;
-import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.log.PartitionLog;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Checks what a broker keeps for applications, and that its logs of state do not grow with their age. */
 class AgeIT {
-private static final TopicPartition IN = new TopicPartition("in", 0);
-private static final Map<TopicPartition, Committed> OF_APPLICATION = Map.of(IN, new Committed(1, "Av//////////"));
+    private static final TopicPartition IN = new TopicPartition("in", 0);
+    private static final Map<TopicPartition, Committed> OF_APPLICATION = Map.of(IN, new Committed(1, "Av//////////"));
 
-@TempDir
-Path data;
+    @TempDir
+    Path data;
 
-@Test
-void offsetsOfApplicationsAndSinksOutlastAYear() throws IOException {
-try (Splashdam splashdam = Splashdam.open(data)) {
-splashdam.client().createTopic("in", 1, Map.of());
-GroupOffsets offsets = Broker.of(splashdam).client().groupOffsets();
-offsets.commitWithMetadata("without-time", OF_APPLICATION).join();
-offsets.commitWithMetadata("with-time", Map.of(IN, new Committed(1, "AgAAAaLOi9QA"))).join();
-offsets.commit("connect-sink", Map.of(IN, 1L)).join();
-offsets.commitWithMetadata("consumer", Map.of(IN, new Committed(1, "Agent0123456"))).join();
-}
+    @Test
+    void offsetsOfApplicationsAndSinksOutlastAYear() throws IOException {
+        try (Splashdam splashdam = Splashdam.open(data)) {
+            splashdam.client().createTopic("in", 1, Map.of());
+            GroupOffsets offsets = Broker.of(splashdam).client().groupOffsets();
+            offsets.commitWithMetadata("without-time", OF_APPLICATION).join();
+            offsets.commitWithMetadata("with-time", Map.of(IN, new Committed(1, "AgAAAaLOi9QA")))
+                    .join();
+            offsets.commit("connect-sink", Map.of(IN, 1L)).join();
+            offsets.commitWithMetadata("consumer", Map.of(IN, new Committed(1, "Agent0123456")))
+                    .join();
+        }
 
-TimeLapse.pass(data, Duration.ofDays(365));
+        TimeLapse.pass(data, Duration.ofDays(365));
 
-try (Splashdam splashdam = Splashdam.open(data)) {
-assertThat(Broker.of(splashdam).client().groupOffsets().groups(any -> true).join())
-.containsExactlyInAnyOrder("without-time", "with-time", "connect-sink");
-}
-}
+        try (Splashdam splashdam = Splashdam.open(data)) {
+            assertThat(Broker.of(splashdam)
+                            .client()
+                            .groupOffsets()
+                            .groups(any -> true)
+                            .join())
+                    .containsExactlyInAnyOrder("without-time", "with-time", "connect-sink");
+        }
+    }
 
-@Test
-void tombstoneExpiresOnlyAfterAnApplicationHasReadIt() {
-try (Splashdam splashdam = Splashdam.open(data, Map.of("log.cleaner.backoff.ms", "10"))) {
-LocalClient client = Broker.of(splashdam).client();
-client.createTopic("in", 1, Map.of("cleanup.policy", "compact", "delete.retention.ms", "0", "internal.segment.bytes", "100", "min.cleanable.dirty.ratio", "0"));
-PartitionLog log = Broker.of(splashdam).directory().logs().stream().filter(each -> each.id().topic().equals("in")).findFirst().orElseThrow();
-client.append("in", 0, TimeLapse.batch("row", "value"));
-client.groupOffsets().commitWithMetadata("app", OF_APPLICATION).join();
-client.append("in", 0, TimeLapse.batch("row", null));
+    @Test
+    void tombstoneExpiresOnlyAfterAnApplicationHasReadIt() {
+        try (Splashdam splashdam = Splashdam.open(data, Map.of("log.cleaner.backoff.ms", "10"))) {
+            LocalClient client = Broker.of(splashdam).client();
+            client.createTopic(
+                    "in",
+                    1,
+                    Map.of(
+                            "cleanup.policy",
+                            "compact",
+                            "delete.retention.ms",
+                            "0",
+                            "internal.segment.bytes",
+                            "100",
+                            "min.cleanable.dirty.ratio",
+                            "0"));
+            PartitionLog log = Broker.of(splashdam).directory().logs().stream()
+                    .filter(each -> each.id().topic().equals("in"))
+                    .findFirst()
+                    .orElseThrow();
+            client.append("in", 0, TimeLapse.batch("row", "value"));
+            client.groupOffsets().commitWithMetadata("app", OF_APPLICATION).join();
+            client.append("in", 0, TimeLapse.batch("row", null));
 
-compactThreeTimes(client, log);
-assertThat(log.deletions().current().expiredTo()).isZero();
+            compactThreeTimes(client, log);
+            assertThat(log.deletions().current().expiredTo()).isZero();
 
-client.groupOffsets().commitWithMetadata("app", Map.of(IN, new Committed(2, "Av//////////"))).join();
-compactThreeTimes(client, log);
-assertThat(log.deletions().current().expiredTo()).isEqualTo(2);
-}
-}
+            client.groupOffsets()
+                    .commitWithMetadata("app", Map.of(IN, new Committed(2, "Av//////////")))
+                    .join();
+            compactThreeTimes(client, log);
+            assertThat(log.deletions().current().expiredTo()).isEqualTo(2);
+        }
+    }
 
-private static void compactThreeTimes(LocalClient client, PartitionLog log) {
-for (int i = 0; i < 3; i++) {
-long offset = client.append("in", 0, TimeLapse.batch("other", "value"));
-await().atMost(Duration.ofMinutes(1)).until(() -> log.cleanedTo() >= offset);
-}
-}
+    private static void compactThreeTimes(LocalClient client, PartitionLog log) {
+        for (int i = 0; i < 3; i++) {
+            long offset = client.append("in", 0, TimeLapse.batch("other", "value"));
+            await().atMost(Duration.ofMinutes(1)).until(() -> log.cleanedTo() >= offset);
+        }
+    }
 
-@Test
-void smallStoreHasASmallChangelogWithoutOldMarkers() {
-expectSmallLogs(0, "x".repeat(4_000));
-}
+    @Test
+    void smallStoreHasASmallChangelogWithoutOldMarkers() {
+        expectSmallLogs(0, "x".repeat(4_000));
+    }
 
-/** The markers alone would have 15 MB in each log. */
-@Test
-@Tag("soak")
-void manyCommitsLeaveSmallLogs() {
-expectSmallLogs(200_000, "count");
-}
+    /** The markers alone would have 15 MB in each log. */
+    @Test
+    @Tag("soak")
+    void manyCommitsLeaveSmallLogs() {
+        expectSmallLogs(200_000, "count");
+    }
 
-private void expectSmallLogs(int commits, String value) {
-try (Splashdam splashdam = Splashdam.open(data, Map.of("log.cleaner.backoff.ms", "10", "durability", "os"))) {
-LocalClient client = Broker.of(splashdam).client();
-client.createTopic("in", 1, Map.of());
-client.createTopic("app-counts-changelog", 1, Map.of("cleanup.policy", "compact"));
-try (LocalTransactionalProducer producer = client.transactional("app-0")) {
-for (long commit = 0; commit < commits; commit++) {
-commit(producer, commit, value);
-}
-// Commits continue, because markers are removed by the cleaning after that of their records.
-await().atMost(Duration.ofMinutes(1)).pollInSameThread().untilAsserted(() -> {
-LongStream.range(0, 500).forEach(offset -> commit(producer, offset, value));
-assertThat(Broker.of(splashdam).directory().logs()).allSatisfy(log -> assertThat(log.sizeBytes()).as("%s", log.id()).isLessThan(4 << 20)).anyMatch(log -> log.deletions().current().expiredTo() > 0);
-});
-}
-}
-try (Splashdam splashdam = Splashdam.open(data)) {
-assertThat(Broker.of(splashdam).client().groupOffsets().committed("app").join()).isEqualTo(Map.of(IN, 499L));
-}
-}
+    private void expectSmallLogs(int commits, String value) {
+        try (Splashdam splashdam = Splashdam.open(data, Map.of("log.cleaner.backoff.ms", "10", "durability", "os"))) {
+            LocalClient client = Broker.of(splashdam).client();
+            client.createTopic("in", 1, Map.of());
+            client.createTopic("app-counts-changelog", 1, Map.of("cleanup.policy", "compact"));
+            try (LocalTransactionalProducer producer = client.transactional("app-0")) {
+                for (long commit = 0; commit < commits; commit++) {
+                    commit(producer, commit, value);
+                }
+                // Commits continue, because markers are removed by the cleaning after that of their records.
+                await().atMost(Duration.ofMinutes(1)).pollInSameThread().untilAsserted(() -> {
+                    LongStream.range(0, 500).forEach(offset -> commit(producer, offset, value));
+                    assertThat(Broker.of(splashdam).directory().logs())
+                            .allSatisfy(log -> assertThat(log.sizeBytes())
+                                    .as("%s", log.id())
+                                    .isLessThan(4 << 20))
+                            .anyMatch(log -> log.deletions().current().expiredTo() > 0);
+                });
+            }
+        }
+        try (Splashdam splashdam = Splashdam.open(data)) {
+            assertThat(Broker.of(splashdam)
+                            .client()
+                            .groupOffsets()
+                            .committed("app")
+                            .join())
+                    .isEqualTo(Map.of(IN, 499L));
+        }
+    }
 
-private static void commit(LocalTransactionalProducer producer, long offset, String value) {
-producer.begin();
-producer.append("app-counts-changelog", 0, TimeLapse.batch("key" + offset % 100, value));
-producer.sendOffsets("app", Map.of(IN, offset));
-producer.commit().join();
-}
+    private static void commit(LocalTransactionalProducer producer, long offset, String value) {
+        producer.begin();
+        producer.append("app-counts-changelog", 0, TimeLapse.batch("key" + offset % 100, value));
+        producer.sendOffsets("app", Map.of(IN, offset));
+        producer.commit().join();
+    }
 }

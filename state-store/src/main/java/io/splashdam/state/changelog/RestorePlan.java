@@ -71,7 +71,7 @@ public sealed interface RestorePlan {
                             + ", so it has lost records that the store contains");
         }
         // The last offset, usually a transaction marker, is in the active segment and so has not been compacted.
-if (position < endOffset - 1 && ageMs >= deleteRetentionMs) {
+        if (position < endOffset - 1 && ageMs >= deleteRetentionMs) {
             return new Full(
                     beginningOffset,
                     endOffset,

@@ -181,7 +181,8 @@ public final class RocksBackend implements StateBackend {
     private void checkStoreFormat(int store, StoreFormat expected, StoreFormat stored) {
         StoreFormat.Compatibility compatibility = expected.compatibilityWith(stored);
         StoreSpec spec = specs.get(store);
-        if (expected.losesSourceTopicOf(stored) && (!spec.isLogged() || spec.shape().isExpiring())) {
+        if (expected.losesSourceTopicOf(stored)
+                && (!spec.isLogged() || spec.shape().isExpiring())) {
             throw new StateException("Store " + spec.name() + " in " + directory + " has used topic "
                     + stored.sourceTopic() + " as its changelog, but the topology no longer does, so the store would"
                     + " lose its rows. Set topology.optimization to all or reuse.ktable.source.topics again, or reset"

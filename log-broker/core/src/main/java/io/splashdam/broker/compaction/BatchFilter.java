@@ -1,9 +1,9 @@
 package io.splashdam.broker.compaction;
 
-import io.splashdam.broker.record.EndTransactionMarker;
 import io.splashdam.broker.producer.LastRecord;
 import io.splashdam.broker.record.BatchRewriter;
 import io.splashdam.broker.record.BatchView;
+import io.splashdam.broker.record.EndTransactionMarker;
 import io.splashdam.broker.record.MalformedBatchException;
 import io.splashdam.broker.record.RecordCursor;
 import io.splashdam.broker.record.RecordView;
@@ -112,7 +112,7 @@ public final class BatchFilter {
             return BatchRetention.KEEP;
         }
         boolean isObsolete = isReplicatedCommit(batch);
-if (!isObsolete && !batch.hasDeleteHorizon() && batch.count() > 0) {
+        if (!isObsolete && !batch.hasDeleteHorizon() && batch.count() > 0) {
             return rewriteAll(batch);
         }
         // Unlike Kafka, the marker is kept in the batch, because recovery needs it to restore the producer's epoch.
@@ -125,17 +125,21 @@ if (!isObsolete && !batch.hasDeleteHorizon() && batch.count() > 0) {
     }
 
     /** Consumers need only the markers of aborted transactions, so a commit marker is kept only for other replicas. */
-private boolean isReplicatedCommit(BatchView batch) {
-EndTransactionMarker marker = EndTransactionMarker.of(batch);
-return marker != null && marker.isCommit() && expiry.isFullyReplicated() && batch.nextOffset() <= expiry.keptFrom();
-}
+    private boolean isReplicatedCommit(BatchView batch) {
+        EndTransactionMarker marker = EndTransactionMarker.of(batch);
+        return marker != null
+                && marker.isCommit()
+                && expiry.isFullyReplicated()
+                && batch.nextOffset() <= expiry.keptFrom();
+    }
 
-private BatchRetention decideRecords(BatchView batch) {
+    private BatchRetention decideRecords(BatchView batch) {
         open.add(batch);
         if (batch.count() == 0 || aborted.isAborted(batch)) {
             return dropOrEmpty(batch);
         }
-        boolean keepsTombstones = !batch.hasDeleteHorizon() || !hasExpired(batch) || batch.nextOffset() > expiry.unreadFrom();
+        boolean keepsTombstones =
+                !batch.hasDeleteHorizon() || !hasExpired(batch) || batch.nextOffset() > expiry.unreadFrom();
         int kept = 0;
         boolean hasTombstone = false;
         survivors.clear();

@@ -695,7 +695,7 @@ final class BrokerSettings {
             1,
             NO_LIMIT,
             "The time for which committed offsets are kept after the last member has left the group."
-+ " The offsets of stream applications and sink connectors do not expire."));
+                    + " The offsets of stream applications and sink connectors do not expire."));
     static final Setting OFFSETS_RETENTION_CHECK_INTERVAL_MS = add(Setting.int64(
             "offsets.retention.check.interval.ms",
             MS,

@@ -1,7 +1,7 @@
 package io.splashdam.broker.console;
 
-import java.util.Locale;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * Describes a connector in one process at one moment, with the conventions of {@link InstanceReport}.
@@ -27,13 +27,17 @@ public record ConnectorReport(
         long timeMs,
         long records,
         long rejected,
-        long retries, long missed,
+        long retries,
+        long missed,
         String position,
         List<InstanceReport.Input> inputs,
         String error) {
-/** Describes input that a connector or an application has missed, without a final period. */
-public static String describeMissed(long offsets) {
-return String.format(Locale.ROOT, "Up to %,d records were deleted before they were read; the log names their offsets."
-+ " To prevent further losses, raise retention.ms and retention.bytes of the topic", offsets);
-}
+    /** Describes input that a connector or an application has missed, without a final period. */
+    public static String describeMissed(long offsets) {
+        return String.format(
+                Locale.ROOT,
+                "Up to %,d records were deleted before they were read; the log names their offsets."
+                        + " To prevent further losses, raise retention.ms and retention.bytes of the topic",
+                offsets);
+    }
 }

@@ -37,7 +37,7 @@ public final class LogAppender {
 
     private static final int MANY_SEGMENTS = 100;
     private static final int SMALL_SEGMENT_BYTES = 1 << 20;
-private static final int MIN_STATE_SEGMENT_BYTES = 2 << 20;
+    private static final int MIN_STATE_SEGMENT_BYTES = 2 << 20;
 
     private static final Logger logger = LoggerFactory.getLogger(LogAppender.class);
 
@@ -246,7 +246,7 @@ private static final int MIN_STATE_SEGMENT_BYTES = 2 << 20;
         Segment active = before.segment();
         if (active.isFullFor(staged.sizeBytes(), staged.nextOffset() - 1, log.config())
                 || (!staged.aborts().isEmpty() && !acceptsAborts(active))
-|| delaysCompaction(active)
+                || delaysCompaction(active)
                 || (active.isDueFor(staged.maxTimestampMs(), nowMs, log.config())
                         && !isTooEarlyToRoll(active, nowMs))) {
             rollWithoutStaged(nowMs);
@@ -255,17 +255,19 @@ private static final int MIN_STATE_SEGMENT_BYTES = 2 << 20;
     }
 
     /** The active segment is never compacted. In a log of state, it therefore stays small compared with the log (ADR 130). */
-private boolean delaysCompaction(Segment active) {
-return log.config().compact() && active.sizeBytes() > MIN_STATE_SEGMENT_BYTES && holdsState(log.id().topic())
-&& active.sizeBytes() > log.sizeBytes() / 4;
-}
+    private boolean delaysCompaction(Segment active) {
+        return log.config().compact()
+                && active.sizeBytes() > MIN_STATE_SEGMENT_BYTES
+                && holdsState(log.id().topic())
+                && active.sizeBytes() > log.sizeBytes() / 4;
+    }
 
-/** Returns whether a compacted topic is only read to restore state. The readers of other topics may want each update. */
-private static boolean holdsState(String topic) {
-return topic.startsWith("__") || topic.endsWith("-changelog") || topic.endsWith("-offsets");
-}
+    /** Returns whether a compacted topic is only read to restore state. The readers of other topics may want each update. */
+    private static boolean holdsState(String topic) {
+        return topic.startsWith("__") || topic.endsWith("-changelog") || topic.endsWith("-offsets");
+    }
 
-/** Loads the transaction index before the write. A failure after it would leave batches beyond the log end. */
+    /** Loads the transaction index before the write. A failure after it would leave batches beyond the log end. */
     private boolean acceptsAborts(Segment active) throws IOException {
         try {
             active.transactions().load();

@@ -1,11 +1,11 @@
 package io.splashdam.broker.maintenance;
 
-import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.compaction.Expiry;
 import io.splashdam.broker.coordinator.ClockReading;
 import io.splashdam.broker.observe.EventLine;
 import io.splashdam.broker.observe.MetricPage;
 import io.splashdam.broker.observe.MetricSource;
+import io.splashdam.broker.partition.Partition;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -86,7 +86,12 @@ public final class ExpiryClock implements MetricSource {
     /** Returns the rule for a cleaning that starts now. */
     public Expiry expiry(Partition partition, long unreadFrom) {
         ClockReading now = read();
-        return new Expiry(now.earliestWallMs(), now.wallMs(), partition.deletionsKeptFrom(), unreadFrom, partition.isFullyReplicated());
+        return new Expiry(
+                now.earliestWallMs(),
+                now.wallMs(),
+                partition.deletionsKeptFrom(),
+                unreadFrom,
+                partition.isFullyReplicated());
     }
 
     /** Accepts small corrections of the wall clock, and reports large ones. Called periodically. */

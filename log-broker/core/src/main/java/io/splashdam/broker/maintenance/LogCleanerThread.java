@@ -1,6 +1,5 @@
 package io.splashdam.broker.maintenance;
 
-import java.util.concurrent.CompletionStage;
 import io.splashdam.broker.compaction.CleanablePart;
 import io.splashdam.broker.compaction.Expiry;
 import io.splashdam.broker.config.CleaningConfig;
@@ -26,6 +25,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -55,7 +55,7 @@ public final class LogCleanerThread implements Supervised, AutoCloseable {
     private final Ring ring;
     private final ExpiryClock clock;
     private final Readers readers;
-private final CleanerThrottle throttle;
+    private final CleanerThrottle throttle;
     private volatile CleaningConfig config;
     private final Progress progress = new Progress(Trait.LONG_STEPS, Trait.NOT_NEEDED_TO_FOLLOW);
     private final Thread thread = progress.newThread("splashdam-cleaner", true, this::run);
@@ -67,15 +67,20 @@ private final CleanerThrottle throttle;
 
     private record Candidate(Partition partition, CleanablePart part) {}
 
-/** Finds the offset from which an application still has to read a partition. */
-public interface Readers {
-/** Completes with {@link Long#MAX_VALUE} if no application reads the partition. */
-CompletionStage<Long> unreadFrom(String topic, int partition);
-}
+    /** Finds the offset from which an application still has to read a partition. */
+    public interface Readers {
+        /** Completes with {@link Long#MAX_VALUE} if no application reads the partition. */
+        CompletionStage<Long> unreadFrom(String topic, int partition);
+    }
 
     public LogCleanerThread(
-            LogDirectory directory, Partitions partitions, Ring ring, ExpiryClock clock, Readers readers, CleaningConfig config) {
-this.readers = readers;
+            LogDirectory directory,
+            Partitions partitions,
+            Ring ring,
+            ExpiryClock clock,
+            Readers readers,
+            CleaningConfig config) {
+        this.readers = readers;
         this.directory = directory;
         this.partitions = partitions;
         this.ring = ring;
@@ -120,7 +125,7 @@ this.readers = readers;
 
     private void run() {
         // The first round comes early, because a process that runs for seconds each day must compact its logs too.
-for (long pauseMs = config.backoffMs() / 10; awaitNextRound(pauseMs); pauseMs = config.backoffMs()) {
+        for (long pauseMs = config.backoffMs() / 10; awaitNextRound(pauseMs); pauseMs = config.backoffMs()) {
             try {
                 while (cleanDirtiest()) {
                     // Repeat until no log is dirty enough.
@@ -194,8 +199,11 @@ for (long pauseMs = config.backoffMs() / 10; awaitNextRound(pauseMs); pauseMs = 
 
     private boolean clean(Candidate candidate) {
         Partition partition = candidate.partition();
-        long unreadFrom = readers.unreadFrom(partition.topic(), partition.number()).toCompletableFuture().completeOnTimeout(0L, VIEW_TIMEOUT_MS, TimeUnit.MILLISECONDS).join();
-CleaningSnapshot view = snapshotOf(partition);
+        long unreadFrom = readers.unreadFrom(partition.topic(), partition.number())
+                .toCompletableFuture()
+                .completeOnTimeout(0L, VIEW_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                .join();
+        CleaningSnapshot view = snapshotOf(partition);
         if (view == null || !awaitCommit(partition, view)) {
             return false;
         }

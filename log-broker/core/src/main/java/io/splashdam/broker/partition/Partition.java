@@ -49,7 +49,7 @@ public final class Partition {
     private final @Nullable Leadership leadership;
     private volatile @Nullable ReplicationThrottle throttle;
     private volatile boolean isInSync;
-private volatile boolean areAllInSync;
+    private volatile boolean areAllInSync;
 
     private volatile boolean wasRead;
     private volatile boolean wasCompared;
@@ -127,7 +127,7 @@ private volatile boolean areAllInSync;
      */
     public void update(boolean isInSync, boolean areAllInSync, @Nullable ReplicationThrottle throttle) {
         this.isInSync = isInSync;
-this.areAllInSync = areAllInSync;
+        this.areAllInSync = areAllInSync;
         this.throttle = throttle;
     }
 
@@ -166,11 +166,11 @@ this.areAllInSync = areAllInSync;
     }
 
     /** Returns whether all replicas are in sync, which always holds on a single node. */
-public boolean isFullyReplicated() {
-return !isReplicated || areAllInSync;
-}
+    public boolean isFullyReplicated() {
+        return !isReplicated || areAllInSync;
+    }
 
-/** Returns the high watermark together with its last stable offset. */
+    /** Returns the high watermark together with its last stable offset. */
     public Watermarks.Committed committed() {
         return watermarks.committed();
     }

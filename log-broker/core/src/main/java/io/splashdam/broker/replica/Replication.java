@@ -281,7 +281,10 @@ public final class Replication implements MetadataListener, AutoCloseable {
     private void update(Partition replica, PartitionImage state, ReplicaSettings settings) {
         replica.setTrafficListener(storage.traffic().of(replica.topic()));
 
-        replica.update(state.isr().contains(image.nodeId()), state.isr().containsAll(state.replicas()), throttles.select(replica, settings));
+        replica.update(
+                state.isr().contains(image.nodeId()),
+                state.isr().containsAll(state.replicas()),
+                throttles.select(replica, settings));
         if (replica.isInSync() && !state.isRecovering()) {
             replica.log().damage().markInSync();
         }

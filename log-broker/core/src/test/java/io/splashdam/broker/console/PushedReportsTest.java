@@ -69,7 +69,8 @@ class PushedReportsTest {
                     2,
                     3,
                     4,
-                    5, "line 5",
+                    5,
+                    "line 5",
                     List.of(),
                     "error")));
 

@@ -1,6 +1,5 @@
 package io.splashdam.broker.maintenance;
 
-import java.util.concurrent.CompletableFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.config.BrokerConfig;
@@ -28,11 +27,13 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CleaningAReplicaTest {
-private static final LogCleanerThread.Readers NO_READERS = (topic, partition) -> CompletableFuture.completedFuture(Long.MAX_VALUE);
+    private static final LogCleanerThread.Readers NO_READERS =
+            (topic, partition) -> CompletableFuture.completedFuture(Long.MAX_VALUE);
 
     private final InstantSource clock = InstantSource.system();
 
@@ -55,7 +56,12 @@ private static final LogCleanerThread.Readers NO_READERS = (topic, partition) ->
             partitions.put(follower);
             Ring ring = InlineRing.immediate(directory, RingLimits.of(64, 1 << 20), clock);
             var cleaner = new LogCleanerThread(
-                    directory, partitions, ring, new ExpiryClock(clock, clock::millis, true), NO_READERS, config.cleaning());
+                    directory,
+                    partitions,
+                    ring,
+                    new ExpiryClock(clock, clock::millis, true),
+                    NO_READERS,
+                    config.cleaning());
             assertThat(cleaner.cleanDirtiest()).isFalse();
 
             follower.followHighWatermark(10);

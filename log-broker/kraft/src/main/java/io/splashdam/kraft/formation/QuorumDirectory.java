@@ -144,10 +144,9 @@ public final class QuorumDirectory implements AutoCloseable {
     }
 
     private DirectoryUnusableException lost(String part) {
-        return unusable(
-                "has lost " + part
-                        + ": put it back, or, if the other nodes are healthy, empty the whole directory, so that the node joins with a new disk."
-                        + " Emptying loses the partitions that have no other replica");
+        return unusable("has lost " + part
+                + ": put it back, or, if the other nodes are healthy, empty the whole directory, so that the node joins with a new disk."
+                + " Emptying loses the partitions that have no other replica");
     }
 
     private NodeIdentity read() throws IOException {

@@ -48,7 +48,8 @@ public final class Reassignments {
         return ControllerResult.atomicOf(result.records(), Optional.of(result.response()));
     }
 
-    private static void correct(QuorumController controller, String topic, int number, List<ApiMessageAndVersion> into) {
+    private static void correct(
+            QuorumController controller, String topic, int number, List<ApiMessageAndVersion> into) {
         Uuid id = controller.replicationControl().getTopicId(topic);
         PartitionRegistration state =
                 id == null ? null : controller.replicationControl().getPartition(id, number);

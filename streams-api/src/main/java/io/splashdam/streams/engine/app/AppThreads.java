@@ -1,8 +1,5 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.topology.SubTopology;
-import java.util.stream.Collectors;
-import java.util.function.BooleanSupplier;
 import io.splashdam.state.StoreType;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.changes.ChangeCheck;
@@ -29,6 +26,7 @@ import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.errors.StreamsRebalancingException;
 import io.splashdam.streams.processor.StandbyUpdateListener;
 import io.splashdam.streams.processor.StateRestoreListener;
@@ -40,6 +38,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -421,10 +421,16 @@ public final class AppThreads {
             flushes.alsoFlush(all);
         }
         // Only the members of a group lock their tasks. During a rebalance, any task may come back.
-Set<Integer> unlocked = Stream.concat(topology.globals().stream(), members == null ? topology.subTopologies().stream() : Stream.empty())
-.map(SubTopology::id).collect(Collectors.toSet());
-flushes.alsoDeleteUnused(Objects.requireNonNull(directory), task -> unlocked.contains(task.subtopology()) || !isRunning.getAsBoolean(), config.number("state.cleanup.delay.ms"));
-storeFlushes = flushes;
+        Set<Integer> unlocked = Stream.concat(
+                        topology.globals().stream(),
+                        members == null ? topology.subTopologies().stream() : Stream.empty())
+                .map(SubTopology::id)
+                .collect(Collectors.toSet());
+        flushes.alsoDeleteUnused(
+                Objects.requireNonNull(directory),
+                task -> unlocked.contains(task.subtopology()) || !isRunning.getAsBoolean(),
+                config.number("state.cleanup.delay.ms"));
+        storeFlushes = flushes;
     }
 
     /** Signals all threads to commit and stop. Thread-safe. */

@@ -177,7 +177,10 @@ public record CatchUp(Lifecycle app) {
                 app.context().logClient());
         Fills fills = Objects.requireNonNull(app.started().stores()).fills();
         // The stores can be queried only when they have been restored.
-        while (app.state() != State.RUNNING || !fills.areFinished(app.context().logClient()) || !check.isCommitted() || !calls.areFinished()) {
+        while (app.state() != State.RUNNING
+                || !fills.areFinished(app.context().logClient())
+                || !check.isCommitted()
+                || !calls.areFinished()) {
             if (app.state().hasCompletedShutdown() || System.nanoTime() - deadlineNs > 0) {
                 return false;
             }

@@ -75,7 +75,8 @@ final class GrowthCheck {
         Map<String, Integer> partitions = new HashMap<>(read(order));
         partitions.replaceAll(
                 (topic, now) -> plan.sourcePartitions().getOrDefault(topic, earlier.getOrDefault(topic, now)));
-        // New partitions also move keys between the old ones, away from their state. Kafka Streams does not look for that.
+        // New partitions also move keys between the old ones, away from their state. Kafka Streams does not look for
+        // that.
         plan.topology().subTopologies().stream()
                 .filter(part -> !Profile.isKafkaStreams())
                 .flatMap(part -> part.sources().stream().filter(part::reachesStoreByKey))

@@ -87,10 +87,11 @@ public final class ChangeCheck {
         definitions.keySet().removeAll(schemas.keySet());
         exchange = new ExchangeCheck(topology, settings, logClient, topics, recorded, orderWith);
         expectOrder(settings, orderWith.apply(exchange.exchange()));
-Map<Integer, Integer> tasks = topology.storeNames().isEmpty() ? Map.of() : taskCounts(exchange.exchange());
-declared = DeclaredState.of(topology, settings, exchange.exchange(), part -> tasks.getOrDefault(part, 0));
-FillCheck fillCheck = new FillCheck(topology, logClient, part -> tasks.getOrDefault(part, 0), Map.copyOf(definitions));
-definitions.keySet().removeIf(key -> key.startsWith(StoreDefinitions.FILL));
+        Map<Integer, Integer> tasks = topology.storeNames().isEmpty() ? Map.of() : taskCounts(exchange.exchange());
+        declared = DeclaredState.of(topology, settings, exchange.exchange(), part -> tasks.getOrDefault(part, 0));
+        FillCheck fillCheck =
+                new FillCheck(topology, logClient, part -> tasks.getOrDefault(part, 0), Map.copyOf(definitions));
+        definitions.keySet().removeIf(key -> key.startsWith(StoreDefinitions.FILL));
         stored = topics.isEmpty()
                 ? new StoredState(
                         definitions,
@@ -107,12 +108,7 @@ definitions.keySet().removeIf(key -> key.startsWith(StoreDefinitions.FILL));
         Comparison comparison = new Comparison(declared, stored, names);
         fillPlan = fillCheck.plan(comparison);
         losesCalls = hasCallsOfAnother(topology, topics);
-        plan = StatePlan.of(
-                applicationId,
-                comparison,
-                fillCheck,
-                exchange.change(),
-                settings.list(StatePlan.ACCEPT));
+        plan = StatePlan.of(applicationId, comparison, fillCheck, exchange.change(), settings.list(StatePlan.ACCEPT));
     }
 
     /** Returns no numbers while the topics do not fit the topology, which the start reports. */
@@ -346,7 +342,8 @@ definitions.keySet().removeIf(key -> key.startsWith(StoreDefinitions.FILL));
             for (String topic : store.topicsOfTask()) {
                 boolean isRepartition = topology.isRepartition(topic);
                 if (isRepartition && !exchange().hasTopics()) {
-                    times.moveBehind(name, store.inputs(), taskCounts(exchange()).getOrDefault(store.subTopology(), 0));
+                    times.moveBehind(
+                            name, store.inputs(), taskCounts(exchange()).getOrDefault(store.subTopology(), 0));
                 } else {
                     times.moveTo(name, exchange().topic(topology, applicationId, topic), isRepartition);
                 }

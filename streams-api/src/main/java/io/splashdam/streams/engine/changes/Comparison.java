@@ -65,7 +65,8 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
         int before = stored.tasks(name);
         return before == 0 || before == now
                 ? Optional.empty()
-                : Optional.of(new TaskCountChange(before, now, store.has(StoreDefinition.CHANGELOG, StoreDefinition.OWN)));
+                : Optional.of(
+                        new TaskCountChange(before, now, store.has(StoreDefinition.CHANGELOG, StoreDefinition.OWN)));
     }
 
     /** Returns the names under which the stores and repartition topics of a topology keep their data. */
@@ -179,7 +180,8 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
                 : consequence + ": it has changed its " + String.join(", and its ", changes);
         // The hash limits the confirmation to this change, so that it does no harm if it stays in the settings.
         String confirmation = "%s@%04x".formatted(store.name(), problem.hashCode() & 0xffff);
-        boolean isUsable = !before.isKnown() || (store.definition().hasStructureOf(before) && !miscounts(store, before));
+        boolean isUsable =
+                !before.isKnown() || (store.definition().hasStructureOf(before) && !miscounts(store, before));
         return change(store, StateChange.Outcome.CHANGED, problem, isUsable ? confirmation : "");
     }
 
@@ -191,7 +193,8 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
         StoreDefinition now = store.definition();
         boolean emitsAgain = declared.stores().stream()
                 .anyMatch(other -> other.has(StoreDefinition.EMIT, StoreDefinition.ON_CLOSE)
-                        && other.definition().differs(StoreDefinition.EMIT, stored.definition(names.storedName(other.name()))));
+                        && other.definition()
+                                .differs(StoreDefinition.EMIT, stored.definition(names.storedName(other.name()))));
         return StoreMeaning.AGGREGATIONS.contains(now.get(StoreDefinition.METHOD))
                 && (now.differs(StoreDefinition.TABLE_JOINS, before)
                         || (emitsAgain && now.differs(StoreDefinition.WINDOW_RESULTS, before)));

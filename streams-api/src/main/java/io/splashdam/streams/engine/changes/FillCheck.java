@@ -32,7 +32,10 @@ import java.util.stream.Stream;
  * @param entries those of {@link StoreDefinitions}
  */
 record FillCheck(
-        ProcessorTopology topology, LogClient logClient, IntUnaryOperator taskCount, Map<String, StoreDefinition> entries) {
+        ProcessorTopology topology,
+        LogClient logClient,
+        IntUnaryOperator taskCount,
+        Map<String, StoreDefinition> entries) {
     /** Counts the fills of a store. Instances that start at the same time choose the same number. */
     private static final String NUMBER = "number";
 
@@ -61,23 +64,30 @@ record FillCheck(
         }
 
         List<StateChange> changes() {
-            return compared.stream().map(each -> replaced.getOrDefault(each, each)).toList();
+            return compared.stream()
+                    .map(each -> replaced.getOrDefault(each, each))
+                    .toList();
         }
 
         private void add(FillStep step) {
-            String owner = step.kind() == Kind.STREAM ? step.last().name() : step.stores().get(0);
+            String owner = step.kind() == Kind.STREAM
+                    ? step.last().name()
+                    : step.stores().get(0);
             String key = StoreDefinitions.FILL + comparison.names().storedName(owner) + "/" + step.kind();
             Fills.Fill last = fill(step, key, entry(key));
             if (step.stores().stream().allMatch(store -> store.isEmpty() || wasInUse(store))
                     && last.keys().anyMatch(each -> !entry(each).get(Fills.NEXT).equals(Fills.DONE))) {
                 open.add(last);
                 step.stores().stream()
-                        .filter(store -> !store.isEmpty() && (change(store).outcome() != Outcome.CHANGED || lacksRows(step, store)))
+                        .filter(store -> !store.isEmpty()
+                                && (change(store).outcome() != Outcome.CHANGED || lacksRows(step, store)))
                         .forEach(store -> set(store, Outcome.FILLED, "", ""));
             } else if (step.kind() == Kind.STREAM ? isNewOutput(step) : decide(step)) {
                 StoreDefinition entry = StoreDefinition.UNKNOWN
                         .with(NUMBER, String.valueOf(number(entry(key), NUMBER) + 1))
-                        .with(StoreDefinition.TASKS, String.valueOf(taskCount.applyAsInt(step.part().id())));
+                        .with(
+                                StoreDefinition.TASKS,
+                                String.valueOf(taskCount.applyAsInt(step.part().id())));
                 added.put(key, entry);
                 open.add(fill(step, key, entry));
             }
@@ -89,11 +99,16 @@ record FillCheck(
             if (step.kind() == Kind.REPARTITION) {
                 // Its data lacks the changes of the table since then, so no confirmation makes it right.
                 step.stores().stream()
-                        .filter(store -> before(store).isGivenUp() && change(store).outcome() == Outcome.CHANGED)
-                        .forEach(store -> set(store, Outcome.CHANGED, change(store).problem(), ""));
+                        .filter(store ->
+                                before(store).isGivenUp() && change(store).outcome() == Outcome.CHANGED)
+                        .forEach(store ->
+                                set(store, Outcome.CHANGED, change(store).problem(), ""));
             }
-            List<String> lacking = step.stores().stream().filter(store -> lacksRows(step, store)).toList();
-            if (lacking.isEmpty() || (hasWindows(step) && !declared(first).has(StoreDefinition.WINDOW_RESULTS, "all updates"))) {
+            List<String> lacking = step.stores().stream()
+                    .filter(store -> lacksRows(step, store))
+                    .toList();
+            if (lacking.isEmpty()
+                    || (hasWindows(step) && !declared(first).has(StoreDefinition.WINDOW_RESULTS, "all updates"))) {
                 return false;
             }
             if (step.kind() == Kind.CLEAR || step.kind() == Kind.COPY) {
@@ -105,7 +120,8 @@ record FillCheck(
             for (String store : lacking) {
                 if (!obstacle.isEmpty()) {
                     set(store, Outcome.NEW, "cannot be filled from its table, because " + obstacle, "");
-                } else if (hadInputAsChangelog(store) || !change(store).confirmation().isEmpty()) {
+                } else if (hadInputAsChangelog(store)
+                        || !change(store).confirmation().isEmpty()) {
                     set(store, Outcome.FILLED, risk(step, store), store);
                 }
             }
@@ -131,13 +147,15 @@ record FillCheck(
         private String obstacle(FillStep step, SinkNode sink) {
             StoredState stored = comparison.stored();
             if (step.stores().stream().anyMatch(store -> change(store).outcome() != Outcome.NEW)
-                    || (stored.repartitions().contains(sink.topic()) && stored.hasUnread().test(sink.topic()))) {
+                    || (stored.repartitions().contains(sink.topic())
+                            && stored.hasUnread().test(sink.topic()))) {
                 return "repartition topic " + sink.topic() + " is in use. Give "
                         + (topology.hasChangeValues(sink.topic())
                                 ? "the aggregation a groupBy of its own, with a new name"
                                 : "the join and its store new names, with TableJoined.as and Materialized.as");
             }
-            List<String> twice = keptBehind(step).filter(this::isAggregateOfTable).toList();
+            List<String> twice =
+                    keptBehind(step).filter(this::isAggregateOfTable).toList();
             return twice.isEmpty() ? "" : twice + " would count its rows twice. Give these stores new names too";
         }
 
@@ -145,7 +163,9 @@ record FillCheck(
         private String risk(FillStep step, String store) {
             if (step.kind() == Kind.INPUT && hasDeleted(step.input())) {
                 return "would be filled without the rows that topic " + step.input() + " has deleted"
-                        + (hadInputAsChangelog(store) && keepsFiles(store) ? ", unless the local files of its tasks have them" : "");
+                        + (hadInputAsChangelog(store) && keepsFiles(store)
+                                ? ", unless the local files of its tasks have them"
+                                : "");
             }
             if (hasWindows(step)) {
                 return "would be filled without the windows that have expired";
@@ -159,7 +179,9 @@ record FillCheck(
                             .anyMatch(other -> other.outcome() == Outcome.GIVEN_UP
                                     && entry(other.name()).signature().equals(signature));
             if (step.kind() == Kind.INPUT) {
-                return hasPredecessor ? "would be filled from topic " + step.input() + ", instead of keeping its rows" : "";
+                return hasPredecessor
+                        ? "would be filled from topic " + step.input() + ", instead of keeping its rows"
+                        : "";
             }
             return hasPredecessor || keptBehind(step).findAny().isPresent()
                     ? "would be filled from its table, and later operators may get its results a second time"
@@ -168,16 +190,19 @@ record FillCheck(
 
         /** Outputs are not recorded, so only a topic that has never had a record is known to lack the rows. */
         private boolean isNewOutput(FillStep step) {
-            if (added.isEmpty() || hasWindows(step) || step.table().keyStores().stream().noneMatch(this::isFilled)) {
+            if (added.isEmpty()
+                    || hasWindows(step)
+                    || step.table().keyStores().stream().noneMatch(this::isFilled)) {
                 return false;
             }
-            return behind(step).allMatch(node -> node instanceof SinkNode sink
-                    ? sink.topicExtractor() == null
-                            && !topology.isRepartition(sink.topic())
-                            && partitions(sink.topic()).allMatch(each -> logClient.endOffset(each) == 0)
-                    : node instanceof ProcessorNode processor
-                            && !processor.mayWrite(processor.stores())
-                            && !step.part().childrenOf(node.name()).isEmpty());
+            return behind(step)
+                    .allMatch(node -> node instanceof SinkNode sink
+                            ? sink.topicExtractor() == null
+                                    && !topology.isRepartition(sink.topic())
+                                    && partitions(sink.topic()).allMatch(each -> logClient.endOffset(each) == 0)
+                            : node instanceof ProcessorNode processor
+                                    && !processor.mayWrite(processor.stores())
+                                    && !step.part().childrenOf(node.name()).isEmpty());
         }
 
         private Stream<String> keptBehind(FillStep step) {
@@ -225,11 +250,17 @@ record FillCheck(
         }
 
         private StateChange change(String store) {
-            return compared.stream().filter(each -> each.name().equals(store)).findFirst().orElseThrow();
+            return compared.stream()
+                    .filter(each -> each.name().equals(store))
+                    .findFirst()
+                    .orElseThrow();
         }
 
         private DeclaredState.Store declared(String store) {
-            return comparison.declared().stores().stream().filter(each -> each.name().equals(store)).findFirst().orElseThrow();
+            return comparison.declared().stores().stream()
+                    .filter(each -> each.name().equals(store))
+                    .findFirst()
+                    .orElseThrow();
         }
 
         private StoreDefinition before(String store) {
@@ -253,7 +284,8 @@ record FillCheck(
         Upstream upstream = new Upstream(topology);
         return topology.subTopologies().stream()
                 .flatMap(part -> part.nodes().stream())
-                .filter(node -> upstream.of(List.of(node)).anyMatch(each -> each.name().equals(step.last().name())));
+                .filter(node -> upstream.of(List.of(node))
+                        .anyMatch(each -> each.name().equals(step.last().name())));
     }
 
     private StoreShape shape(String store) {
@@ -261,7 +293,8 @@ record FillCheck(
     }
 
     private boolean hasWindows(FillStep step) {
-        return step.table().keyStores().stream().anyMatch(store -> !topology.storeSerdes(store).windows().isEmpty());
+        return step.table().keyStores().stream()
+                .anyMatch(store -> !topology.storeSerdes(store).windows().isEmpty());
     }
 
     /** Compaction can advance the log start offset too, but keeps all rows. */
@@ -271,6 +304,7 @@ record FillCheck(
     }
 
     private Stream<TopicPartition> partitions(String topic) {
-        return IntStream.range(0, logClient.partitionCount(topic)).mapToObj(number -> new TopicPartition(topic, number));
+        return IntStream.range(0, logClient.partitionCount(topic))
+                .mapToObj(number -> new TopicPartition(topic, number));
     }
 }

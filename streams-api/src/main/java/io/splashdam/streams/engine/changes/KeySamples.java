@@ -47,8 +47,12 @@ final class KeySamples {
             return false;
         }
         Set<Integer> hashes = new HashSet<>();
-        readEnds(changelog, 0, (timestampMs, key, keyAt, keyLength, value, valueAt, valueLength) ->
-                hashes.add(ByteBuffer.wrap(key, keyAt, Math.max(0, keyLength - suffixBytes(stored))).hashCode()));
+        readEnds(
+                changelog,
+                0,
+                (timestampMs, key, keyAt, keyLength, value, valueAt, valueLength) ->
+                        hashes.add(ByteBuffer.wrap(key, keyAt, Math.max(0, keyLength - suffixBytes(stored)))
+                                .hashCode()));
         return hashes.size() >= CONCLUSIVE_KEYS;
     }
 
@@ -73,7 +77,9 @@ final class KeySamples {
                         ? input.substring(Placement.PATTERN.length())
                         : Pattern.quote(input));
         Set<Keys> found = EnumSet.noneOf(Keys.class);
-        topics.stream().filter(names.asMatchPredicate()).forEach(topic -> found.addAll(sample(topic, 0, () -> logClient.partitionCount(topic))));
+        topics.stream()
+                .filter(names.asMatchPredicate())
+                .forEach(topic -> found.addAll(sample(topic, 0, () -> logClient.partitionCount(topic))));
         return combined(found);
     }
 

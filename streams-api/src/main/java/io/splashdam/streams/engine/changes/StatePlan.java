@@ -27,7 +27,11 @@ public record StatePlan(
 
     /** @param accepted the entries of {@code state.changes.accept} */
     static StatePlan of(
-            String applicationId, Comparison comparison, FillCheck fills, Optional<StateChange> exchange, List<String> accepted) {
+            String applicationId,
+            Comparison comparison,
+            FillCheck fills,
+            Optional<StateChange> exchange,
+            List<String> accepted) {
         List<StateChange> changes = changes(comparison, fills, exchange);
         List<StateChange> conflicts = conflicts(changes, accepted);
         return new StatePlan(
@@ -38,14 +42,16 @@ public record StatePlan(
     }
 
     private static List<StateChange> changes(Comparison comparison, FillCheck fills, Optional<StateChange> exchange) {
-        return Stream.concat(fills.plan(comparison).changes().stream(), exchange.stream()).toList();
+        return Stream.concat(fills.plan(comparison).changes().stream(), exchange.stream())
+                .toList();
     }
 
     private static List<StateChange> conflicts(List<StateChange> changes, List<String> accepted) {
         return changes.stream().filter(change -> change.isConflict(accepted)).toList();
     }
 
-    private static List<String> remedies(Comparison comparison, FillCheck fills, Optional<StateChange> exchange, List<String> accepted) {
+    private static List<String> remedies(
+            Comparison comparison, FillCheck fills, Optional<StateChange> exchange, List<String> accepted) {
         List<String> remedies = new ArrayList<>();
         StateNames proposed = Pairing.propose(comparison.declared(), comparison.stored(), comparison.names());
         if (!proposed.equals(comparison.names())) {
@@ -94,13 +100,15 @@ public record StatePlan(
     private static Set<String> effects(Comparison comparison, List<StateChange> conflicts) {
         Set<String> effects = new LinkedHashSet<>();
         for (StateChange change : conflicts) {
-            StoreDefinition before = comparison.stored().definition(comparison.names().storedName(change.name()));
+            StoreDefinition before =
+                    comparison.stored().definition(comparison.names().storedName(change.name()));
             if (before.isKnown() && comparison.declared().stores().size() > 1) {
                 effects.add("If a store loses its data, give new names to the tables that are derived from it too,"
                         + " because they would keep its old rows.");
             }
             comparison.declared().stores().stream()
-                    .filter(store -> store.name().equals(change.name()) && change.confirmation().contains("@"))
+                    .filter(store -> store.name().equals(change.name())
+                            && change.confirmation().contains("@"))
                     .flatMap(store -> store.definition().effectsSince(before))
                     .forEach(effects::add);
         }

@@ -77,7 +77,8 @@ final class StateReader {
                 (store, before, now) -> {
                     String changelog = EngineConfig.changelogTopic(applicationId, store);
                     StoreDefinition stored = definitions.getOrDefault(store, StoreDefinition.UNKNOWN);
-                    return samples.placement(changelog, stored, () -> tasks.applyAsInt(store)).movesKeys(before, now)
+                    return samples.placement(changelog, stored, () -> tasks.applyAsInt(store))
+                                    .movesKeys(before, now)
                             && logClient.partitionCount(changelog) != 1
                             && tasks.applyAsInt(store) != 1;
                 });

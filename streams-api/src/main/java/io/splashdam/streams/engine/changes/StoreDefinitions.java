@@ -1,15 +1,9 @@
 package io.splashdam.streams.engine.changes;
 
-import io.splashdam.streams.engine.plan.EngineConfig;
-import io.splashdam.streams.engine.log.KnownPartitions;
 import io.splashdam.streams.engine.log.CompactedTopic;
+import io.splashdam.streams.engine.log.KnownPartitions;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.log.OutputTransaction;
-import io.splashdam.streams.engine.operator.Row;
-import io.splashdam.streams.engine.plan.ProcessingGuarantee;
-import io.splashdam.streams.engine.task.Outputs;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
+import io.splashdam.streams.engine.plan.EngineConfig;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -43,11 +37,11 @@ public final class StoreDefinitions {
         CompactedTopic.read(logClient, topic(applicationId))
                 .forEach((store, text) -> definitions.put(store, StoreDefinition.parse(text)));
         definitions.keySet().removeIf(key -> key.startsWith(KnownPartitions.PREFIX));
-return definitions;
+        return definitions;
     }
 
     /** Writes some definitions. An empty one is deleted. */
     static void write(LogClient logClient, String applicationId, Map<String, StoreDefinition> changed, long nowMs) {
         CompactedTopic.write(logClient, applicationId, topic(applicationId), changed, nowMs);
-}
+    }
 }

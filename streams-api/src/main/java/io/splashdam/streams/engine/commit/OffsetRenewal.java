@@ -10,30 +10,31 @@ import java.util.Map;
  * often enough that no offset expires (ADR 129). Owned by the reader's thread.
  */
 public final class OffsetRenewal {
-private final long intervalMs;
-private boolean hasNewPartitions;
-private long renewedMs;
+    private final long intervalMs;
+    private boolean hasNewPartitions;
+    private long renewedMs;
 
-/** @param intervalMs {@link Long#MAX_VALUE} if the offsets do not expire */
-public OffsetRenewal(long intervalMs) {
-this.intervalMs = intervalMs;
-}
+    /** @param intervalMs {@link Long#MAX_VALUE} if the offsets do not expire */
+    public OffsetRenewal(long intervalMs) {
+        this.intervalMs = intervalMs;
+    }
 
-public void onPartitionsAdded() {
-hasNewPartitions = true;
-}
+    public void onPartitionsAdded() {
+        hasNewPartitions = true;
+    }
 
-public boolean isDue(long nowMs) {
-return hasNewPartitions || Math.abs(nowMs - renewedMs) >= intervalMs;
-}
+    public boolean isDue(long nowMs) {
+        return hasNewPartitions || Math.abs(nowMs - renewedMs) >= intervalMs;
+    }
 
-/** Returns the offsets to commit now. Deleted topics are left out, because their offsets would fail the commit. */
-public Map<TopicPartition, Long> renew(Map<TopicPartition, Long> positions, LogClient logClient, long nowMs) {
-hasNewPartitions = false;
-renewedMs = nowMs;
-Map<String, Integer> counts = new HashMap<>();
-Map<TopicPartition, Long> existing = new HashMap<>(positions);
-existing.keySet().removeIf(each -> each.partition() >= counts.computeIfAbsent(each.topic(), logClient::partitionCount));
-return existing;
-}
+    /** Returns the offsets to commit now. Deleted topics are left out, because their offsets would fail the commit. */
+    public Map<TopicPartition, Long> renew(Map<TopicPartition, Long> positions, LogClient logClient, long nowMs) {
+        hasNewPartitions = false;
+        renewedMs = nowMs;
+        Map<String, Integer> counts = new HashMap<>();
+        Map<TopicPartition, Long> existing = new HashMap<>(positions);
+        existing.keySet()
+                .removeIf(each -> each.partition() >= counts.computeIfAbsent(each.topic(), logClient::partitionCount));
+        return existing;
+    }
 }

@@ -16,8 +16,8 @@ public final class RepartitionPurge {
     private final long intervalMs;
     private final Set<String> topics = new HashSet<>();
     private final Map<TopicPartition, Long> read = new HashMap<>();
-    
-private long lastMs = Long.MIN_VALUE;
+
+    private long lastMs = Long.MIN_VALUE;
 
     public RepartitionPurge(ProcessorTopology topology, EngineConfig config, LogClient logClient) {
         this.logClient = logClient;
@@ -29,15 +29,18 @@ private long lastMs = Long.MIN_VALUE;
     }
 
     /** Deletes what earlier runs have processed, because each run may be shorter than the purge interval. */
-public void started(Map<TopicPartition, Long> committed) {
-Map<TopicPartition, Long> processed = new HashMap<>(committed);
-processed.entrySet().removeIf(each -> each.getValue() == 0 || !topics.contains(each.getKey().topic()));
-if (!processed.isEmpty()) {
-logClient.deleteBefore(processed);
-}
-}
+    public void started(Map<TopicPartition, Long> committed) {
+        Map<TopicPartition, Long> processed = new HashMap<>(committed);
+        processed
+                .entrySet()
+                .removeIf(each ->
+                        each.getValue() == 0 || !topics.contains(each.getKey().topic()));
+        if (!processed.isEmpty()) {
+            logClient.deleteBefore(processed);
+        }
+    }
 
-/**
+    /**
      * Notes that all records before these offsets have been processed and committed. Requests their deletion if the
      * purge interval has passed.
      */

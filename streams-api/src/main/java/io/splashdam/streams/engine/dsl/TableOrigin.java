@@ -69,7 +69,8 @@ interface TableOrigin extends TableScan.Table {
 
             @Override
             public List<String> keyStores() {
-                // A deleted row is only in the buffer until its deletion is forwarded. Windows are read from their store.
+                // A deleted row is only in the buffer until its deletion is forwarded. Windows are read from their
+                // store.
                 return above.windows() != null ? above.keyStores() : both(above.keyStores(), List.of(store));
             }
 

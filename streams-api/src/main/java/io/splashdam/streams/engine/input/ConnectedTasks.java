@@ -84,8 +84,7 @@ public final class ConnectedTasks {
                 .sorted(Comparator.comparing(queue -> !joining.contains(queue.task())))
                 .toList();
         this.tasks = tasks.keySet();
-        this.postponed =
-                this.tasks.stream().map(Task::postponedSteps).findAny().orElseGet(PostponedSteps::new);
+        this.postponed = this.tasks.stream().map(Task::postponedSteps).findAny().orElseGet(PostponedSteps::new);
         this.isWaiting = isWaiting;
     }
 

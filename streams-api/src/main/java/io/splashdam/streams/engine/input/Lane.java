@@ -253,7 +253,8 @@ final class Lane implements Merge.Input {
         long logTimestampMs = part.batch().records().timestampMs(index);
         nextTimestampMs = sharesInput ? logTimestampMs : part.read(index);
         boolean confirmsLast = isTentative
-                && Outliers.isConfirmed(position.timeMs(), nextTimestampMs, queue.context().nowMs());
+                && Outliers.isConfirmed(
+                        position.timeMs(), nextTimestampMs, queue.context().nowMs());
         long previousMs = confirmsLast ? position.timeMs() : logicalTimeMs;
         if (needsStamps && !part.readStamp(index, stamp)) {
             throw new IllegalStateException("Expected a position at offset "
@@ -317,7 +318,8 @@ final class Lane implements Merge.Input {
         Stamp later = new Stamp(new Position());
         int left = count;
         for (int i = from; i < part.to() && left > 0; i++) {
-            long timeMs = sharesInput && part.readStamp(i, later) ? later.position().timeMs() : part.read(i);
+            long timeMs =
+                    sharesInput && part.readStamp(i, later) ? later.position().timeMs() : part.read(i);
             if (timeMs >= 0 && isAheadOf(timeMs)) {
                 position.setTime(Math.max(logicalTimeMs, timeMs));
             }

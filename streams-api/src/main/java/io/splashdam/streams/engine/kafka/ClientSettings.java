@@ -244,7 +244,9 @@ record ClientSettings(
     IsolationLevel isolation(ConsumerRole role, ProcessingGuarantee guarantee) {
         Object chosen = given("consumer.", role.prefix).get(ConsumerConfig.ISOLATION_LEVEL_CONFIG);
         boolean isCommittedOnly = guarantee == ProcessingGuarantee.EXACTLY_ONCE
-                || (chosen == null ? !Profile.isKafkaStreams() : chosen.toString().equalsIgnoreCase("read_committed"));
+                || (chosen == null
+                        ? !Profile.isKafkaStreams()
+                        : chosen.toString().equalsIgnoreCase("read_committed"));
         return isCommittedOnly ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED;
     }
 

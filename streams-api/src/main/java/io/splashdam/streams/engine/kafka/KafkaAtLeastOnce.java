@@ -77,11 +77,11 @@ final class KafkaAtLeastOnce implements OutputTransaction, SentRecords.Sender {
     }
 
     @Override
-public long offsetRenewalMs() {
-return KafkaOffsets.RENEWAL_MS;
-}
+    public long offsetRenewalMs() {
+        return KafkaOffsets.RENEWAL_MS;
+    }
 
-@Override
+    @Override
     public void offsetMetadata(Map<TopicPartition, String> ofOffsets) {
         metadata.putAll(ofOffsets);
     }

@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.kafka;
 
-import org.apache.kafka.common.protocol.Errors;
 import io.splashdam.streams.engine.log.CommitFailure;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import org.apache.kafka.clients.consumer.CommitFailedException;
@@ -17,6 +16,7 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TransactionAbortableException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.apache.kafka.common.errors.UnknownProducerIdException;
+import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /** Converts exceptions of the official clients into those of the runtime. */
@@ -74,11 +74,12 @@ final class KafkaFailure {
     }
 
     /** A transactional id expires after a quiet week. In the response to offsets, the producer passes on only the error's text. */
-private static boolean isExpiredId(Throwable cause) {
-return cause instanceof InvalidPidMappingException || text(cause).endsWith(Errors.INVALID_PRODUCER_ID_MAPPING.message());
-}
+    private static boolean isExpiredId(Throwable cause) {
+        return cause instanceof InvalidPidMappingException
+                || text(cause).endsWith(Errors.INVALID_PRODUCER_ID_MAPPING.message());
+    }
 
-/**
+    /**
      * Returns the exception for a failed write of a group member. A fenced member can join again and process the
      * uncommitted records of the tasks that it still owns.
      */

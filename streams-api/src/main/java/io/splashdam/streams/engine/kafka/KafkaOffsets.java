@@ -8,9 +8,9 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 /** Converts partitions and offsets to the classes of Kafka's clients and back. */
 final class KafkaOffsets {
     /** A third of the lowest possible {@code offsets.retention.minutes}, which a client may not be allowed to read. */
-static final long RENEWAL_MS = 20_000;
+    static final long RENEWAL_MS = 20_000;
 
-private KafkaOffsets() {}
+    private KafkaOffsets() {}
 
     static org.apache.kafka.common.TopicPartition toKafka(TopicPartition partition) {
         return new org.apache.kafka.common.TopicPartition(partition.topic(), partition.partition());

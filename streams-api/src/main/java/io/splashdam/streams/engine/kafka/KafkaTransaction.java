@@ -241,11 +241,11 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
     }
 
     @Override
-public long offsetRenewalMs() {
-return KafkaOffsets.RENEWAL_MS;
-}
+    public long offsetRenewalMs() {
+        return KafkaOffsets.RENEWAL_MS;
+    }
 
-@Override
+    @Override
     public void offsetMetadata(Map<TopicPartition, String> ofOffsets) {
         metadata.putAll(ofOffsets);
     }

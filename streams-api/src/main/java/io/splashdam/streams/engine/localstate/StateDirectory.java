@@ -1,8 +1,5 @@
 package io.splashdam.streams.engine.localstate;
 
-import java.util.stream.Collectors;
-import java.util.function.Predicate;
-import java.util.List;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.failure.FormatVersion;
 import io.splashdam.streams.engine.plan.StartFailure;
@@ -19,11 +16,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,7 +41,7 @@ public final class StateDirectory implements AutoCloseable {
 
     private final Set<TaskId> locked = new HashSet<>();
     private final Map<TaskId, Long> unusedSinceMs = new HashMap<>();
-private final Path directory;
+    private final Path directory;
     private final FileChannel channel;
     private final FileLock lock;
 
@@ -166,7 +166,7 @@ private final Path directory;
     /** Locks a task for one thread of this process. Returns false while another thread has it. */
     public synchronized boolean tryLock(TaskId task) {
         unusedSinceMs.remove(task);
-return locked.add(task);
+        return locked.add(task);
     }
 
     /** Releases the lock of a task. */
@@ -264,43 +264,49 @@ return locked.add(task);
     }
 
     /**
- * Deletes the stores of tasks that no thread has locked for a time. That time begins with the first call that finds a
- * task unlocked.
- *
- * @param isKept selects the tasks that use their stores without a lock
- */
-void deleteUnused(Predicate<TaskId> isKept, long delayMs, long nowMs) throws IOException {
-List<Path> files;
-try (Stream<Path> listed = Files.list(directory)) {
-files = listed.toList();
-}
-Map<TaskId, List<Path>> byTask = files.stream()
-.filter(file -> TASK.matcher(taskName(file)).matches())
-.collect(Collectors.groupingBy(file -> TaskId.parse(taskName(file))));
-for (Map.Entry<TaskId, List<Path>> each : byTask.entrySet()) {
-if (!isKept.test(each.getKey())) {
-deleteIfUnused(each.getKey(), each.getValue(), delayMs, nowMs);
-}
-}
-}
+     * Deletes the stores of tasks that no thread has locked for a time. That time begins with the first call that finds a
+     * task unlocked.
+     *
+     * @param isKept selects the tasks that use their stores without a lock
+     */
+    void deleteUnused(Predicate<TaskId> isKept, long delayMs, long nowMs) throws IOException {
+        List<Path> files;
+        try (Stream<Path> listed = Files.list(directory)) {
+            files = listed.toList();
+        }
+        Map<TaskId, List<Path>> byTask = files.stream()
+                .filter(file -> TASK.matcher(taskName(file)).matches())
+                .collect(Collectors.groupingBy(file -> TaskId.parse(taskName(file))));
+        for (Map.Entry<TaskId, List<Path>> each : byTask.entrySet()) {
+            if (!isKept.test(each.getKey())) {
+                deleteIfUnused(each.getKey(), each.getValue(), delayMs, nowMs);
+            }
+        }
+    }
 
-private static String taskName(Path file) {
-return file.getFileName().toString().replaceFirst("\\..*", "");
-}
+    private static String taskName(Path file) {
+        return file.getFileName().toString().replaceFirst("\\..*", "");
+    }
 
-/** Holds the monitor, so that the task is not opened and the directory is not closed meanwhile. */
-private synchronized void deleteIfUnused(TaskId task, List<Path> files, long delayMs, long nowMs) throws IOException {
-if (!lock.isValid() || locked.contains(task) || nowMs - unusedSinceMs.computeIfAbsent(task, any -> nowMs) < delayMs) {
-return;
-}
-for (Path file : files) {
-// A crash must not leave a part of a store under its name.
-FileTrees.delete(Files.move(file, directory.resolve(task + ".deleted-" + UUID.randomUUID())));
-}
-log.info("Deleted the stores of task {} from {}, because it no longer runs here (state.cleanup.delay.ms)", task, directory);
-}
+    /** Holds the monitor, so that the task is not opened and the directory is not closed meanwhile. */
+    private synchronized void deleteIfUnused(TaskId task, List<Path> files, long delayMs, long nowMs)
+            throws IOException {
+        if (!lock.isValid()
+                || locked.contains(task)
+                || nowMs - unusedSinceMs.computeIfAbsent(task, any -> nowMs) < delayMs) {
+            return;
+        }
+        for (Path file : files) {
+            // A crash must not leave a part of a store under its name.
+            FileTrees.delete(Files.move(file, directory.resolve(task + ".deleted-" + UUID.randomUUID())));
+        }
+        log.info(
+                "Deleted the stores of task {} from {}, because it no longer runs here (state.cleanup.delay.ms)",
+                task,
+                directory);
+    }
 
-/** Deletes all stores. They are restored from their changelogs at the next start. No task may be open. */
+    /** Deletes all stores. They are restored from their changelogs at the next start. No task may be open. */
     public void clean() {
         try (Stream<Path> tasks = Files.list(directory)) {
             for (Path task : tasks.filter(Files::isDirectory).toList()) {

@@ -1,13 +1,12 @@
 package io.splashdam.streams.engine.localstate;
 
 import io.splashdam.broker.failure.FailureText;
-import io.splashdam.streams.processor.TaskId;
-import java.util.function.Predicate;
-import java.io.UncheckedIOException;
-import java.io.IOException;
 import io.splashdam.state.StateException;
 import io.splashdam.streams.engine.runtime.GlobalStores;
 import io.splashdam.streams.engine.runtime.StreamThread;
+import io.splashdam.streams.processor.TaskId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 public final class StoreFlushes implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(StoreFlushes.class);
     private static final long CHECK_INTERVAL_MS = 1000;
-private static final long MIN_CLEANUP_INTERVAL_MS = 100;
+    private static final long MIN_CLEANUP_INTERVAL_MS = 100;
 
     private final String applicationId;
     private final InstantSource clock = InstantSource.system();
@@ -62,19 +62,19 @@ private static final long MIN_CLEANUP_INTERVAL_MS = 100;
     }
 
     /** Schedules {@link StateDirectory#deleteUnused}. */
-public void alsoDeleteUnused(StateDirectory directory, Predicate<TaskId> isKept, long delayMs) {
-Runnable delete = () -> {
-try {
-directory.deleteUnused(isKept, delayMs, clock.millis());
-} catch (IOException | UncheckedIOException e) {
-log.warn("Unused stores of {} could not be deleted: {}", applicationId, FailureText.of(e));
-}
-};
-long checkMs = Math.max(MIN_CLEANUP_INTERVAL_MS, delayMs / 10);
-timer.scheduleWithFixedDelay(delete, checkMs, checkMs, TimeUnit.MILLISECONDS);
-}
+    public void alsoDeleteUnused(StateDirectory directory, Predicate<TaskId> isKept, long delayMs) {
+        Runnable delete = () -> {
+            try {
+                directory.deleteUnused(isKept, delayMs, clock.millis());
+            } catch (IOException | UncheckedIOException e) {
+                log.warn("Unused stores of {} could not be deleted: {}", applicationId, FailureText.of(e));
+            }
+        };
+        long checkMs = Math.max(MIN_CLEANUP_INTERVAL_MS, delayMs / 10);
+        timer.scheduleWithFixedDelay(delete, checkMs, checkMs, TimeUnit.MILLISECONDS);
+    }
 
-private void flushWhatIsDue() {
+    private void flushWhatIsDue() {
         schedules.keySet().retainAll(threads);
         for (StreamThread thread : threads) {
             FlushSchedule schedule =

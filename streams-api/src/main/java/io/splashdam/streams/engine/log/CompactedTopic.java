@@ -1,14 +1,14 @@
 package io.splashdam.streams.engine.log;
 
-import io.splashdam.streams.engine.plan.ProcessingGuarantee;
-import io.splashdam.streams.engine.task.Outputs;
-import io.splashdam.streams.engine.operator.Row;
-import java.util.List;
 import io.splashdam.broker.failure.FormatVersion;
 import io.splashdam.state.changelog.ChangelogReader;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.task.Outputs;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Reads and writes a small compacted topic with one partition, whose keys and values are text. */
@@ -27,23 +27,25 @@ public final class CompactedTopic {
     }
 
     /** Writes some values, and creates the topic if necessary. An empty value deletes its key. */
-public static void write(LogClient logClient, String applicationId, String topic, Map<String, ?> values, long nowMs) {
-logClient.createTopicIfAbsent(topic, 1, Map.of("cleanup.policy", "compact"));
-// A transaction would fence other instances that start at the same time. They write the same records.
-try (OutputTransaction writer = logClient.transaction(applicationId, "definitions", ProcessingGuarantee.AT_LEAST_ONCE)) {
-Outputs.TopicOutput output = writer.topic(topic);
-Row row = Row.reusable();
-values.forEach((key, value) -> {
-String text = value.toString();
-row.key().wrapBytes(key.getBytes(StandardCharsets.UTF_8));
-row.value().wrapBytes(text.isEmpty() ? null : text.getBytes(StandardCharsets.UTF_8));
-output.append(0, row.reuse(nowMs, List.of(), null));
-});
-writer.commit();
-}
-}
+    public static void write(
+            LogClient logClient, String applicationId, String topic, Map<String, ?> values, long nowMs) {
+        logClient.createTopicIfAbsent(topic, 1, Map.of("cleanup.policy", "compact"));
+        // A transaction would fence other instances that start at the same time. They write the same records.
+        try (OutputTransaction writer =
+                logClient.transaction(applicationId, "definitions", ProcessingGuarantee.AT_LEAST_ONCE)) {
+            Outputs.TopicOutput output = writer.topic(topic);
+            Row row = Row.reusable();
+            values.forEach((key, value) -> {
+                String text = value.toString();
+                row.key().wrapBytes(key.getBytes(StandardCharsets.UTF_8));
+                row.value().wrapBytes(text.isEmpty() ? null : text.getBytes(StandardCharsets.UTF_8));
+                output.append(0, row.reuse(nowMs, List.of(), null));
+            });
+            writer.commit();
+        }
+    }
 
-/** Returns the last committed value of each key in a partition of any topic. */
+    /** Returns the last committed value of each key in a partition of any topic. */
     public static Map<String, String> read(LogClient logClient, String topic, int partition) {
         Map<String, String> values = new LinkedHashMap<>();
         try (ChangelogReader reader = logClient.changelog(topic, partition)) {

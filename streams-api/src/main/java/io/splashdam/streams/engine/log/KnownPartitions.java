@@ -21,85 +21,95 @@ import org.slf4j.LoggerFactory;
  * <p>Owned by one thread.
  */
 public final class KnownPartitions {
-/** Begins the keys of the records. */
-public static final String PREFIX = "@offset ";
+    /** Begins the keys of the records. */
+    public static final String PREFIX = "@offset ";
 
-private static final Logger log = LoggerFactory.getLogger(KnownPartitions.class);
+    private static final Logger log = LoggerFactory.getLogger(KnownPartitions.class);
 
-private final LogClient logClient;
-private final String group;
-private final String topic;
-private final Set<TopicPartition> seen = new HashSet<>();
-private @Nullable Map<String, String> recorded;
-private boolean hasWarned;
+    private final LogClient logClient;
+    private final String group;
+    private final String topic;
+    private final Set<TopicPartition> seen = new HashSet<>();
+    private @Nullable Map<String, String> recorded;
+    private boolean hasWarned;
 
-/** @param topic the compacted topic, which need not exist */
-public KnownPartitions(LogClient logClient, String group, String topic) {
-this.logClient = logClient;
-this.group = group;
-this.topic = topic;
-}
+    /** @param topic the compacted topic, which need not exist */
+    public KnownPartitions(LogClient logClient, String group, String topic) {
+        this.logClient = logClient;
+        this.group = group;
+        this.topic = topic;
+    }
 
-/**
- * Checks that a partition without an offset has never had one, or has never had a record.
- *
- * @param toStartOver tells the user how to process everything again
- * @throws StartFailure if the offset has been lost
- */
-public void expectNew(TopicPartition partition, String toStartOver) {
-String topicId = recorded().get(key(partition));
-if (topicId != null && topicId.equals(logClient.topicId(partition.topic())) && logClient.endOffset(partition) > 0) {
-throw new StartFailure("Group " + group + " has no committed offset for " + partition
-+ ", which it has read before. The offset has expired (offsets.retention.minutes) or has been deleted."
-+ " To continue, set each missing offset to the first unprocessed record with `splashdam groups --reset-offsets --group "
-+ group + " --topic " + partition.topic() + ":" + partition.partition()
-+ " --to-offset N --execute`; an earlier offset repeats records, and a later one skips them. " + toStartOver);
-}
-}
+    /**
+     * Checks that a partition without an offset has never had one, or has never had a record.
+     *
+     * @param toStartOver tells the user how to process everything again
+     * @throws StartFailure if the offset has been lost
+     */
+    public void expectNew(TopicPartition partition, String toStartOver) {
+        String topicId = recorded().get(key(partition));
+        if (topicId != null
+                && topicId.equals(logClient.topicId(partition.topic()))
+                && logClient.endOffset(partition) > 0) {
+            throw new StartFailure("Group " + group + " has no committed offset for " + partition
+                    + ", which it has read before. The offset has expired (offsets.retention.minutes) or has been deleted."
+                    + " To continue, set each missing offset to the first unprocessed record with `splashdam groups --reset-offsets --group "
+                    + group + " --topic " + partition.topic() + ":" + partition.partition()
+                    + " --to-offset N --execute`; an earlier offset repeats records, and a later one skips them. "
+                    + toStartOver);
+        }
+    }
 
-/** Called after offsets have been committed. If the records cannot be written, the next start writes them. */
-public void onCommitted(Set<TopicPartition> partitions, long nowMs) {
-if (!seen.addAll(partitions)) {
-return;
-}
-try {
-Map<String, String> topicIds = new HashMap<>();
-Map<String, String> added = new HashMap<>();
-partitions.forEach(each -> added.put(key(each), topicIds.computeIfAbsent(each.topic(), logClient::topicId)));
-added.entrySet().removeIf(each -> each.getValue().isEmpty() || each.getValue().equals(recorded().get(each.getKey())));
-if (!added.isEmpty()) {
-CompactedTopic.write(logClient, group, topic, added, nowMs);
-recorded().putAll(added);
-}
-} catch (LogAccessFailure | CommitFailure e) {
-warn(e);
-}
-}
+    /** Called after offsets have been committed. If the records cannot be written, the next start writes them. */
+    public void onCommitted(Set<TopicPartition> partitions, long nowMs) {
+        if (!seen.addAll(partitions)) {
+            return;
+        }
+        try {
+            Map<String, String> topicIds = new HashMap<>();
+            Map<String, String> added = new HashMap<>();
+            partitions.forEach(
+                    each -> added.put(key(each), topicIds.computeIfAbsent(each.topic(), logClient::topicId)));
+            added.entrySet()
+                    .removeIf(each -> each.getValue().isEmpty()
+                            || each.getValue().equals(recorded().get(each.getKey())));
+            if (!added.isEmpty()) {
+                CompactedTopic.write(logClient, group, topic, added, nowMs);
+                recorded().putAll(added);
+            }
+        } catch (LogAccessFailure | CommitFailure e) {
+            warn(e);
+        }
+    }
 
-private String key(TopicPartition partition) {
-return PREFIX + group + " " + partition;
-}
+    private String key(TopicPartition partition) {
+        return PREFIX + group + " " + partition;
+    }
 
-/** An application without the permission for the topic must still run. */
-private Map<String, String> recorded() {
-if (recorded == null) {
-try {
-recorded = logClient.topics().contains(topic) ? CompactedTopic.read(logClient, topic) : new HashMap<>();
-} catch (LogAccessFailure e) {
-if (LogAccessFailure.isTimeout(e)) {
-throw e;
-}
-warn(e);
-recorded = new HashMap<>();
-}
-}
-return recorded;
-}
+    /** An application without the permission for the topic must still run. */
+    private Map<String, String> recorded() {
+        if (recorded == null) {
+            try {
+                recorded = logClient.topics().contains(topic) ? CompactedTopic.read(logClient, topic) : new HashMap<>();
+            } catch (LogAccessFailure e) {
+                if (LogAccessFailure.isTimeout(e)) {
+                    throw e;
+                }
+                warn(e);
+                recorded = new HashMap<>();
+            }
+        }
+        return recorded;
+    }
 
-private void warn(RuntimeException cause) {
-if (!hasWarned) {
-log.warn("Group {} cannot use topic {}, so a loss of its offsets may go unnoticed: {}", group, topic, cause.getMessage());
-}
-hasWarned = true;
-}
+    private void warn(RuntimeException cause) {
+        if (!hasWarned) {
+            log.warn(
+                    "Group {} cannot use topic {}, so a loss of its offsets may go unnoticed: {}",
+                    group,
+                    topic,
+                    cause.getMessage());
+        }
+        hasWarned = true;
+    }
 }

@@ -36,11 +36,11 @@ public interface OutputTransaction extends Outputs, AutoCloseable {
     }
 
     /** Returns how often unchanged offsets must be committed again, so that they do not expire. */
-default long offsetRenewalMs() {
-return Long.MAX_VALUE;
-}
+    default long offsetRenewalMs() {
+        return Long.MAX_VALUE;
+    }
 
-/** Returns the size of the collected records in bytes. */
+    /** Returns the size of the collected records in bytes. */
     long bufferedBytes();
 
     /**

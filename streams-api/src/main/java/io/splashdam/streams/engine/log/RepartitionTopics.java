@@ -1,10 +1,10 @@
 package io.splashdam.streams.engine.log;
 
-import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.state.StateException;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.plan.TaskPlan;
+import io.splashdam.streams.engine.topology.Profile;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -28,10 +28,10 @@ public final class RepartitionTopics {
         this.applicationId = applicationId;
         this.logClient = logClient;
         if (!Profile.isKafkaStreams()) {
-// The brokers' log.retention.bytes would delete a backlog.
-this.settings.put("retention.bytes", "-1");
-}
-this.settings.putAll(settings);
+            // The brokers' log.retention.bytes would delete a backlog.
+            this.settings.put("retention.bytes", "-1");
+        }
+        this.settings.putAll(settings);
     }
 
     /**

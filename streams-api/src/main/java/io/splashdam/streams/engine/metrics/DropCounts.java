@@ -1,15 +1,15 @@
 package io.splashdam.streams.engine.metrics;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import java.util.Objects;
-import java.util.HashMap;
 import io.splashdam.streams.DroppedRecords;
 import io.splashdam.streams.DroppedRecords.Cause;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -27,9 +27,9 @@ public final class DropCounts {
     private final Map<String, Lateness> lateness = new ConcurrentHashMap<>();
 
     /** The ends of the ranges that {@link #addDeleted} has counted. */
-private final Map<TopicPartition, Long> deletedTo = new HashMap<>();
+    private final Map<TopicPartition, Long> deletedTo = new HashMap<>();
 
-private static final class Entry {
+    private static final class Entry {
         final DroppedRecords first;
         final LongAdder count = new LongAdder();
         long reportedCount;
@@ -47,18 +47,19 @@ private static final class Entry {
 
     /** Returns the action that counts a record. The example is used only if no task has asked for this action before. */
     public synchronized Runnable counter(String operator, String label, Cause cause, Supplier<String> example) {
-return entry(operator, label, cause, example).count::increment;
-}
+        return entry(operator, label, cause, example).count::increment;
+    }
 
-/** Counts the offsets before {@code to} that a source could not read. After a failed commit, it finds the same range again. */
-public synchronized void addDeleted(String source, String label, TopicPartition partition, long from, long to) {
-if (from < to && !Objects.equals(deletedTo.put(partition, to), to)) {
-String example = "topic " + partition.topic() + ", partition " + partition.partition() + ", offsets " + from + " to " + (to - 1);
-entry(source, label, Cause.DELETED, () -> example).count.add(to - from);
-}
-}
+    /** Counts the offsets before {@code to} that a source could not read. After a failed commit, it finds the same range again. */
+    public synchronized void addDeleted(String source, String label, TopicPartition partition, long from, long to) {
+        if (from < to && !Objects.equals(deletedTo.put(partition, to), to)) {
+            String example = "topic " + partition.topic() + ", partition " + partition.partition() + ", offsets " + from
+                    + " to " + (to - 1);
+            entry(source, label, Cause.DELETED, () -> example).count.add(to - from);
+        }
+    }
 
-private Entry entry(String operator, String label, Cause cause, Supplier<String> example) {
+    private Entry entry(String operator, String label, Cause cause, Supplier<String> example) {
         for (Entry entry : entries) {
             if (entry.first.operator().equals(operator) && entry.first.cause() == cause) {
                 return entry;

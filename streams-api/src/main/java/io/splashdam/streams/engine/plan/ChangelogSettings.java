@@ -22,7 +22,7 @@ public final class ChangelogSettings {
         settings.putAll(store.changelogConfig());
         if (expiresByStreamTime(store, general)) {
             settings.put(RETENTION, "-1");
-settings.putIfAbsent("retention.bytes", "-1");
+            settings.putIfAbsent("retention.bytes", "-1");
         }
         return settings;
     }

@@ -162,8 +162,8 @@ public record EngineConfig(
         return applicationId + "-" + store + "-changelog";
     }
 
-/** Returns the name of the compacted topic that describes the stores and inputs of an application. */
-public static String definitionsTopic(String applicationId) {
-return applicationId + "-store-definitions";
-}
+    /** Returns the name of the compacted topic that describes the stores and inputs of an application. */
+    public static String definitionsTopic(String applicationId) {
+        return applicationId + "-store-definitions";
+    }
 }

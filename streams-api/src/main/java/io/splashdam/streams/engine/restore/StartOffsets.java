@@ -1,10 +1,9 @@
 package io.splashdam.streams.engine.restore;
 
-import io.splashdam.state.StateException;
-import io.splashdam.streams.engine.topology.Profile;
-import io.splashdam.streams.engine.log.KnownPartitions;
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.state.StateException;
 import io.splashdam.state.store.StateStores;
+import io.splashdam.streams.engine.log.KnownPartitions;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutOfRangePolicy;
 import io.splashdam.streams.engine.log.TopicStamps;
@@ -15,6 +14,7 @@ import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.Collection;
 import java.util.HashMap;
@@ -39,20 +39,21 @@ public final class StartOffsets {
     private final Set<TopicPartition> addedPartitions;
     private final EngineConfig config;
     private final LogClient logClient;
-private final KnownPartitions known;
+    private final KnownPartitions known;
 
     public StartOffsets(ProcessorTopology topology, TaskPlan plan, EngineConfig config, LogClient logClient) {
         this.addedPartitions = plan.addedPartitions();
         this.topology = topology;
         this.config = config;
         this.logClient = logClient;
-this.known = new KnownPartitions(logClient, config.applicationId(), EngineConfig.definitionsTopic(config.applicationId()));
-}
+        this.known = new KnownPartitions(
+                logClient, config.applicationId(), EngineConfig.definitionsTopic(config.applicationId()));
+    }
 
-/** Returns the partitions that must have offsets. */
-public KnownPartitions known() {
-return known;
-}
+    /** Returns the partitions that must have offsets. */
+    public KnownPartitions known() {
+        return known;
+    }
 
     public Map<TopicPartition, Long> of(
             Collection<TopicPartition> partitions, Map<TopicPartition, Long> committed, long nowMs) {
@@ -62,9 +63,9 @@ return known;
         Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
         for (TopicPartition partition : partitions) {
             if (!own.containsKey(partition) && !Profile.isKafkaStreams()) {
-known.expectNew(partition, "Or use " + StateException.RESET);
-}
-offsets.put(partition, of(partition, valid.get(partition), nowMs));
+                known.expectNew(partition, "Or use " + StateException.RESET);
+            }
+            offsets.put(partition, of(partition, valid.get(partition), nowMs));
         }
         return offsets;
     }
@@ -98,8 +99,8 @@ offsets.put(partition, of(partition, valid.get(partition), nowMs));
             public long continueAt(TopicPartition partition, long position, OptionalLong truncatedAt) {
                 expectReset(partition, "is at offset " + position + " of " + partition + ", which is out of range");
                 long next = truncatedAt.orElseGet(() -> resetOffset(partition, nowMs.getAsLong()));
-countDeleted(partition, position, next);
-return next;
+                countDeleted(partition, position, next);
+                return next;
             }
 
             @Override
@@ -111,13 +112,19 @@ return next;
     }
 
     private void countDeleted(TopicPartition partition, long from, long to) {
-topology.subTopologies().stream().flatMap(part -> part.sources().stream())
-.filter(source -> source.topics().stream().anyMatch(topic -> config.exchange().topic(topology, config.applicationId(), topic).equals(partition.topic())))
-.findFirst()
-.ifPresent(source -> config.metrics().drops().addDeleted(source.name(), topology.nodeLabel(source.name()), partition, from, to));
-}
+        topology.subTopologies().stream()
+                .flatMap(part -> part.sources().stream())
+                .filter(source -> source.topics().stream()
+                        .anyMatch(topic -> config.exchange()
+                                .topic(topology, config.applicationId(), topic)
+                                .equals(partition.topic())))
+                .findFirst()
+                .ifPresent(source -> config.metrics()
+                        .drops()
+                        .addDeleted(source.name(), topology.nodeLabel(source.name()), partition, from, to));
+    }
 
-private void expectReset(TopicPartition partition, String problem) {
+    private void expectReset(TopicPartition partition, String problem) {
         if (reset(partition.topic()).kind() == OffsetReset.Kind.NONE) {
             throw new StartFailure("Group " + config.applicationId() + " " + problem
                     + ", and auto.offset.reset=none does not allow choosing an offset; set its offsets with"

@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.restore;
 
-import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.cache.CacheSize;
@@ -19,6 +18,7 @@ import io.splashdam.streams.engine.stores.own.StoreEnvironment;
 import io.splashdam.streams.engine.stores.own.TaskBackends;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.topology.CallStore;
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.processor.TaskId;
 import java.util.List;
@@ -47,9 +47,9 @@ public final class TaskStores {
     private static final long DELETE_RETENTION_MS = 86_400_000;
 
     /** Apache Kafka compacts only full segments, which have 1 GiB by default (ADR 130). */
-private static final int SEGMENT_BYTES = 64 << 20;
+    private static final int SEGMENT_BYTES = 64 << 20;
 
-private final TaskPlan taskPlan;
+    private final TaskPlan taskPlan;
     private final EngineConfig config;
     private final LogClient logClient;
     private final StoreOpener opener;
@@ -75,9 +75,9 @@ private final TaskPlan taskPlan;
             // The restoration depends on this value, so the default of the log is not used.
             topicConfig.putIfAbsent("delete.retention.ms", Long.toString(DELETE_RETENTION_MS));
             if (logClient.host() == null && !Profile.isKafkaStreams()) {
-topicConfig.putIfAbsent("segment.bytes", Integer.toString(SEGMENT_BYTES));
-}
-logClient.createTopicIfAbsent(topic, tasks, topicConfig);
+                topicConfig.putIfAbsent("segment.bytes", Integer.toString(SEGMENT_BYTES));
+            }
+            logClient.createTopicIfAbsent(topic, tasks, topicConfig);
             int present = logClient.partitionCount(topic);
             // The store of calls has no keys, and another sub-topology may have had its name.
             boolean isOfCalls = CallStore.hasName(store.name());

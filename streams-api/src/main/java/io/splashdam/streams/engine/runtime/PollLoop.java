@@ -113,7 +113,10 @@ final class PollLoop {
 
     /** While the group is rebalancing, commits have to wait, so the thread stops at its limits. */
     private boolean mayProcess() {
-        return !isPaused && !isAwaitingCalls && !engine.isFilling() && (tasks.canCommit() || committer.pressure() == Pressure.NONE);
+        return !isPaused
+                && !isAwaitingCalls
+                && !engine.isFilling()
+                && (tasks.canCommit() || committer.pressure() == Pressure.NONE);
     }
 
     private boolean mayFill() {

@@ -43,7 +43,8 @@ final class StoreFiller implements AutoCloseable {
     /** Null if it has not been read since the tasks have changed. */
     private @Nullable Map<String, String> progress;
 
-    StoreFiller(Fills fills, LogClient logClient, TaskRegistry registry, TaskExecutor executor, TaskCommitter committer) {
+    StoreFiller(
+            Fills fills, LogClient logClient, TaskRegistry registry, TaskExecutor executor, TaskCommitter committer) {
         this.fills = fills;
         this.logClient = logClient;
         this.registry = registry;
@@ -166,10 +167,12 @@ final class StoreFiller implements AutoCloseable {
         }
 
         @Override
-        public void accept(long timestampMs, byte[] keys, int keyAt, int keyLength, byte[] values, int valueAt, int valueLength) {
+        public void accept(
+                long timestampMs, byte[] keys, int keyAt, int keyLength, byte[] values, int valueAt, int valueLength) {
             record.key().wrapBytes(keys, keyAt, keyLength);
             record.value().wrapBytes(values, valueAt, valueLength);
-            Objects.requireNonNull(input).replay(record.reuse(timestampMs, List.copyOf(headers), null), partition(), offset);
+            Objects.requireNonNull(input)
+                    .replay(record.reuse(timestampMs, List.copyOf(headers), null), partition(), offset);
             headers.clear();
         }
 

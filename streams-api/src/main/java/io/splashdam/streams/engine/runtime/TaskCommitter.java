@@ -1,9 +1,5 @@
 package io.splashdam.streams.engine.runtime;
 
-import io.splashdam.streams.engine.commit.OffsetRenewal;
-import io.splashdam.streams.engine.topology.Profile;
-import io.splashdam.streams.engine.log.KnownPartitions;
-import java.util.HashMap;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.commit.ChangelogExpiry;
 import io.splashdam.streams.engine.commit.CommitCycle;
@@ -11,7 +7,9 @@ import io.splashdam.streams.engine.commit.CommitOffsets;
 import io.splashdam.streams.engine.commit.CommitSchedule;
 import io.splashdam.streams.engine.commit.InputOffsets;
 import io.splashdam.streams.engine.commit.OffsetMetadata;
+import io.splashdam.streams.engine.commit.OffsetRenewal;
 import io.splashdam.streams.engine.commit.RepartitionPurge;
+import io.splashdam.streams.engine.log.KnownPartitions;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.operator.OperatorFailure;
@@ -20,6 +18,8 @@ import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.restore.StoreOpener;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.Profile;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,12 +46,12 @@ public final class TaskCommitter {
     private final InputOffsets inputOffsets = new InputOffsets();
     private final Map<TopicPartition, Long> committing = new LinkedHashMap<>();
     private final OffsetRenewal renewal;
-private final KnownPartitions known;
+    private final KnownPartitions known;
 
-/** False in test drivers and in the replacement of Kafka Streams, which commit only when Kafka Streams does. */
-private final boolean protectsOffsets;
+    /** False in test drivers and in the replacement of Kafka Streams, which commit only when Kafka Streams does. */
+    private final boolean protectsOffsets;
 
-private boolean hasCommitted;
+    private boolean hasCommitted;
 
     TaskCommitter(
             ProcessorTopology topology,
@@ -61,16 +61,17 @@ private boolean hasCommitted;
             StoreOpener stores,
             TaskRegistry registry,
             TaskExecutor taskExecutor,
-            StoreFlush storeFlush, KnownPartitions known) {
+            StoreFlush storeFlush,
+            KnownPartitions known) {
         this.config = config;
         this.logClient = logClient;
         this.transaction = transaction;
         this.registry = registry;
         this.taskExecutor = taskExecutor;
         this.storeFlush = storeFlush;
-this.known = known;
-this.renewal = new OffsetRenewal(transaction.offsetRenewalMs());
-this.protectsOffsets = !Profile.isKafkaStreams() && !stores.isTemporary();
+        this.known = known;
+        this.renewal = new OffsetRenewal(transaction.offsetRenewalMs());
+        this.protectsOffsets = !Profile.isKafkaStreams() && !stores.isTemporary();
         this.repartitionPurge = new RepartitionPurge(topology, config, logClient);
         this.changelogExpiry = new ChangelogExpiry(config, logClient, stores.changelogSettings());
         this.offsetMetadata = new OffsetMetadata(config, logClient, registry.queues(), registry.downstreamTimes());
@@ -92,8 +93,8 @@ this.protectsOffsets = !Profile.isKafkaStreams() && !stores.isTemporary();
     /** Continues from the committed offsets of new tasks. Returns the result of {@link OffsetMetadata#resume}. */
     boolean resume(Map<TopicPartition, Long> committed) {
         inputOffsets.onCommitted(committed);
-renewal.onPartitionsAdded();
-repartitionPurge.started(committed);
+        renewal.onPartitionsAdded();
+        repartitionPurge.started(committed);
         return offsetMetadata.resume(committed.keySet());
     }
 
@@ -146,11 +147,11 @@ repartitionPurge.started(committed);
 
     boolean hasUncommitted() {
         return taskExecutor.hasUncommitted() || commitOffsets.hasChosen() || isRenewalDue();
-}
+    }
 
-private boolean isRenewalDue() {
-return protectsOffsets && !registry.queues().isEmpty() && renewal.isDue(taskExecutor.nowMs());
-}
+    private boolean isRenewalDue() {
+        return protectsOffsets && !registry.queues().isEmpty() && renewal.isDue(taskExecutor.nowMs());
+    }
 
     /** Returns true if the log may keep outputs of records whose offsets have not been committed. */
     boolean hasUncommittedOutputs() {
@@ -191,11 +192,11 @@ return protectsOffsets && !registry.queues().isEmpty() && renewal.isDue(taskExec
             taskExecutor.sendBlocks();
             registry.dispatcher().commitTimes();
             if (isRenewalDue()) {
-Map<TopicPartition, Long> positions = new HashMap<>();
-registry.queues().forEach((partition, queue) -> positions.put(partition, queue.position()));
-renewal.renew(positions, logClient, taskExecutor.nowMs()).forEach(nextOffsets::putIfAbsent);
-}
-commitOffsets.addTo(nextOffsets);
+                Map<TopicPartition, Long> positions = new HashMap<>();
+                registry.queues().forEach((partition, queue) -> positions.put(partition, queue.position()));
+                renewal.renew(positions, logClient, taskExecutor.nowMs()).forEach(nextOffsets::putIfAbsent);
+            }
+            commitOffsets.addTo(nextOffsets);
             boolean hasRead = inputOffsets.differFromCommitted(nextOffsets);
             registry.downstreamTimes().addOffsets(nextOffsets);
             storeFlush.onChanged(commitCycle.begin(nextOffsets, hasRead, onCompletion));
@@ -233,9 +234,9 @@ commitOffsets.addTo(nextOffsets);
             repartitionPurge.committed(committing, taskExecutor.nowMs());
             changelogExpiry.committed(commitCycle.tasks(), taskExecutor.nowMs());
             inputOffsets.onCommitted(committing);
-if (protectsOffsets) {
-known.onCommitted(committing.keySet(), taskExecutor.nowMs());
-}
+            if (protectsOffsets) {
+                known.onCommitted(committing.keySet(), taskExecutor.nowMs());
+            }
             committing.clear();
             hasCommitted = true;
         }

@@ -101,8 +101,16 @@ public final class TaskEngine implements AutoCloseable {
         this.registry = new TaskRegistry(topology, taskPlan, config, logClient, transaction, stores);
         this.taskExecutor = new TaskExecutor(topology, config, logClient, registry);
         this.storeFlush = new StoreFlush(stores);
-        this.committer =
-                new TaskCommitter(topology, config, logClient, transaction, stores, registry, taskExecutor, storeFlush, startOffsets.known());
+        this.committer = new TaskCommitter(
+                topology,
+                config,
+                logClient,
+                transaction,
+                stores,
+                registry,
+                taskExecutor,
+                storeFlush,
+                startOffsets.known());
         this.filler = new StoreFiller(stores.fills(), logClient, registry, taskExecutor, committer);
         this.groupRestore = new GroupRestore(
                 taskPlan,

@@ -81,7 +81,7 @@ final class FurtherSettings extends SettingTable {
                 .means("Input is buffered in batches, not in single records.");
         define("log.summary.interval.ms", Type.LONG, 120000L).means("No summary is logged.");
         define("poll.ms", Type.LONG, 100L).means("The threads choose how long they wait for input.");
-        
+
         define("state.cleanup.dir.max.age.ms", Type.LONG, -1L)
                 .means("Directories of tasks are not deleted by their age.");
         define("statestore.uncommitted.max.bytes", Type.LONG, 67108864L, atLeast(-1))

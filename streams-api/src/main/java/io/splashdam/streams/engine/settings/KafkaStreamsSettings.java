@@ -112,7 +112,8 @@ final class KafkaStreamsSettings extends SettingTable {
                         "How often processed records are deleted from repartition topics, and expired windows from changelogs.");
         define("rocksdb.config.setter", Type.CLASS, null)
                 .means("The `RocksDBConfigSetter` that changes the options of each store.");
-define("state.cleanup.delay.ms", Type.LONG, 600000L).means("How long the local stores of a task are kept after it has moved to another instance.");
+        define("state.cleanup.delay.ms", Type.LONG, 600000L)
+                .means("How long the local stores of a task are kept after it has moved to another instance.");
         define(
                         "state.dir",
                         Type.STRING,

@@ -35,9 +35,10 @@ public final class TaskFill {
         return isFrozen
                 && opened != null
                 && part.nodes().stream()
-                        .flatMap(each -> each instanceof ProcessorNode own && own.name().equals(node)
-                                ? own.stores().stream()
-                                : Stream.empty())
+                        .flatMap(each ->
+                                each instanceof ProcessorNode own && own.name().equals(node)
+                                        ? own.stores().stream()
+                                        : Stream.empty())
                         .allMatch(store -> opened.store(store).dirtyCount() == 0);
     }
 
@@ -54,7 +55,8 @@ public final class TaskFill {
     public TableScan scan(FillStep step, String position) {
         TableScan.Table table = (TableScan.Table) step.table();
         List<String> parents = step.path().get(0).parents();
-        var reader = new ProcessorNode(parents.get(0), parents, PassThrough.factory(), table.view().stores());
+        var reader = new ProcessorNode(
+                parents.get(0), parents, PassThrough.factory(), table.view().stores());
         return new TableScan(context.of(reader, stores), table, position);
     }
 

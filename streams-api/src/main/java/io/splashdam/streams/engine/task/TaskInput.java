@@ -304,8 +304,12 @@ public final class TaskInput {
     /** Forwards a record that an earlier run has processed. It advances no time and causes no punctuation. */
     public void replay(Row bytes, TopicPartition partition, long offset) {
         raw.key().wrap(bytes.key().bytes(), bytes.key().at(), bytes.key().length(), format.key());
-        raw.value().wrap(bytes.value().bytes(), bytes.value().at(), bytes.value().length(), format.value());
-        raw.reuse(bytes.timestampMs(), PositionHeader.remove(bytes.headers()), origin.moveTo(partition, partition, offset));
+        raw.value()
+                .wrap(bytes.value().bytes(), bytes.value().at(), bytes.value().length(), format.value());
+        raw.reuse(
+                bytes.timestampMs(),
+                PositionHeader.remove(bytes.headers()),
+                origin.moveTo(partition, partition, offset));
         Row row;
         try {
             row = prepare();

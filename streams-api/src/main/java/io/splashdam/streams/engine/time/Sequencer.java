@@ -185,8 +185,8 @@ public final class Sequencer {
     /** Continues from a committed {@link #frontier}, so that held records re-enter behind the records before them. */
     public void resume(CommitMetadata committed) {
         Position frontier = MergeState.decode(committed.order()).frontier();
-isTentative = frontier.compareTo(current) > 0 ? MergeState.isTentative(committed) : isTentative;
-current.set(Position.max(current, frontier));
+        isTentative = frontier.compareTo(current) > 0 ? MergeState.isTentative(committed) : isTentative;
+        current.set(Position.max(current, frontier));
         if (PostponedSteps.areLeft(committed)) {
             children = committed.emittedMs().getOrDefault(PostponedSteps.ENTRY, 0L);
             postponedSteps.resume();

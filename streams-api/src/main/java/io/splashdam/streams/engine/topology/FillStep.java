@@ -17,7 +17,8 @@ import java.util.stream.Stream;
  * @param stores the stores that the rows are meant for
  * @param path the nodes that the rows pass. Other children of these nodes get nothing
  */
-public record FillStep(Kind kind, List<String> stores, SubTopology part, List<TopologyNode> path, TableUse.Table table) {
+public record FillStep(
+        Kind kind, List<String> stores, SubTopology part, List<TopologyNode> path, TableUse.Table table) {
     /** Says where the rows come from, and where they go. */
     public enum Kind {
         /** Deletes the outdated rows of a store that is about to be filled from its input. */
@@ -80,7 +81,8 @@ public record FillStep(Kind kind, List<String> stores, SubTopology part, List<To
                 && source.topics().size() == 1
                 && !topology.isRepartition(source.topics().get(0))
                 && fromInput.stream().filter(FillStep::isTableSource).toList().equals(fromInput.subList(1, 2))
-                && fromInput.stream().allMatch(node -> !(node instanceof ProcessorNode own) || stores.containsAll(own.stores()));
+                && fromInput.stream()
+                        .allMatch(node -> !(node instanceof ProcessorNode own) || stores.containsAll(own.stores()));
         return isOfInput
                 ? Stream.of(
                         step.apply(Kind.CLEAR),

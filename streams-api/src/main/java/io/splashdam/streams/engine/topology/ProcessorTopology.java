@@ -41,7 +41,16 @@ public final class ProcessorTopology {
         Map<String, Repartition> byTopic = repartitions.stream()
                 .collect(Collectors.toMap(topic -> topic, topic -> new Repartition(topic, 0, false)));
         return new ProcessorTopology(new TopologyGraph(
-                Map.of(), Map.of(), Map.of(), byTopic, Map.of(), parts, List.of(), List.of(), List.of(), new CallSites()));
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                byTopic,
+                Map.of(),
+                parts,
+                List.of(),
+                List.of(),
+                List.of(),
+                new CallSites()));
     }
 
     private TopologyGraph graph() {

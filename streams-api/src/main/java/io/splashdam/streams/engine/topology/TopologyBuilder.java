@@ -272,7 +272,15 @@ public final class TopologyBuilder {
     /** Returns the graph of everything that has been added so far. */
     public TopologyGraph graph() {
         return TopologyGraph.create(
-                nodes, stores, storeSerdes, repartitions, joined, globalSources, connectors, tableUses, callSites.copy());
+                nodes,
+                stores,
+                storeSerdes,
+                repartitions,
+                joined,
+                globalSources,
+                connectors,
+                tableUses,
+                callSites.copy());
     }
 
     /** Returns a view through which the nodes that have been added can be changed. */

@@ -74,7 +74,9 @@ public record TopologyGraph(
                 joined,
                 cut.getOrDefault(false, List.of()),
                 cut.getOrDefault(true, List.of()),
-                connectors, tableUses, callSites);
+                connectors,
+                tableUses,
+                callSites);
     }
 
     /** Returns a copy in which {@code change} has replaced the sources that tasks read. */
@@ -104,7 +106,8 @@ public record TopologyGraph(
             ofPart.forEach(node -> changed.put(node.name(), node));
             parts.add(new SubTopology(part.id(), ofPart, part.stores()));
         }
-        return new TopologyGraph(changed, stores, storeSerdes, topics, joined, parts, globals, connectors, tableUses, callSites);
+        return new TopologyGraph(
+                changed, stores, storeSerdes, topics, joined, parts, globals, connectors, tableUses, callSites);
     }
 
     TopologyGraph merged() {
@@ -118,7 +121,8 @@ public record TopologyGraph(
                 .filter(node -> names.contains(node.name()))
                 .toList();
         List<SubTopology> one = all.isEmpty() ? List.of() : List.of(new SubTopology(0, all, used));
-        return new TopologyGraph(nodes, stores, storeSerdes, repartitions, joined, one, globals, connectors, tableUses, callSites);
+        return new TopologyGraph(
+                nodes, stores, storeSerdes, repartitions, joined, one, globals, connectors, tableUses, callSites);
     }
 
     /** Returns a copy in which {@code change} has replaced the specifications of the stores. */
@@ -141,7 +145,9 @@ public record TopologyGraph(
                 joined,
                 parts.apply(subTopologies),
                 parts.apply(globals),
-                connectors, tableUses, callSites);
+                connectors,
+                tableUses,
+                callSites);
     }
 
     List<Copartition> copartitions() {

@@ -1,12 +1,12 @@
 package io.splashdam.broker.coordinator.group;
 
-import io.splashdam.broker.coordinator.group.offset.PermanentGroups;
-import io.splashdam.broker.coordinator.Decision;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.config.ConsumerGroupConfig;
+import io.splashdam.broker.coordinator.Decision;
 import io.splashdam.broker.coordinator.Operation;
 import io.splashdam.broker.coordinator.RequestSize;
 import io.splashdam.broker.coordinator.Slices;
+import io.splashdam.broker.coordinator.group.offset.PermanentGroups;
 import io.splashdam.broker.coordinator.group.offset.SwappedGroups;
 import io.splashdam.broker.coordinator.group.streams.StreamsGroupDescription;
 import java.util.ArrayList;
@@ -133,14 +133,18 @@ public final class GroupAdmin {
     }
 
     /** Returns {@link PermanentGroups#lowestOffset} for the groups on the heap of this broker, or 0 while it is unknown. */
-public CompletionStage<Long> lowestPermanentOffset(String topic, int partition) {
-List<CompletionStage<Long>> parts = requests.runtime().submitToAll(RequestSize.BASE_BYTES,
-(shard, pendingRequest, now) -> Decision.respond(pendingRequest, PermanentGroups.lowestOffset(shard.store(), topic, partition)),
-error -> 0L);
-return Slices.gather(new ArrayList<Long>(), parts).thenApply(offsets -> offsets.stream().reduce(Long.MAX_VALUE, Math::min));
-}
+    public CompletionStage<Long> lowestPermanentOffset(String topic, int partition) {
+        List<CompletionStage<Long>> parts = requests.runtime()
+                .submitToAll(
+                        RequestSize.BASE_BYTES,
+                        (shard, pendingRequest, now) -> Decision.respond(
+                                pendingRequest, PermanentGroups.lowestOffset(shard.store(), topic, partition)),
+                        error -> 0L);
+        return Slices.gather(new ArrayList<Long>(), parts)
+                .thenApply(offsets -> offsets.stream().reduce(Long.MAX_VALUE, Math::min));
+    }
 
-/** Returns the number of idle groups that are swapped out (ADR 112). */
+    /** Returns the number of idle groups that are swapped out (ADR 112). */
     public int swappedGroups() {
         return swap.count();
     }

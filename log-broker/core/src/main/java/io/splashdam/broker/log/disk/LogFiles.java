@@ -55,7 +55,10 @@ public final class LogFiles {
             long size = file.size();
             if (size > Integer.MAX_VALUE - 8) {
                 throw new CorruptLogException(
-                        path, 0, "expected a small file, but it has " + size + " bytes: restore a backup (later writes are lost)");
+                        path,
+                        0,
+                        "expected a small file, but it has " + size
+                                + " bytes: restore a backup (later writes are lost)");
             }
             ByteBuffer bytes = ByteBuffer.allocate((int) size);
             file.readFully(0, bytes);

@@ -97,6 +97,7 @@ public record CheckpointFile(boolean isClean, long generation, long covered, Col
     }
 
     private static CorruptLogException damaged(String what) {
-        return new CorruptLogException(PATH, 0, what + ". Restore the data directory from a backup (later writes are lost)");
+        return new CorruptLogException(
+                PATH, 0, what + ". Restore the data directory from a backup (later writes are lost)");
     }
 }

@@ -46,7 +46,10 @@ public final class TableScan {
             Codec<?> bytes = StandardCodecs.BYTE_ARRAY;
             return switch (store.spec().shape().kind()) {
                 case KEY_VALUE ->
-                    new Keys(store, keys, new TableView.StoreLookup(store, keys, bytes, CachedChanges.of(context, store)));
+                    new Keys(
+                            store,
+                            keys,
+                            new TableView.StoreLookup(store, keys, bytes, CachedChanges.of(context, store)));
                 case VERSIONED -> new Keys(store, keys, new VersionedLookup(store, keys, bytes));
                 case WINDOW, SESSION -> {
                     Codec<?> windowed = WindowedLookup.keyCodec(context, store, keys);
@@ -59,12 +62,11 @@ public final class TableScan {
         Field keyOf(byte[] stored) {
             StoreShape shape = store.spec().shape();
             int at = shape.prefixBytes();
-            boolean isRow =
-                    switch (shape.kind()) {
-                        case KEY_VALUE -> true;
-                        case VERSIONED -> VersionedStore.isLatest(stored);
-                        case WINDOW, SESSION -> !StoreShape.isTimeKey(stored, at, stored.length - at);
-                    };
+            boolean isRow = switch (shape.kind()) {
+                case KEY_VALUE -> true;
+                case VERSIONED -> VersionedStore.isLatest(stored);
+                case WINDOW, SESSION -> !StoreShape.isTimeKey(stored, at, stored.length - at);
+            };
             int sequenceBytes = shape.kind() == StoreShape.Kind.WINDOW ? Integer.BYTES : 0;
             return isRow ? Field.of(stored, at, stored.length - at - sequenceBytes, codec) : Field.NULL;
         }
@@ -74,7 +76,8 @@ public final class TableScan {
     public TableScan(OperatorContext context, Table table, String position) {
         this.context = context;
         this.rows = table.view().open(context);
-        this.stores = table.keyStores().stream().map(name -> Keys.of(context, name)).toList();
+        this.stores =
+                table.keyStores().stream().map(name -> Keys.of(context, name)).toList();
         if (!position.isEmpty()) {
             String[] parts = position.split(":", -1);
             index = Integer.parseInt(parts[0]);
@@ -121,7 +124,8 @@ public final class TableScan {
     private @Nullable Row row(Field key) {
         long streamTimeMs = Math.max(0, context.progress().streamTimeMs());
         try {
-            boolean isNew = stores.subList(0, index).stream().allMatch(each -> each.entries.findLatest(key).value().isNull());
+            boolean isNew = stores.subList(0, index).stream()
+                    .allMatch(each -> each.entries.findLatest(key).value().isNull());
             TableView.Found found = isNew ? rows.findLatest(key) : TableView.Found.NOTHING;
             long timestampMs = found.timestampMs() < 0 ? streamTimeMs : found.timestampMs();
             return found.value().isNull()

@@ -71,8 +71,8 @@ class SettingsOnAClusterIT {
         "SPLASHDAM, none, false, none, one",
         "SPLASHDAM, all, true, none, one"
     })
-    void warnsBeforeARestoreFromTheInputLosesARow(Library library, String optimization, boolean warns, String later, String restored)
-            throws Exception {
+    void warnsBeforeARestoreFromTheInputLosesARow(
+            Library library, String optimization, boolean warns, String later, String restored) throws Exception {
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
             Topics topics = new Topics(splashdam.listen(0));
             topics.create(List.of("orders", "prices", "out"));

@@ -82,9 +82,9 @@ public final class OffsetExpiry {
 
     /** Returns the time until something of a group without members expires. */
     public long retentionLeftMs(String groupId, long nowMs) {
-if (PermanentGroups.contains(store, groupId)) {
-return Long.MAX_VALUE;
-}
+        if (PermanentGroups.contains(store, groupId)) {
+            return Long.MAX_VALUE;
+        }
         GroupStore.Stored classic = store.epochGroup(groupId) == null ? store.group(groupId) : null;
         return store.allOffsets(groupId)
                 .mapToLong(offset -> Math.max(0, retention.leftMs(classic, offset, nowMs)))
@@ -126,9 +126,9 @@ return Long.MAX_VALUE;
 
     /** Adds tombstones for what has expired of one group, if it is in the store. */
     public void check(String groupId, DecisionBuilder decisionBuilder) {
-if (PermanentGroups.contains(store, groupId)) {
-return;
-}
+        if (PermanentGroups.contains(store, groupId)) {
+            return;
+        }
         EpochGroup consumers = store.epochGroup(groupId);
         ClassicGroup group = groups.get(groupId);
         if (consumers != null) {
