@@ -185,7 +185,7 @@ public final class Task implements TimedTask, AutoCloseable {
         return added;
     }
 
-    /** See {@link MergeState#TENTATIVE}. */
+    /** See {@link io.splashdam.streams.engine.time.MergeState#TENTATIVE}. */
     public boolean isTentative() {
         return order.sequencer().isTentative();
     }
