@@ -42,6 +42,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Adds stores to an application whose tables have rows. */
+// The functions of these tests add operators, whether or not their tables are used.
+@SuppressWarnings("ReturnValueIgnored")
 class FilledStoresIT {
     private static final Serde<String> STRING = Serdes.String();
 
