@@ -34,7 +34,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Does what the refusal of a changed topology and docs/changing-a-topology.md recommend, and compares the results. */
 class FollowedAdviceIT {
@@ -128,9 +127,6 @@ class FollowedAdviceIT {
                 var table = windows.reduce(String::concat);
                 yield countRows(isNew ? table.suppress(untilClose) : table, "rows");
             }
-            case "joined groups" -> countRows(join(in, builder, isNew, Materialized.as("joined")), "rows");
-            case "closed groups" ->
-                countRows(windows.emitStrategy(emit.apply(isNew)).reduce(String::concat), "rows");
             case "left join" ->
                 join(in, builder, isNew, Materialized.as("joined")).toStream();
             case "no suppress" -> {
@@ -141,14 +137,42 @@ class FollowedAdviceIT {
         };
     }
 
+    /** The key has one row in a table, and two windows. */
     @ParameterizedTest
-    @ValueSource(strings = {"joined groups", "closed groups"})
-    void aggregateThatWouldMiscountCannotBeConfirmed(String change) throws Exception {
-        run("a1 X2 .", builder -> changed(change, false, builder));
-
-        assertThat(refusal(builder -> changed(change, true, builder)))
-                .contains("store rows", "a new name")
+    @CsvSource({
+        "left join, store rows;a new name, 1",
+        "final results, store rows;a new name, 2",
+        "no suppress, suppress is removed, 1"
+    })
+    void aggregateThatWouldMiscountIsRightWithANewName(String change, String advice, String rows) throws Exception {
+        run("a1 X2", builder -> countRows(changedTable(change, false, builder), "rows"));
+        assertThat(refusal(builder -> countRows(changedTable(change, true, builder), "rows")))
+                .contains(advice.split(";", -1))
                 .doesNotContain("rows@");
+        Function<StreamsBuilder, KStream<?, ?>> renamed =
+                builder -> countRows(changedTable(change, true, builder), "rows2");
+        String refusal = refusal(renamed);
+        assertThat(refusal).contains("new names are intended");
+
+        run("b2 c31 .", renamed, ACCEPT, confirmation(refusal.substring(refusal.indexOf("intended"))));
+
+        assertThat(results).endsWith(rows);
+    }
+
+    private static KTable<?, ?> changedTable(String change, boolean isNew, StreamsBuilder builder) {
+        KStream<String, String> in = builder.stream("in");
+        return switch (change) {
+            case "left join" -> join(in, builder, isNew, Materialized.as("joined"));
+            case "final results" ->
+                in.groupByKey()
+                        .windowedBy(TimeWindows.ofSizeWithNoGrace(TEN))
+                        .emitStrategy(isNew ? EmitStrategy.onWindowClose() : EmitStrategy.onWindowUpdate())
+                        .reduce(String::concat);
+            default ->
+                isNew
+                        ? in.toTable()
+                        : in.toTable().suppress(Suppressed.untilTimeLimit(TEN, Suppressed.BufferConfig.unbounded()));
+        };
     }
 
     /** With its old name, the derived table would count the key twice. */

@@ -84,16 +84,27 @@ public record StatePlan(
             remedies.add("If an unused store or topic has a successor, add NEW=OLD to " + StateNames.SETTING + ".");
         }
         if (left.stream().anyMatch(change -> !change.confirmation().isEmpty())) {
-            // The value replaces the present one, so it repeats the entries that are still needed.
-            String confirmations = conflicts(renamed, List.of()).stream()
-                    .map(StateChange::confirmation)
-                    .filter(entry -> !entry.isEmpty())
-                    .collect(Collectors.joining(","));
             remedies.add("To go on with " + (proposed.equals(comparison.names()) ? "this" : "the rest")
-                    + " as described, set " + ACCEPT + "=" + confirmations);
+                    + " as described, set " + confirmation(renamed));
+        }
+        // If the old names have conflicts too, the user may have followed the advice to choose new ones.
+        List<StateChange> present = conflicts(changes(comparison, fills, exchange), List.of());
+        if (!proposed.equals(comparison.names())
+                && !conflicts(renamed, List.of()).isEmpty()
+                && proposed.stored().keySet().stream().anyMatch(name -> !GeneratedNames.isGenerated(name))
+                && present.stream().noneMatch(change -> change.confirmation().isEmpty())) {
+            remedies.add("If the new names are intended, keep them, and set " + confirmation(present));
         }
         remedies.add("To process the input again with empty state, use " + StateException.RESET + ".");
         return remedies;
+    }
+
+    /** The value replaces the present one, so it repeats the entries that are still needed. */
+    private static String confirmation(List<StateChange> changes) {
+        return conflicts(changes, List.of()).stream()
+                .map(StateChange::confirmation)
+                .filter(entry -> !entry.isEmpty())
+                .collect(Collectors.joining(",", ACCEPT + "=", ""));
     }
 
     /** Returns what the user has to know before a store with a conflict starts empty, or keeps its data. */
@@ -103,8 +114,8 @@ public record StatePlan(
             StoreDefinition before =
                     comparison.stored().definition(comparison.names().storedName(change.name()));
             if (before.isKnown() && comparison.declared().stores().size() > 1) {
-                effects.add("If a store loses its data, give new names to the tables that are derived from it too,"
-                        + " because they would keep its old rows.");
+                effects.add("If a store loses its data, or a suppress is removed, give new names to the tables"
+                        + " that are derived from it too, because they would keep its old rows.");
             }
             comparison.declared().stores().stream()
                     .filter(store -> store.name().equals(change.name())
