@@ -3,8 +3,10 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.TimeLapse;
+import io.splashdam.broker.access.SecurityFixtures;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.embedded.TopicReader;
 import io.splashdam.streams.embedded.TopicWriter;
@@ -16,11 +18,14 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -191,6 +196,23 @@ class QuietApplicationIT {
     }
 
     @Test
+    void patternDoesNotMatchTheRecordedPartitionsOfOthers() throws Exception {
+        try (Rig rig = new Rig(temp)) {
+            rig.create("intake-connect-offsets");
+            rig.lines.writeKeys("in", 10);
+            try (KafkaStreams other = rig.start(Mode.EMBEDDED, Rig::copy, "application.id", "invoices")) {
+                Rig.catchUp(other);
+            }
+
+            Rig.catchUp(rig.start(
+                    Mode.EMBEDDED,
+                    builder -> builder.stream(Pattern.compile("in.*")).to("out")));
+
+            assertThat(rig.client.groupOffsets().committed("app").join()).hasSize(1);
+        }
+    }
+
+    @Test
     void storesOfATaskThatHasMovedAreDeleted() throws Exception {
         try (Rig rig = new Rig(temp)) {
             rig.client.createTopic("events", 2, Map.of());
@@ -246,6 +268,50 @@ class QuietApplicationIT {
             }
             Rig.eventually(() -> assertThat(rig.client.beginningOffset("app-keys-repartition", 0))
                     .isGreaterThanOrEqualTo(10));
+        }
+    }
+
+    @Test
+    @Tag("soak")
+    void quietApplicationClosesDuringAnOutage() throws Exception {
+        try (Rig rig = new Rig(temp)) {
+            rig.lines.writeKeys("in", 10);
+            KafkaStreams app = rig.start(Mode.MEMBER, Rig::copy);
+            Rig.catchUp(app);
+            assertThat(app.await(KafkaStreams.State.ERROR, Duration.ofSeconds(5)))
+                    .isFalse();
+
+            rig.splashdam.close();
+
+            // A renewal of the offsets becomes due in this time.
+            assertThat(app.await(KafkaStreams.State.ERROR, Duration.ofSeconds(20)))
+                    .isFalse();
+            app.close();
+            assertThat(app.failure()).isNull();
+        }
+    }
+
+    @Test
+    void applicationWithoutStoresNeedsNoPermissionForInternalTopics() throws Exception {
+        try (Rig rig = new Rig(temp, SecurityFixtures.brokerSettings())) {
+            SecurityFixtures.addUser(Broker.of(rig.splashdam), "alice");
+            SecurityFixtures.addAcls(
+                    Broker.of(rig.splashdam),
+                    "ALLOW alice READ TOPIC in",
+                    "ALLOW alice WRITE TOPIC out",
+                    "ALLOW alice READ GROUP app",
+                    "ALLOW alice WRITE TRANSACTIONAL_ID app-*");
+            Properties settings = rig.settings();
+            settings.putAll(SecurityFixtures.clientSettings(rig.bootstrap(), "alice"));
+            StreamsBuilder builder = new StreamsBuilder();
+            Rig.copy(builder);
+
+            KafkaStreams app = rig.start(Mode.MEMBER, builder.build(), settings);
+
+            for (int commit = 0; commit < 2; commit++) {
+                rig.lines.writeKeys("in", 10);
+                Rig.catchUp(app);
+            }
         }
     }
 }

@@ -119,7 +119,7 @@ final class SinkProgress {
 
     /** Commits the offsets of all partitions. Must not be called between {@link #announce} and its commit. */
     void renew(OffsetRenewal renewal, OutputTransaction transaction, long nowMs) {
-        commit(renewal.renew(written, logClient, nowMs), transaction);
+        commit(renewal.renew(written, nowMs), transaction);
     }
 
     private void commit(

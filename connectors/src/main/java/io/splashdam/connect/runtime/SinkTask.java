@@ -170,7 +170,7 @@ final class SinkTask extends ConnectorTask {
             throw new RetriableFailure("one of the topics " + topics + " was deleted while " + name + " started", null);
         }
         // This also commits what the target has stored shortly before a crash.
-        renewal = new OffsetRenewal(opened.offsetRenewalMs());
+        renewal = new OffsetRenewal(logClient, opened.offsetRenewalMs());
         checked.renew(renewal, opened, clock.millis());
         if (!openedSink.storesPositions()) {
             knownPartitions.onCommitted(Set.copyOf(partitions), clock.millis());

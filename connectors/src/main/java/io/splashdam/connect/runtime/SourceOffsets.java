@@ -3,6 +3,7 @@ package io.splashdam.connect.runtime;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.RetriableFailure;
 import io.splashdam.streams.engine.log.CompactedTopic;
+import io.splashdam.streams.engine.log.KnownPartitions;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.task.Outputs;
@@ -48,7 +49,7 @@ final class SourceOffsets {
     }
 
     static String topicOf(String applicationId) {
-        return applicationId + "-connect-offsets";
+        return applicationId + KnownPartitions.CONNECTOR_TOPIC_SUFFIX;
     }
 
     static void createTopic(LogClient logClient, String applicationId) {

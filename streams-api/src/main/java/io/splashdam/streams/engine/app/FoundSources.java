@@ -2,12 +2,14 @@ package io.splashdam.streams.engine.app;
 
 import io.splashdam.streams.engine.changes.StoreDefinitions;
 import io.splashdam.streams.engine.dsl.UserChoices;
+import io.splashdam.streams.engine.log.KnownPartitions;
 import io.splashdam.streams.engine.log.ResetMarker;
 import io.splashdam.streams.engine.operator.ReplayTarget;
 import io.splashdam.streams.engine.operator.RowTimestampExtractor;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.processor.TimestampExtractor;
 import java.util.HashMap;
@@ -96,9 +98,10 @@ public final class FoundSources {
         return topics;
     }
 
-    /** Returns true for the topics that no pattern of an application matches: its own, and the markers of resets. */
+    /** Returns true for the topics that no pattern of an application matches: its own, and the metadata of all pipelines. */
     public static boolean isInternal(String applicationId, String topic) {
-        return topic.equals(StoreDefinitions.topic(applicationId))
+        return topic.endsWith(StoreDefinitions.topic(""))
+                || (topic.endsWith(KnownPartitions.CONNECTOR_TOPIC_SUFFIX) && !Profile.isKafkaStreams())
                 || topic.endsWith(ResetMarker.SUFFIX)
                 || (topic.startsWith(applicationId + "-")
                         && (topic.endsWith("-changelog")

@@ -10,27 +10,34 @@ import java.util.Map;
  * often enough that no offset expires (ADR 129). Owned by the reader's thread.
  */
 public final class OffsetRenewal {
+    private final LogClient logClient;
     private final long intervalMs;
-    private boolean hasNewPartitions;
-    private long renewedMs;
+    private boolean isDue;
+    private long lastMs;
 
     /** @param intervalMs {@link Long#MAX_VALUE} if the offsets do not expire */
-    public OffsetRenewal(long intervalMs) {
+    public OffsetRenewal(LogClient logClient, long intervalMs) {
+        this.logClient = logClient;
         this.intervalMs = intervalMs;
     }
 
     public void onPartitionsAdded() {
-        hasNewPartitions = true;
+        isDue = true;
     }
 
+    /** Skips a renewal during an outage, because the reader could not be closed while its commit waits. */
     public boolean isDue(long nowMs) {
-        return hasNewPartitions || Math.abs(nowMs - renewedMs) >= intervalMs;
+        if (!isDue && Math.abs(nowMs - lastMs) >= intervalMs) {
+            lastMs = nowMs;
+            isDue = logClient.isReachable();
+        }
+        return isDue;
     }
 
     /** Returns the offsets to commit now. Deleted topics are left out, because their offsets would fail the commit. */
-    public Map<TopicPartition, Long> renew(Map<TopicPartition, Long> positions, LogClient logClient, long nowMs) {
-        hasNewPartitions = false;
-        renewedMs = nowMs;
+    public Map<TopicPartition, Long> renew(Map<TopicPartition, Long> positions, long nowMs) {
+        isDue = false;
+        lastMs = nowMs;
         Map<String, Integer> counts = new HashMap<>();
         Map<TopicPartition, Long> existing = new HashMap<>(positions);
         existing.keySet()

@@ -65,6 +65,7 @@ import org.jspecify.annotations.Nullable;
 public final class KafkaCluster implements LogClient {
 
     private static final long AUTO_CREATE_TIMEOUT_MS = 20_000;
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
 
     /** Limits a thread to 100 transactions a second (ADR 91). */
     private static final long IDLE_COMMIT_INTERVAL_MS = 10;
@@ -145,6 +146,14 @@ public final class KafkaCluster implements LogClient {
     public String logId() {
         return admin.call(
                 "reading the cluster id", client -> client.describeCluster().clusterId());
+    }
+
+    @Override
+    public boolean isReachable() {
+        return admin.tryCall(
+                "reaching a broker",
+                PROBE_TIMEOUT,
+                client -> client.describeCluster().clusterId());
     }
 
     @Override

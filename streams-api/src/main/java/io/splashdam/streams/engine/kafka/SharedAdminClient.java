@@ -243,15 +243,17 @@ final class SharedAdminClient {
         }
     }
 
-    /** Sends a request once, and waits for a limited time. A failure is only logged. */
-    void tryCall(String what, Duration timeout, Function<Admin, KafkaFuture<?>> call) {
+    /** Sends a request once, and waits for a limited time. After a failure, logs it and returns false. */
+    boolean tryCall(String what, Duration timeout, Function<Admin, KafkaFuture<?>> call) {
         try {
             call.apply(client()).get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            return true;
         } catch (ExecutionException | TimeoutException e) {
             log.info("Kafka at {}: {} failed: {}", settings.bootstrap(), what, e.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        return false;
     }
 
     /** Registers a user, which must call {@link #close} later. */

@@ -24,6 +24,9 @@ public final class KnownPartitions {
     /** Begins the keys of the records. */
     public static final String PREFIX = "@offset ";
 
+    /** Follows the application id in the name of the topic that connectors use. */
+    public static final String CONNECTOR_TOPIC_SUFFIX = "-connect-offsets";
+
     private static final Logger log = LoggerFactory.getLogger(KnownPartitions.class);
 
     private final LogClient logClient;

@@ -236,6 +236,11 @@ public interface LogClient extends LogConnection {
         return logEndOffsets(partitions);
     }
 
+    /** Returns false if no broker responds within a few seconds. */
+    default boolean isReachable() {
+        return true;
+    }
+
     /** Returns {@link InputLags#measure} for the ends of this log. */
     default Map<TopicPartition, InputLags.Lag> measure(InputLags lags, long timeoutMs) {
         return lags.measure(this::logEndOffsets, timeoutMs);

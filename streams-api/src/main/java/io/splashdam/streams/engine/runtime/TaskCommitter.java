@@ -70,7 +70,7 @@ public final class TaskCommitter {
         this.taskExecutor = taskExecutor;
         this.storeFlush = storeFlush;
         this.known = known;
-        this.renewal = new OffsetRenewal(transaction.offsetRenewalMs());
+        this.renewal = new OffsetRenewal(logClient, transaction.offsetRenewalMs());
         this.protectsOffsets = !Profile.isKafkaStreams() && !stores.isTemporary();
         this.repartitionPurge = new RepartitionPurge(topology, config, logClient);
         this.changelogExpiry = new ChangelogExpiry(config, logClient, stores.changelogSettings());
@@ -194,7 +194,7 @@ public final class TaskCommitter {
             if (isRenewalDue()) {
                 Map<TopicPartition, Long> positions = new HashMap<>();
                 registry.queues().forEach((partition, queue) -> positions.put(partition, queue.position()));
-                renewal.renew(positions, logClient, taskExecutor.nowMs()).forEach(nextOffsets::putIfAbsent);
+                renewal.renew(positions, taskExecutor.nowMs()).forEach(nextOffsets::putIfAbsent);
             }
             commitOffsets.addTo(nextOffsets);
             boolean hasRead = inputOffsets.differFromCommitted(nextOffsets);
