@@ -153,7 +153,10 @@ final class RecordReader implements AutoCloseable {
     private Result damaged(SourceOutput output, String sourcePartition, String reason) {
         isDamaged = true;
         output.reject(
-                sourcePartition, file.path().toString(), new byte[0], reason + "; replace it with a complete copy");
+                sourcePartition,
+                file.path().toString(),
+                new byte[0],
+                reason + "; replace it with a complete copy, whose earlier lines can arrive a second time");
         return Result.END;
     }
 

@@ -40,6 +40,9 @@ abstract class ConnectorTask implements Runnable {
     private static final long FOREVER_MS = 3_600_000;
     private static final long ELECTION_CHECK_MS = 100;
 
+    /** A connector with nothing to commit has recovered when it has worked for this time beyond its commit interval. */
+    private static final long RECOVERY_MS = 30_000;
+
     /** What the user wants the connector to do. */
     private enum TargetState {
         RUN,
@@ -66,6 +69,7 @@ abstract class ConnectorTask implements Runnable {
     private volatile @Nullable String error;
     private Consumer<ConnectorStatus> onFailure = status -> {};
     private boolean isOpen;
+    private long openedMs;
     private @Nullable Election election;
 
     /** A failure that only counts if the election confirms that no other node has taken over. */
@@ -109,7 +113,7 @@ abstract class ConnectorTask implements Runnable {
     /** Makes a {@link #work} that is waiting return. Called by any thread. */
     void wakeUp() {}
 
-    /** Called after a commit. Resets the backoff and the last error. */
+    /** Called after a commit or a quiet time. Resets the backoff and the last error. */
     final void onCommitted() {
         backoff.onSuccess();
         error = null;
@@ -249,6 +253,7 @@ abstract class ConnectorTask implements Runnable {
                 // Set before the call, so that everything is released if it fails halfway.
                 isOpen = true;
                 open();
+                openedMs = clock.millis();
                 state = ConnectorState.RUNNING;
                 hasTriedToOpen = true;
             }
@@ -262,6 +267,9 @@ abstract class ConnectorTask implements Runnable {
             } else if (!work() && shouldRun() && !isExhausted()) {
                 hasBeenIdle = true;
                 park(settings.pollIntervalMs());
+            }
+            if (error != null && clock.millis() - openedMs - RECOVERY_MS > settings.commitIntervalMs()) {
+                onCommitted();
             }
         } catch (RetriableFailure | CommitFailure e) {
             retry(e);

@@ -112,6 +112,9 @@ class CopiedFilesTest {
         "cp -Rp d tomorrow, tomorrow/in, 123123",
         "cp -p d/in d/tomorrow && rm d/in && ln -s tomorrow d/in, d/in, 123123",
         "mv d/in d/in.1 && seq 3 > d/in, d/in, 123123",
+        "cp d/in d/in.1 && seq 1 2 7 > d/in, d/in, 1231357",
+        "mv d/in d/in.1 && gzip d/in.1 && seq 1 2 7 > d/in, d/in, 1231357",
+        "mv d/in d/in-20270101 && seq 4 > d/in, d/in, 1231234",
         "seq 1 2 7 > x && mv x d/in, d/in, 1231357",
         "seq 1 4 5 > x && mv x d/in, d/in, 12315"
     })
@@ -142,6 +145,16 @@ class CopiedFilesTest {
         replace("mv d d.old && cp -Rp d.old d", false, tail("d/in"));
         replace("echo rest >> d/in && mv d/in d/in.1 && gzip d/in.1 && echo last > d/in", false, tail("d/in"));
         assertLines(90_000, "rest", "last");
+    }
+
+    @Test
+    void theCompleteCopyOfADamagedFileIsReadFromItsBeginning() throws Exception {
+        shell("mkdir d && seq 90000 | gzip > x && head -c 99999 x > d/in.gz");
+        run(inbox().once());
+        assertThat(out.rejected).singleElement().asString().contains("a complete copy", "a second time");
+        out.values.clear();
+        replace("mv x d/in.gz", false, inbox());
+        assertLines(90_000);
     }
 
     @Test

@@ -7,7 +7,9 @@ import static org.awaitility.Awaitility.await;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.connect.RetriableFailure;
+import io.splashdam.connect.Source;
 import io.splashdam.connect.SourceConnector;
+import io.splashdam.connect.SourceOutput;
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.format.JsonLines;
@@ -20,10 +22,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -394,6 +398,40 @@ class ConnectRunnerIT {
         @Override
         public Runnable beforeClose(Runnable action) {
             return () -> {};
+        }
+    }
+
+    /** Each poll takes an hour, and one poll of each day fails. */
+    @Test
+    void aQuietConnectorSurvivesSeparateOutages() throws InterruptedException {
+        AtomicInteger hours = new AtomicInteger();
+        SourceConnector quiet = committed -> new Source() {
+            @Override
+            public void poll(SourceOutput output, long maxBytes) throws IOException {
+                if (hours.incrementAndGet() % 24 == 0) {
+                    throw new RetriableFailure("the database restarts", null);
+                }
+            }
+
+            @Override
+            public void close() {}
+        };
+        var task = new SourceTask(
+                "copy",
+                "in",
+                "lines",
+                quiet,
+                Embedded.on(splashdam).unwrap(LogClient.class),
+                settings("poll.interval.ms", "1"),
+                () -> Instant.now().plus(Duration.ofHours(hours.get())),
+                new Random(1));
+        task.start(failed -> {});
+        try {
+            await().atMost(SOON).until(() -> hours.get() > 48 || task.status().state() == ConnectorState.FAILED);
+            assertThat(task.status().state()).isNotEqualTo(ConnectorState.FAILED);
+        } finally {
+            task.stop();
+            task.join(SOON.toMillis());
         }
     }
 }

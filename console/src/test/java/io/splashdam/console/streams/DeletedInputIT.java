@@ -7,6 +7,10 @@ import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.local.LocalClient;
+import io.splashdam.connect.runtime.ConnectRunner;
+import io.splashdam.connect.runtime.ConnectSettings;
+import io.splashdam.connect.runtime.ConnectorState;
+import io.splashdam.connect.topic.TopicSource;
 import io.splashdam.console.Api;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
@@ -29,9 +33,7 @@ class DeletedInputIT {
             Api api = new Api(splashdam.console(0));
             LocalClient client = Broker.of(splashdam).client();
             client.createTopic("orders", 1, Map.of());
-            try (var writer = TopicWriter.of(splashdam, "orders", Serdes.String(), Serdes.String())) {
-                List.of("a", "b", "c", "d").forEach(key -> writer.write(key, "order", 0));
-            }
+            write(splashdam, "a", "b", "c", "d");
             client.groupOffsets()
                     .commit("shop", Map.of(new TopicPartition("orders", 0), 1L))
                     .join();
@@ -48,6 +50,37 @@ class DeletedInputIT {
                         .untilAsserted(() -> assertThat(api.get("overview").body())
                                 .contains("records.deleted", "Up to 3 records were deleted"));
             }
+        }
+    }
+
+    @Test
+    void recordsThatATopicSourceHasMissedAreAFinding() {
+        try (Splashdam splashdam = Splashdam.inMemory();
+                var connectors = new ConnectRunner("copy", Embedded.on(splashdam))) {
+            Api api = new Api(splashdam.console(0));
+            LocalClient client = Broker.of(splashdam).client();
+            client.createTopic("orders", 1, Map.of());
+            write(splashdam, "a");
+            var source = new TopicSource(() -> Embedded.on(splashdam), "orders");
+            connectors.source("mirror", "copies", source, ConnectSettings.defaults());
+            await().until(() -> connectors.status("mirror").records() == 1);
+            connectors.pause("mirror");
+            await().until(() -> connectors.status("mirror").state() == ConnectorState.PAUSED);
+            write(splashdam, "b", "c", "d", "e");
+            client.deleteRecordsBefore("orders", 0, 4).join();
+
+            connectors.resume("mirror");
+
+            await().until(() -> connectors.status("mirror").records() == 2);
+            assertThat(connectors.status("mirror").missed()).isEqualTo(3);
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(api.get("overview").body()).contains("records.deleted"));
+        }
+    }
+
+    private static void write(Splashdam splashdam, String... keys) {
+        try (var writer = TopicWriter.of(splashdam, "orders", Serdes.String(), Serdes.String())) {
+            List.of(keys).forEach(key -> writer.write(key, "order", 0));
         }
     }
 }
