@@ -21,13 +21,14 @@ public final class OffsetRenewal {
         this.intervalMs = intervalMs;
     }
 
-    public void onPartitionsAdded() {
+    public void onPartitionsChanged() {
         isDue = true;
     }
 
     /** Skips a renewal during an outage, because the reader could not be closed while its commit waits. */
     public boolean isDue(long nowMs) {
-        if (!isDue && Math.abs(nowMs - lastMs) >= intervalMs) {
+        lastMs = lastMs == 0 ? nowMs : lastMs;
+if (!isDue && Math.abs(nowMs - lastMs) >= intervalMs) {
             lastMs = nowMs;
             isDue = logClient.isReachable();
         }

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.kafka;
 
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.broker.cluster.TopicPartition;
 import java.util.HashMap;
 import java.util.Map;
@@ -7,8 +8,11 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 
 /** Converts partitions and offsets to the classes of Kafka's clients and back. */
 final class KafkaOffsets {
-    /** A third of the lowest possible {@code offsets.retention.minutes}, which a client may not be allowed to read. */
-    static final long RENEWAL_MS = 20_000;
+    /**
+     * A third of the lowest possible {@code offsets.retention.minutes}, which a client may not be allowed to read. Programs for
+     * Kafka Streams expect no commits without records, so they get few.
+     */
+    static final long RENEWAL_MS = Profile.isKafkaStreams() ? 3_600_000 : 20_000;
 
     private KafkaOffsets() {}
 

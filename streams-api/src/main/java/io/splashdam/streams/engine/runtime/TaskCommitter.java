@@ -45,11 +45,8 @@ public final class TaskCommitter {
     private final CommitOffsets commitOffsets = new CommitOffsets();
     private final InputOffsets inputOffsets = new InputOffsets();
     private final Map<TopicPartition, Long> committing = new LinkedHashMap<>();
-    private final OffsetRenewal renewal;
+    
     private final KnownPartitions known;
-
-    /** False in test drivers and in the replacement of Kafka Streams, which commit only when Kafka Streams does. */
-    private final boolean protectsOffsets;
 
     private boolean hasCommitted;
 
@@ -70,8 +67,8 @@ public final class TaskCommitter {
         this.taskExecutor = taskExecutor;
         this.storeFlush = storeFlush;
         this.known = known;
-        this.renewal = new OffsetRenewal(logClient, transaction.offsetRenewalMs());
-        this.protectsOffsets = !Profile.isKafkaStreams() && !stores.isTemporary();
+        
+        
         this.repartitionPurge = new RepartitionPurge(topology, config, logClient);
         this.changelogExpiry = new ChangelogExpiry(config, logClient, stores.changelogSettings());
         this.offsetMetadata = new OffsetMetadata(config, logClient, registry.queues(), registry.downstreamTimes());
@@ -93,7 +90,7 @@ public final class TaskCommitter {
     /** Continues from the committed offsets of new tasks. Returns the result of {@link OffsetMetadata#resume}. */
     boolean resume(Map<TopicPartition, Long> committed) {
         inputOffsets.onCommitted(committed);
-        renewal.onPartitionsAdded();
+        
         repartitionPurge.started(committed);
         return offsetMetadata.resume(committed.keySet());
     }
@@ -146,11 +143,7 @@ public final class TaskCommitter {
     }
 
     boolean hasUncommitted() {
-        return taskExecutor.hasUncommitted() || commitOffsets.hasChosen() || isRenewalDue();
-    }
-
-    private boolean isRenewalDue() {
-        return protectsOffsets && !registry.queues().isEmpty() && renewal.isDue(taskExecutor.nowMs());
+        return taskExecutor.hasUncommitted() || commitOffsets.hasChosen() ;
     }
 
     /** Returns true if the log may keep outputs of records whose offsets have not been committed. */
@@ -191,11 +184,6 @@ public final class TaskCommitter {
             taskExecutor.prepareCommit(() -> registry.timeSlice().flush(commitCycle::flush));
             taskExecutor.sendBlocks();
             registry.dispatcher().commitTimes();
-            if (isRenewalDue()) {
-                Map<TopicPartition, Long> positions = new HashMap<>();
-                registry.queues().forEach((partition, queue) -> positions.put(partition, queue.position()));
-                renewal.renew(positions, taskExecutor.nowMs()).forEach(nextOffsets::putIfAbsent);
-            }
             commitOffsets.addTo(nextOffsets);
             boolean hasRead = inputOffsets.differFromCommitted(nextOffsets);
             registry.downstreamTimes().addOffsets(nextOffsets);
@@ -234,7 +222,7 @@ public final class TaskCommitter {
             repartitionPurge.committed(committing, taskExecutor.nowMs());
             changelogExpiry.committed(commitCycle.tasks(), taskExecutor.nowMs());
             inputOffsets.onCommitted(committing);
-            if (protectsOffsets) {
+            if (!Profile.isKafkaStreams()) {
                 known.onCommitted(committing.keySet(), taskExecutor.nowMs());
             }
             committing.clear();

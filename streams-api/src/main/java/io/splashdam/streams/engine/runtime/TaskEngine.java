@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.streams.engine.topology.Profile;
+import io.splashdam.streams.engine.commit.OffsetRenewal;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.state.store.StateStores;
@@ -53,6 +55,7 @@ public final class TaskEngine implements AutoCloseable {
     private final OutputTransaction transaction;
     private final StoreOpener stores;
     private final StartOffsets startOffsets;
+private final OffsetRenewal renewal;
 
     private final TaskRegistry registry;
     private final TaskExecutor taskExecutor;
@@ -99,7 +102,8 @@ public final class TaskEngine implements AutoCloseable {
         }
         this.startOffsets = new StartOffsets(topology, taskPlan, config, logClient);
         this.registry = new TaskRegistry(topology, taskPlan, config, logClient, transaction, stores);
-        this.taskExecutor = new TaskExecutor(topology, config, logClient, registry);
+        this.renewal = new OffsetRenewal(logClient, transaction.offsetRenewalMs());
+this.taskExecutor = new TaskExecutor(topology, config, logClient, registry, renewal);
         this.storeFlush = new StoreFlush(stores);
         this.committer = new TaskCommitter(
                 topology,
@@ -259,7 +263,11 @@ public final class TaskEngine implements AutoCloseable {
     }
 
     private void run(List<Task> upstreamFirst) {
-        taskExecutor.setTaskOrder(upstreamFirst);
+        // In Kafka Streams and its test driver, a start alone commits nothing.
+if (!registry.order().equals(OrderPlan.ARRIVAL) || !(Profile.isKafkaStreams() || stores.isTemporary())) {
+renewal.onPartitionsChanged();
+}
+taskExecutor.setTaskOrder(upstreamFirst);
         committer.setTasks(upstreamFirst);
         filler.onTasksChanged();
         running = RunningTasks.of(upstreamFirst);

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.streams.engine.commit.OffsetRenewal;
+import java.util.HashMap;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.input.EndMarks;
 import io.splashdam.streams.engine.input.RecordDispatcher;
@@ -38,10 +40,8 @@ final class TaskExecutor {
     /** How long rows wait for a commit before they are sent without it. */
     private static final long LINGER_MS = 200;
 
-    /** Without a group member, the offset of a quiet partition expires. Its records would then count as unread. */
-    private static final long RENEW_OFFSETS_MS = 3_600_000;
-
     private final ProcessorTopology topology;
+private final OffsetRenewal renewal;
     private final EngineConfig config;
     private final LogClient logClient;
     private final TaskRegistry registry;
@@ -59,11 +59,12 @@ final class TaskExecutor {
     private long sentMs;
     private boolean isEndUnfinished;
     private boolean isFilling;
-    private long renewedMs;
+    
 
     private volatile Map<TaskId, Long> idlingSinceMs = Map.of();
 
-    TaskExecutor(ProcessorTopology topology, EngineConfig config, LogClient logClient, TaskRegistry registry) {
+    TaskExecutor(ProcessorTopology topology, EngineConfig config, LogClient logClient, TaskRegistry registry, OffsetRenewal renewal) {
+this.renewal = renewal;
         this.topology = topology;
         this.config = config;
         this.logClient = logClient;
@@ -170,18 +171,16 @@ final class TaskExecutor {
     }
 
     private void renewOffsetsIfDue() {
-        if (renewedMs == 0 && registry.order().equals(OrderPlan.ARRIVAL)) {
-            // As in Kafka Streams, a start alone commits nothing.
-            renewedMs = nowMs;
-        }
-        if (Math.abs(nowMs - renewedMs) >= RENEW_OFFSETS_MS) {
-            renewOffsets();
-        }
-    }
+        if (!registry.queues().isEmpty() && renewal.isDue(nowMs)) {
+Map<TopicPartition, Long> positions = new HashMap<>();
+registry.queues().forEach((partition, queue) -> positions.put(partition, queue.position()));
+dispatcher.nextOffsets().putAll(renewal.renew(positions, nowMs));
+hasUncommitted |= !dispatcher.nextOffsets().isEmpty();
+}
+}
 
-    void renewOffsets() {
-        renewedMs = nowMs;
-        registry.queues().forEach((partition, queue) -> dispatcher.nextOffsets().put(partition, queue.position()));
+void renewOffsets() {
+registry.queues().forEach((partition, queue) -> dispatcher.nextOffsets().put(partition, queue.position()));
         hasUncommitted |= !dispatcher.nextOffsets().isEmpty();
     }
 

@@ -80,7 +80,7 @@ public record DefaultSerdes(
         Serde<?> serde = chosen != null ? chosen : ConfiguredSerde.newInstanceOf(byDefault);
         if (serde == null) {
             throw new TopologyException(node + " has no " + what + " serde; name one with Consumed, Grouped,"
-                    + " Materialized or Produced, or set default." + what + ".serde");
+                    + " Repartitioned, Materialized or Produced, or set default." + what + ".serde");
         }
         return serde;
     }

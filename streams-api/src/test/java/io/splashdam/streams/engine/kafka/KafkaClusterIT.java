@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.kafka;
 
+import io.splashdam.state.StateException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -191,7 +192,7 @@ class KafkaClusterIT {
             assertThat(app.failure())
                     .isInstanceOf(StartFailure.class)
                     .hasMessageStartingWith("Group word-count has no committed offset for any of ")
-                    .hasMessageEndingWith("or reset the application with `splashdam reset`");
+                    .hasMessageEndingWith("`splashdam groups --reset-offsets`, or use " + StateException.RESET);
         }
     }
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class DeletionsAreKept implements Invariant {
     @Override
     public @Nullable String findViolation(Observation seen) throws IOException {
-        if (!seen.history().mayExpire()) {
+        if (!seen.history().mayExpire() && !seen.replica().log().config().compact()) {
             return null;
         }
         Map<Long, BatchView> copies = new HashMap<>();
