@@ -197,11 +197,12 @@ class RandomChangesIT {
             return "misplaced";
         }
         run(id, change, change.before, results, false);
-        if (change.options().contains(Option.REGROUP) && change.before.operators.get(0).get(Option.REGROUP) == 0) {
-// The new aggregate replaces the rows as the output, and must contain them after its fill.
-results.clear();
-}
-write(change, RECORDS / 2, RECORDS);
+        if (change.options().contains(Option.REGROUP)
+                && change.before.operators.get(0).get(Option.REGROUP) == 0) {
+            // The new aggregate replaces the rows as the output, and must contain them after its fill.
+            results.clear();
+        }
+        write(change, RECORDS / 2, RECORDS);
         String refusal = refusal(id, change, results, "");
         assertThat(change.mustStart() ? refusal : "").isEmpty();
         Matcher proposal = Pattern.compile("and set state\\.names=(\\S+)").matcher(refusal);

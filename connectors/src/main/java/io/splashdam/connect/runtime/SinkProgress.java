@@ -28,7 +28,7 @@ final class SinkProgress {
     private static final String LIMIT = "@limit";
     private static final String REMEDY = "give the sink a new name and a new table or directory, which gets the records"
             + " that the topic still has, including those in the old target."
-+ " Keep the old target: only it has the records that were lost or have expired";
+            + " Keep the old target: only it has the records that were lost or have expired";
 
     private final String group;
     private final LogClient logClient;

@@ -69,8 +69,11 @@ public final class OffsetMetadata {
             log.warn(
                     "Application {}: a tool has set offsets of {}. Windows, joins and suppress forget their stream"
                             + " time, so closed windows can open again",
-                    applicationId, committed.stream().filter(each -> "".equals(found.get(each))).toList());
-}
+                    applicationId,
+                    committed.stream()
+                            .filter(each -> "".equals(found.get(each)))
+                            .toList());
+        }
         found.forEach((partition, text) -> {
             CommitMetadata metadata = CommitMetadata.decode(text);
             Objects.requireNonNull(queues.get(partition))

@@ -28,7 +28,7 @@ public final class OffsetRenewal {
     /** Skips a renewal during an outage, because the reader could not be closed while its commit waits. */
     public boolean isDue(long nowMs) {
         lastMs = lastMs == 0 ? nowMs : lastMs;
-if (!isDue && Math.abs(nowMs - lastMs) >= intervalMs) {
+        if (!isDue && Math.abs(nowMs - lastMs) >= intervalMs) {
             lastMs = nowMs;
             isDue = logClient.isReachable();
         }

@@ -202,7 +202,8 @@ public final class StartOffsets {
     private StartFailure unknown(Set<?> inputs) {
         return new StartFailure("Group " + config.applicationId() + " has no committed offset for any of " + inputs
                 + ", but its stores are not empty. The offsets may have expired, or have been deleted with their topics."
-                + " Set each offset to the first unprocessed record with `splashdam groups --reset-offsets`, or use " + StateException.RESET);
+                + " Set each offset to the first unprocessed record with `splashdam groups --reset-offsets`, or use "
+                + StateException.RESET);
     }
 
     private static boolean hasState(Task task) {

@@ -7,7 +7,6 @@ import io.splashdam.streams.engine.commit.CommitOffsets;
 import io.splashdam.streams.engine.commit.CommitSchedule;
 import io.splashdam.streams.engine.commit.InputOffsets;
 import io.splashdam.streams.engine.commit.OffsetMetadata;
-import io.splashdam.streams.engine.commit.OffsetRenewal;
 import io.splashdam.streams.engine.commit.RepartitionPurge;
 import io.splashdam.streams.engine.log.KnownPartitions;
 import io.splashdam.streams.engine.log.LogClient;
@@ -19,7 +18,6 @@ import io.splashdam.streams.engine.restore.StoreOpener;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Profile;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +43,7 @@ public final class TaskCommitter {
     private final CommitOffsets commitOffsets = new CommitOffsets();
     private final InputOffsets inputOffsets = new InputOffsets();
     private final Map<TopicPartition, Long> committing = new LinkedHashMap<>();
-    
+
     private final KnownPartitions known;
 
     private boolean hasCommitted;
@@ -67,8 +65,7 @@ public final class TaskCommitter {
         this.taskExecutor = taskExecutor;
         this.storeFlush = storeFlush;
         this.known = known;
-        
-        
+
         this.repartitionPurge = new RepartitionPurge(topology, config, logClient);
         this.changelogExpiry = new ChangelogExpiry(config, logClient, stores.changelogSettings());
         this.offsetMetadata = new OffsetMetadata(config, logClient, registry.queues(), registry.downstreamTimes());
@@ -90,7 +87,7 @@ public final class TaskCommitter {
     /** Continues from the committed offsets of new tasks. Returns the result of {@link OffsetMetadata#resume}. */
     boolean resume(Map<TopicPartition, Long> committed) {
         inputOffsets.onCommitted(committed);
-        
+
         repartitionPurge.started(committed);
         return offsetMetadata.resume(committed.keySet());
     }
@@ -143,7 +140,7 @@ public final class TaskCommitter {
     }
 
     boolean hasUncommitted() {
-        return taskExecutor.hasUncommitted() || commitOffsets.hasChosen() ;
+        return taskExecutor.hasUncommitted() || commitOffsets.hasChosen();
     }
 
     /** Returns true if the log may keep outputs of records whose offsets have not been committed. */

@@ -1,12 +1,11 @@
 package io.splashdam.streams.engine.runtime;
 
-import io.splashdam.streams.engine.topology.Profile;
-import io.splashdam.streams.engine.commit.OffsetRenewal;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.engine.commit.CommitSchedule;
 import io.splashdam.streams.engine.commit.InputOffsets;
+import io.splashdam.streams.engine.commit.OffsetRenewal;
 import io.splashdam.streams.engine.input.EndMarks;
 import io.splashdam.streams.engine.input.RecordDispatcher;
 import io.splashdam.streams.engine.input.RecordQueue;
@@ -27,6 +26,7 @@ import io.splashdam.streams.engine.restore.TaskStores;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.processor.TaskId;
 import java.util.Comparator;
@@ -55,7 +55,7 @@ public final class TaskEngine implements AutoCloseable {
     private final OutputTransaction transaction;
     private final StoreOpener stores;
     private final StartOffsets startOffsets;
-private final OffsetRenewal renewal;
+    private final OffsetRenewal renewal;
 
     private final TaskRegistry registry;
     private final TaskExecutor taskExecutor;
@@ -103,7 +103,7 @@ private final OffsetRenewal renewal;
         this.startOffsets = new StartOffsets(topology, taskPlan, config, logClient);
         this.registry = new TaskRegistry(topology, taskPlan, config, logClient, transaction, stores);
         this.renewal = new OffsetRenewal(logClient, transaction.offsetRenewalMs());
-this.taskExecutor = new TaskExecutor(topology, config, logClient, registry, renewal);
+        this.taskExecutor = new TaskExecutor(topology, config, logClient, registry, renewal);
         this.storeFlush = new StoreFlush(stores);
         this.committer = new TaskCommitter(
                 topology,
@@ -264,10 +264,10 @@ this.taskExecutor = new TaskExecutor(topology, config, logClient, registry, rene
 
     private void run(List<Task> upstreamFirst) {
         // In Kafka Streams and its test driver, a start alone commits nothing.
-if (!registry.order().equals(OrderPlan.ARRIVAL) || !(Profile.isKafkaStreams() || stores.isTemporary())) {
-renewal.onPartitionsChanged();
-}
-taskExecutor.setTaskOrder(upstreamFirst);
+        if (!registry.order().equals(OrderPlan.ARRIVAL) || !(Profile.isKafkaStreams() || stores.isTemporary())) {
+            renewal.onPartitionsChanged();
+        }
+        taskExecutor.setTaskOrder(upstreamFirst);
         committer.setTasks(upstreamFirst);
         filler.onTasksChanged();
         running = RunningTasks.of(upstreamFirst);

@@ -1,8 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
-import io.splashdam.streams.engine.commit.OffsetRenewal;
-import java.util.HashMap;
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.commit.OffsetRenewal;
 import io.splashdam.streams.engine.input.EndMarks;
 import io.splashdam.streams.engine.input.RecordDispatcher;
 import io.splashdam.streams.engine.input.RecordQueue;
@@ -18,11 +17,11 @@ import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.time.CommitMetadata;
 import io.splashdam.streams.engine.time.IdlePartitions;
 import io.splashdam.streams.engine.time.MergeState;
-import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.time.Position;
 import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.processor.TaskId;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,7 +40,7 @@ final class TaskExecutor {
     private static final long LINGER_MS = 200;
 
     private final ProcessorTopology topology;
-private final OffsetRenewal renewal;
+    private final OffsetRenewal renewal;
     private final EngineConfig config;
     private final LogClient logClient;
     private final TaskRegistry registry;
@@ -59,12 +58,16 @@ private final OffsetRenewal renewal;
     private long sentMs;
     private boolean isEndUnfinished;
     private boolean isFilling;
-    
 
     private volatile Map<TaskId, Long> idlingSinceMs = Map.of();
 
-    TaskExecutor(ProcessorTopology topology, EngineConfig config, LogClient logClient, TaskRegistry registry, OffsetRenewal renewal) {
-this.renewal = renewal;
+    TaskExecutor(
+            ProcessorTopology topology,
+            EngineConfig config,
+            LogClient logClient,
+            TaskRegistry registry,
+            OffsetRenewal renewal) {
+        this.renewal = renewal;
         this.topology = topology;
         this.config = config;
         this.logClient = logClient;
@@ -172,15 +175,15 @@ this.renewal = renewal;
 
     private void renewOffsetsIfDue() {
         if (!registry.queues().isEmpty() && renewal.isDue(nowMs)) {
-Map<TopicPartition, Long> positions = new HashMap<>();
-registry.queues().forEach((partition, queue) -> positions.put(partition, queue.position()));
-dispatcher.nextOffsets().putAll(renewal.renew(positions, nowMs));
-hasUncommitted |= !dispatcher.nextOffsets().isEmpty();
-}
-}
+            Map<TopicPartition, Long> positions = new HashMap<>();
+            registry.queues().forEach((partition, queue) -> positions.put(partition, queue.position()));
+            dispatcher.nextOffsets().putAll(renewal.renew(positions, nowMs));
+            hasUncommitted |= !dispatcher.nextOffsets().isEmpty();
+        }
+    }
 
-void renewOffsets() {
-registry.queues().forEach((partition, queue) -> dispatcher.nextOffsets().put(partition, queue.position()));
+    void renewOffsets() {
+        registry.queues().forEach((partition, queue) -> dispatcher.nextOffsets().put(partition, queue.position()));
         hasUncommitted |= !dispatcher.nextOffsets().isEmpty();
     }
 

@@ -1,7 +1,7 @@
 package io.splashdam.broker.simulation.cluster;
 
-import io.splashdam.broker.record.EndTransactionMarker;
 import io.splashdam.broker.record.BatchView;
+import io.splashdam.broker.record.EndTransactionMarker;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,11 +35,11 @@ final class OffsetsHaveNoHoles implements Invariant {
     }
 
     /** Such a marker is removed after its records, whatever {@code delete.retention.ms} is (ADR 130). */
-private static boolean isCommitMarker(BatchView batch) {
-return batch.isControl() && EndTransactionMarker.of(batch).isCommit();
-}
+    private static boolean isCommitMarker(BatchView batch) {
+        return batch.isControl() && EndTransactionMarker.of(batch).isCommit();
+    }
 
-private static boolean isComplete(Observation seen, @Nullable BatchView copy, BatchView original) {
+    private static boolean isComplete(Observation seen, @Nullable BatchView copy, BatchView original) {
         if (copy != null && copy.count() == original.count()) {
             return true;
         }
@@ -47,7 +47,8 @@ private static boolean isComplete(Observation seen, @Nullable BatchView copy, Ba
         missing.removeAll(copy == null ? List.of() : Batches.records(copy));
         return seen.replica().log().config().compact()
                 && missing.stream()
-                        .allMatch(each -> each.offset() < seen.from() || isCommitMarker(original)
+                        .allMatch(each -> each.offset() < seen.from()
+                                || isCommitMarker(original)
                                 || (original.isControl() || each.value() == null)
                                         && seen.history().mayExpire()
                                 || !original.isControl() && seen.committed().isObsolete(original, each));
