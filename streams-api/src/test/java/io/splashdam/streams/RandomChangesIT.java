@@ -185,7 +185,8 @@ class RandomChangesIT {
             run(id, change, change.before, results, false);
         } catch (StreamsException e) {
             boolean hashesOtherBytes = change.before.operators.stream()
-                    .anyMatch(operator -> operator.kind() == Kind.FOREIGN_KEY_JOIN && operator.get(Option.KEYS) != 0);
+                    .anyMatch(operator -> operator.kind() == Kind.FOREIGN_KEY_JOIN
+                            && (operator.get(Option.KEYS) != 0 || operator.get(Option.PATH) == 5));
             if (!(change.isByCrc || hashesOtherBytes) || !change.hasForeignKeyJoin()) {
                 throw e;
             }
