@@ -1,5 +1,9 @@
 package io.splashdam.streams;
 
+import io.splashdam.streams.engine.plan.Planner;
+import io.splashdam.streams.engine.plan.Catalog;
+import io.splashdam.streams.engine.plan.Draft;
+import io.splashdam.streams.engine.plan.Semantics;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.app.FoundSources;
@@ -249,6 +253,11 @@ public class TopologyTestDriver implements Closeable {
         }
         isBegun = true;
         topology = FoundSources.of(topology, config.applicationId(), defaultExtractor, log::topics);
+        if (config.exchange() == ExchangeMode.LOCAL) {
+            Semantics semantics = Semantics.embedded(config.applicationId(), null, serdes);
+            Draft draft = Planner.layOut(topology, semantics, Catalog.ofNewApplication(log::partitionCount));
+            topology = Planner.plan(draft, List.of()).topology();
+        }
         TaskPlan taskPlan = TaskPlan.of(topology, log::partitionCount, config.exchange());
         // A driver has one order anyway, but only a plan lets time wait for held records.
         if (config.exchange() == ExchangeMode.LOCAL) {

@@ -52,6 +52,7 @@ import org.jspecify.annotations.Nullable;
 public final class AppThreads {
     // Replaced by prepare(), which resolves the source topics.
     private volatile ProcessorTopology topology;
+    private final Planning planning;
     private final AppSettings config;
     private final InstanceContext context;
     private final LogClient logClient;
@@ -77,6 +78,7 @@ public final class AppThreads {
     /** @param server the address at which the stores of this instance can be queried; empty if there is none */
     AppThreads(
             ProcessorTopology topology,
+            Planning planning,
             InstanceContext context,
             StreamThread.Listener listener,
             StateRestoreListener restoreListener,
@@ -84,6 +86,7 @@ public final class AppThreads {
             StuckFunctions stuck) {
         this.monitor = new AppMonitor(context.applicationId(), context.metrics().meter(), stuck);
         this.topology = topology;
+        this.planning = planning;
         this.context = context;
         this.config = context.settings();
         this.logClient = context.logClient();
@@ -125,11 +128,11 @@ public final class AppThreads {
         if (config.isOn("create.missing.topics")) {
             StartChecks.createMissingTopics(topology, config, logClient);
         }
-        topology = StartChecks.resolveTopics(topology, context, Map.of());
-        ChangeCheck changes = context.changes(topology);
+        Planning.Start start = planning.examine(Map.of());
+        ChangeCheck changes = start.changes();
         changes.verify();
-        context.chosenExchange().set(changes.exchange());
-        context.others().forEach(other -> other.context().findExchange(other.topology()));
+        planning.adopt(start.plan());
+        topology = start.plan().topology();
         boolean isInGroup = context.isInGroup(topology);
 
         StateDirectory opened = Objects.requireNonNull(directory);
@@ -139,7 +142,7 @@ public final class AppThreads {
         }
         changes.record(context.clock().millis());
         openStores.setFills(changes.fills());
-        TopicWatch watch = new TopicWatch(topology, context, changes.separateApplications(), this::usePlan);
+        TopicWatch watch = new TopicWatch(planning, context, start.separate(), this::usePlan);
         topicWatch = watch;
         changes.onTopicsCreated(context.clock().millis());
         if (isInGroup) {
@@ -162,7 +165,7 @@ public final class AppThreads {
     /** Implements {@link Lifecycle#check}. Must be called after {@link #open}, instead of {@link #prepare}. */
     void check(Map<String, Integer> planned) {
         deleteOutdatedStores();
-        context.changes(StartChecks.resolveTopics(topology, context, planned)).verify();
+        planning.examine(planned).changes().verify();
     }
 
     /** Deletes stores that are from another log or older than a reset. Fails if a reset has not finished. */

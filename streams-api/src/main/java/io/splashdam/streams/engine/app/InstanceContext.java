@@ -127,20 +127,6 @@ public record InstanceContext(
         return Objects.requireNonNullElseGet(chosenExchange.get(), () -> settings.exchange(logClient));
     }
 
-    /** Finds the exchange that the start will choose. Other applications need it to understand the commits of this one. */
-    void findExchange(ProcessorTopology topology) {
-        if (chosenExchange.get() != null
-                || settings.exchange().isPresent()
-                || topology.repartitions().isEmpty()) {
-            return;
-        }
-        logClient.retain();
-        try (logClient) {
-            ChangeCheck check = changes(FoundSources.soFar(topology, settings, logClient::topics));
-            chosenExchange.compareAndSet(null, check.exchange());
-        }
-    }
-
     /** Returns true if a pipeline runs the application, and therefore its connectors. */
     boolean isInPipeline() {
         return pipeline.get() != null;
@@ -149,41 +135,6 @@ public record InstanceContext(
     /** Returns the other applications of the pipeline. */
     List<Lifecycle> others() {
         return Objects.requireNonNullElse(pipeline.get(), List.of());
-    }
-
-    /** Returns the applications of the pipeline that keep the order, or none if this application does not keep it. */
-    Map<OrderPlan.Application, AppSettings> members(ProcessorTopology topology, ExchangeMode exchange) {
-        Map<OrderPlan.Application, AppSettings> all = new HashMap<>();
-        if (!settings.keepsOrder(exchange, topology)) {
-            return all;
-        }
-        all.put(
-                new OrderPlan.Application(settings.applicationId(), topology, exchange == ExchangeMode.LOCAL),
-                settings);
-        for (Lifecycle other : others()) {
-            AppSettings others = other.context().settings();
-            if (others.keepsOrder(other.context().exchange(), other.topology())) {
-                all.put(
-                        new OrderPlan.Application(
-                                others.applicationId(),
-                                FoundSources.soFar(other.topology(), others, logClient::topics),
-                                other.context().exchange() == ExchangeMode.LOCAL),
-                        others);
-            }
-        }
-        return all;
-    }
-
-    /** Compares a topology with the log, and chooses its exchange. */
-    ChangeCheck changes(ProcessorTopology topology) {
-        return new ChangeCheck(
-                topology,
-                settings,
-                logClient,
-                exchange -> new OrderPlan(
-                        applicationId(),
-                        exchange == ExchangeMode.LOCAL,
-                        SeparateApplications.withReaders(members(topology, exchange))));
     }
 
     /** A topology that has only global stores needs neither a group nor stream threads. */

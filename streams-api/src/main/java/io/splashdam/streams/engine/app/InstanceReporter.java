@@ -75,7 +75,7 @@ public final class InstanceReporter {
     /** The topology changes when a pattern matches other topics. */
     private List<Node> nodes() {
         AppThreads threads = app.threads();
-        ProcessorTopology topology = threads == null ? app.topology() : threads.topology();
+        ProcessorTopology topology = app.topology();
         ReportedNodes known = reported;
         if (known == null || !known.topology().equals(topology)) {
             known = ReportedNodes.of(topology, context);

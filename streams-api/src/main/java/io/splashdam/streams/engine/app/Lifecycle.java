@@ -53,6 +53,7 @@ public final class Lifecycle {
 
     private final ProcessorTopology topology;
     private final InstanceContext context;
+    private final Planning planning;
     private final StuckFunctions stuck;
     private final ClientStates states = new ClientStates();
     private final AtomicInteger failedThreads = new AtomicInteger();
@@ -86,8 +87,9 @@ public final class Lifecycle {
         this.topology = StateNames.of(context.settings())
                 .applyTo(TableFormats.apply(topology, context.settings().given()));
         StartChecks.checkNames(this.topology, context.settings());
+        this.planning = new Planning(this.topology, context);
         this.stuck =
-                new StuckFunctions(context.applicationId(), context.metrics().meter(), this.topology::nodeLabel);
+                new StuckFunctions(context.applicationId(), context.metrics().meter(), node -> topology().nodeLabel(node));
         this.server = context.settings().text("application.server");
         // Kafka Streams reports invalid settings before the start.
         context.settings().ofMembers(this.topology);
@@ -149,8 +151,7 @@ public final class Lifecycle {
      * @param planned as in {@link #check}
      */
     public StatePlan plan(Map<String, Integer> planned) {
-        return context.changes(StartChecks.resolveTopics(topology, context, planned))
-                .plan();
+        return planning.examine(planned).changes().plan();
     }
 
     /** Implements {@link KafkaStreams#start}. */
@@ -211,7 +212,7 @@ public final class Lifecycle {
 
     /** Does the part of the start that does not need the log. */
     private AppThreads open() {
-        AppThreads opened = new AppThreads(topology, context, new ThreadEvents(), restoreListener, server, stuck);
+        AppThreads opened = new AppThreads(topology, planning, context, new ThreadEvents(), restoreListener, server, stuck);
         opened.open(standbyListener);
         context.logClient().retain();
         HostBroker host = context.logClient().host();
@@ -577,9 +578,10 @@ public final class Lifecycle {
         return failure;
     }
 
-    /** Returns the topology with the store formats of the settings. */
+    /** Returns the topology with the store formats of the settings. After the start, it is that of the plan. */
     public ProcessorTopology topology() {
-        return topology;
+        AppThreads running = threads;
+        return running == null ? topology : running.topology();
     }
 
     /** Lets the applications of a pipeline keep one order through the topics between them. Must be called before they start. */
@@ -587,6 +589,10 @@ public final class Lifecycle {
         pipeline.forEach(app -> app.context
                 .pipeline()
                 .set(pipeline.stream().filter(other -> !other.equals(app)).toList()));
+    }
+
+    Planning planning() {
+        return planning;
     }
 
     public InstanceContext context() {

@@ -27,7 +27,7 @@ record ReportedNodes(ProcessorTopology topology, List<Node> nodes) {
 
     private static Node node(
             ProcessorTopology topology, String applicationId, SubTopology part, TopologyNode node, String conversion) {
-        CallSite call = topology.nodeCallSite(node.name()).orElse(new CallSite("", ""));
+        CallSite call = topology.nodeCallSite(node.name()).orElse(new CallSite("", "", 0));
         return new Node(
                 node.name(),
                 node instanceof SourceNode ? Kind.SOURCE : node instanceof SinkNode ? Kind.SINK : Kind.PROCESSOR,

@@ -33,38 +33,15 @@ public final class StartChecks {
 
     private StartChecks() {}
 
-    /**
-     * Checks that a topology can run on the topics of the log, and returns it with the topics of its patterns.
-     *
-     * @param planned the numbers of partitions of topics that count as existing
-     * @throws StartFailure if a check fails; the message explains what to do
-     */
-    static ProcessorTopology resolveTopics(
-            ProcessorTopology declared, InstanceContext context, Map<String, Integer> planned) {
-        AppSettings config = context.settings();
-        LogClient logClient = context.logClient();
-        if (config.guarantee() != ProcessingGuarantee.EXACTLY_ONCE && declared.hasWatermarks()) {
-            throw new StartFailure(
-                    "With processing.guarantee=at_least_once, a crash can keep a watermark without the records before it, which"
-                            + " are then lost as late; set exactly_once_v2, or remove Consumed.withWatermarks");
+    /** Checks that each pattern matches a topic. The members of a group can wait for one. */
+    static void checkPatterns(ProcessorTopology declared, InstanceContext context, Supplier<Set<String>> topics) {
+        if (!context.isInGroup(declared)) {
+            var unused = FoundSources.of(declared, context.applicationId(), null, topics);
         }
-        Supplier<Set<String>> topics = () -> Stream.concat(logClient.topics().stream(), planned.keySet().stream())
-                .collect(Collectors.toSet());
-        ProcessorTopology topology = context.isInGroup(declared)
-                ? FoundSources.soFar(declared, config, topics)
-                : FoundSources.of(declared, config.applicationId(), config.timestampExtractor(), topics);
-        Map<String, Integer> partitionCounts = new HashMap<>(planned);
-        // Planning reports missing sources and partitions that do not match.
-        TaskPlan.of(
-                topology,
-                topic -> partitionCounts.computeIfAbsent(topic, logClient::partitionCount),
-                context.exchange());
-        checkOutputs(topology, config, logClient, planned.keySet());
-        return topology;
     }
 
     /** Checks that the output topics exist and that the names of the changelogs are not too long. */
-    private static void checkOutputs(
+    static void checkOutputs(
             ProcessorTopology topology, AppSettings config, LogClient logClient, Set<String> planned) {
         checkDeadLetters(config, logClient, planned);
         for (SubTopology part : topology.subTopologies()) {

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.app;
 
+import java.util.stream.Collectors;
+import io.splashdam.streams.engine.plan.ExecutionPlan;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.changes.ChangeCheck;
@@ -41,7 +43,7 @@ final class TopicWatch implements AutoCloseable {
     /** The time between two checks while a topic is missing, and the shortest time between two requested checks. */
     private static final long SHORT_INTERVAL_MS = 500;
 
-    private final InstanceContext context;
+    private final Planning planning;
     private final AppSettings config;
     private final LogClient logClient;
     private final ExchangeMode exchange;
@@ -61,7 +63,11 @@ final class TopicWatch implements AutoCloseable {
 
     /** Holds the tasks for the source topics of one moment. */
     record Plan(
-            ProcessorTopology topology, TaskPlan tasks, GroupLayout layout, Map<String, Integer> sourcePartitions) {}
+            ExecutionPlan execution, TaskPlan tasks, GroupLayout layout, Map<String, Integer> sourcePartitions) {
+        ProcessorTopology topology() {
+            return execution.topology();
+        }
+    }
 
     /**
      * Plans the tasks and creates the repartition topics. The checks begin with {@link #start}.
@@ -69,11 +75,11 @@ final class TopicWatch implements AutoCloseable {
      * @throws StartFailure if a topic is missing
      */
     TopicWatch(
-            ProcessorTopology topology,
+            Planning planning,
             InstanceContext context,
             SeparateApplications separate,
             Consumer<Plan> onChange) {
-        this.context = context;
+        this.planning = planning;
         this.config = context.settings();
         this.logClient = context.logClient();
         this.exchange = context.exchange();
@@ -82,15 +88,15 @@ final class TopicWatch implements AutoCloseable {
         this.clock = context.clock();
         this.intervalMs = config.topicCheckIntervalMs();
         this.onChange = onChange;
-        this.firstPartitions = partitions(topology, topology.subTopologies());
-        separate.read(context.members(topology, exchange));
-        this.plan = plan(topology, firstPartitions, TaskPlan.EMPTY);
+        // Only now are the exchanges of all applications known.
+        Planning.Input input = planning.input(separate, Map.of());
+        this.firstPartitions = input.draft().sourcePartitions();
+        this.plan = plan(input, TaskPlan.EMPTY);
         this.growth = new GrowthCheck(config.applicationId(), logClient, this::request);
         growth.setPlanned(plan, Map.of());
         separate.record(plan.tasks(), clock.millis());
-        plan.tasks()
-                .order()
-                .warnings()
+        plan.execution()
+                .findings()
                 .forEach(warning -> log.warn("Application {}: {} (docs/time.md)", config.applicationId(), warning));
         this.thread = new Thread(this::run, config.applicationId() + "-topic-watch");
         thread.setDaemon(true);
@@ -160,12 +166,13 @@ final class TopicWatch implements AutoCloseable {
         }
         try {
             Map<String, Integer> upstream = growth.read(plan.tasks().order());
-            globalPartitions = partitions(plan.topology(), plan.topology().globals());
-            ProcessorTopology topology = FoundSources.soFar(plan.topology(), config, logClient::topics);
-            Map<String, Integer> partitions = partitions(topology, topology.subTopologies());
-            separate.read(context.members(topology, exchange));
+            globalPartitions = plan.topology().globals().stream()
+                    .map(part -> part.sources().get(0).topics().get(0))
+                    .collect(Collectors.toMap(topic -> topic, logClient::partitionCount));
+            Planning.Input input = planning.input(separate, Map.of());
+            Map<String, Integer> partitions = input.draft().sourcePartitions();
             if (!partitions.equals(plan.sourcePartitions()) || hasOtherWriters()) {
-                Plan next = plan(topology, partitions, plan.tasks());
+                Plan next = plan(input, plan.tasks());
                 separate.record(next.tasks(), clock.millis());
                 plan = next;
                 log.info(
@@ -188,42 +195,21 @@ final class TopicWatch implements AutoCloseable {
         }
     }
 
-    private Map<String, Integer> partitions(ProcessorTopology topology, List<SubTopology> readers) {
-        Map<String, Integer> partitions = new TreeMap<>();
-        readers.stream()
-                .flatMap(part -> part.sources().stream())
-                .flatMap(source -> source.topics().stream())
-                .filter(topic -> !topology.isRepartition(topic))
-                .forEach(topic -> partitions.put(topic, logClient.partitionCount(topic)));
-        return partitions;
-    }
-
-    private Plan plan(ProcessorTopology topology, Map<String, Integer> sourcePartitions, TaskPlan earlier) {
+    private Plan plan(Planning.Input input, TaskPlan earlier) {
+        ExecutionPlan execution = input.plan();
+        ProcessorTopology topology = execution.topology();
+        Map<String, Integer> sourcePartitions = input.draft().sourcePartitions();
         Map<String, Integer> partitions = new HashMap<>(sourcePartitions);
         ToIntFunction<String> count = topic -> partitions.computeIfAbsent(topic, logClient::partitionCount);
-        TaskPlan tasks = TaskPlan.ofApplication(config.applicationId(), topology, count, exchange)
-                .withAddedPartitions(added(sourcePartitions))
-                .withOrder(order(topology), count);
-        ChangeCheck.expectOrder(config, tasks.order());
-        if (config.text("processing.order").equals("time")) {
-            tasks.expectKeysInOneTask(topology, count);
-        }
+        TaskPlan tasks = execution.tasks().withAddedPartitions(added(sourcePartitions));
         expectSameOwners(topology, earlier, tasks);
         createRepartitionTopics(tasks);
         tasks.repartitionPartitionCounts()
                 .forEach((name, planned) ->
                         partitions.put(ExchangeMode.physical(config.applicationId(), name), planned));
+        planning.adopt(execution);
         return new Plan(
-                topology, tasks, new GroupLayout(topology, tasks, config.applicationId(), count), sourcePartitions);
-    }
-
-    private OrderPlan order(ProcessorTopology topology) {
-        return config.keepsOrder(exchange, topology)
-                ? new OrderPlan(
-                        config.applicationId(),
-                        exchange == ExchangeMode.LOCAL,
-                        separate.with(context.members(topology, exchange)))
-                : OrderPlan.ARRIVAL;
+                execution, tasks, new GroupLayout(topology, tasks, config.applicationId(), count), sourcePartitions);
     }
 
     /** Returns true if an upstream application has changed, or now has more tasks before this one. */

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.async;
 
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.async.CallOrder.QueuedCall;
 import io.splashdam.streams.engine.metrics.CallMeter;
@@ -112,8 +113,8 @@ public final class AsyncOperator implements DeferringOperator {
             }
 
             @Override
-            public boolean isAsynchronous() {
-                return true;
+            public OperatorKind kind() {
+                return OperatorKind.ASYNC;
             }
         };
     }

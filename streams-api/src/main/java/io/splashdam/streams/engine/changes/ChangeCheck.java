@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.changes;
 
+import io.splashdam.streams.engine.plan.Layout;
+import io.splashdam.streams.engine.plan.ExecutionPlan;
 import io.splashdam.state.StateException;
 import io.splashdam.streams.engine.commit.OpenCallsCheck;
 import io.splashdam.streams.engine.dsl.GeneratedNames;
@@ -37,7 +39,7 @@ public final class ChangeCheck {
 
     private final ProcessorTopology topology;
     private final StateNames names;
-    private final Function<ExchangeMode, OrderPlan> orderWith;
+    private final ExecutionPlan execution;
 
     private ExchangeCheck exchange;
     private DeclaredState declared;
@@ -45,50 +47,36 @@ public final class ChangeCheck {
     private StatePlan plan;
     private FillCheck.Plan fillPlan;
     private Fills fills = Fills.NONE;
-    private StoreDefinition outline;
+    private Layout recordedLayout;
     private boolean losesCalls;
 
-    /**
-     * Compares a topology with the log, and changes nothing.
-     *
-     * @param topology with the topics of its patterns, and with {@code state.names} applied
-     * @param orderWith returns the order that the application would have in its pipeline
-     */
-    public ChangeCheck(
-            ProcessorTopology topology,
-            AppSettings settings,
-            LogClient logClient,
-            Function<ExchangeMode, OrderPlan> orderWith) {
-        this.orderWith = orderWith;
-        this.topology = topology;
+    /** Compares a plan with the log, and changes nothing. */
+    public ChangeCheck(ExecutionPlan execution, EarlierRuns earlier, AppSettings settings, LogClient logClient) {
+        this.execution = execution;
+        this.topology = execution.topology();
         this.applicationId = settings.applicationId();
         this.settings = settings;
         this.logClient = logClient;
         this.names = StateNames.of(settings);
 
-        compare();
+        compare(earlier);
         if (!plan.conflicts().isEmpty() || !fillPlan.added.isEmpty()) {
             // Another instance may have created its topics after they were listed.
-            compare();
+            compare(EarlierRuns.read(topology, settings, logClient));
         }
     }
 
-    private void compare() {
-        Set<String> topics = ifAllowed("check its state", logClient::topics, Set.of());
-        Map<String, StoreDefinition> definitions = new TreeMap<>();
-        if (topics.contains(StoreDefinitions.topic(applicationId))) {
-            definitions.putAll(ifAllowed("check the definitions of its stores", this::readDefinitions, Map.of()));
-        }
-        StoreDefinition recorded =
-                Objects.requireNonNullElse(definitions.remove(StoreDefinitions.EXCHANGE), StoreDefinition.UNKNOWN);
-        outline = Objects.requireNonNullElse(definitions.remove(StoreDefinitions.OUTLINE), StoreDefinition.UNKNOWN);
+    private void compare(EarlierRuns earlier) {
+        Set<String> topics = earlier.topics();
+        Map<String, StoreDefinition> definitions = new TreeMap<>(earlier.entries());
+        definitions.keySet().removeAll(Set.of(StoreDefinitions.EXCHANGE, StoreDefinitions.OUTLINE, StoreDefinitions.LAYOUT));
+        recordedLayout = earlier.layout();
         Map<String, StoreDefinition> schemas = new TreeMap<>(definitions);
         schemas.keySet().removeIf(key -> !key.startsWith(StoreDefinitions.SCHEMA));
         definitions.keySet().removeAll(schemas.keySet());
-        exchange = new ExchangeCheck(topology, settings, logClient, topics, recorded, orderWith);
-        expectOrder(settings, orderWith.apply(exchange.exchange()));
-        Map<Integer, Integer> tasks = topology.storeNames().isEmpty() ? Map.of() : taskCounts(exchange.exchange());
-        declared = DeclaredState.of(topology, settings, exchange.exchange(), part -> tasks.getOrDefault(part, 0));
+        exchange = new ExchangeCheck(execution, earlier, logClient);
+        Map<Integer, Integer> tasks = execution.tasks().partitions();
+        declared = DeclaredState.of(execution, settings);
         FillCheck fillCheck =
                 new FillCheck(topology, logClient, part -> tasks.getOrDefault(part, 0), Map.copyOf(definitions));
         definitions.keySet().removeIf(key -> key.startsWith(StoreDefinitions.FILL));
@@ -111,34 +99,6 @@ public final class ChangeCheck {
         plan = StatePlan.of(applicationId, comparison, fillCheck, exchange.change(), settings.list(StatePlan.ACCEPT));
     }
 
-    /** Returns no numbers while the topics do not fit the topology, which the start reports. */
-    private Map<Integer, Integer> taskCounts(ExchangeMode mode) {
-        try {
-            return TaskPlan.ofApplication(applicationId, topology, logClient::partitionCount, mode)
-                    .partitions();
-        } catch (StartFailure e) {
-            return Map.of();
-        }
-    }
-
-    /**
-     * Checks that each operator gets the order that it needs, unless the application has given it up.
-     *
-     * @throws StartFailure if not
-     */
-    public static void expectOrder(AppSettings settings, OrderPlan order) {
-        if (settings.isOn("backfill") && !settings.text("processing.order").equals("time")) {
-            throw new StartFailure("backfill=true requires processing.order=time, but application "
-                    + settings.applicationId() + " has arrival; change one of these settings");
-        }
-        if (!order.gaps().isEmpty() && settings.text("processing.order").equals("time")) {
-            throw new StartFailure("The results of application " + settings.applicationId()
-                    + " would depend on which task is faster, because "
-                    + order.gaps().first()
-                    + ". To accept such results, as Kafka Streams does, set processing.order=arrival");
-        }
-    }
-
     /** Returns true if records wait for asynchronous calls at a place that the topology may not have, or could change a table during a fill. */
     private boolean hasCallsOfAnother(ProcessorTopology topology, Set<String> topics) {
         if (topics.stream().noneMatch(topic -> CallStore.isChangelog(applicationId, topic))) {
@@ -151,30 +111,9 @@ public final class ChangeCheck {
                                 && calls.layout() != CallStore.layoutOfEdges(topology, isLocal)));
     }
 
-    /** An application that would use another exchange may go on without them: it never reads a block as a record. */
-    private Map<String, StoreDefinition> readDefinitions() {
-        try {
-            return StoreDefinitions.read(logClient, applicationId);
-        } catch (LogAccessFailure e) {
-            if (LogAccessFailure.isTimeout(e)
-                    || topology.repartitions().isEmpty()
-                    || settings.exchange(logClient) != ExchangeMode.PACKED) {
-                throw e;
-            }
-            throw new StartFailure("Application " + applicationId + " cannot find out the exchange of its last run ("
-                    + e.getMessage() + "). Allow it to read topic " + StoreDefinitions.topic(applicationId)
-                    + ", or set exchange=topic if it has never used another one");
-        }
-    }
-
     /** Returns the exchange with which the application runs. */
     public ExchangeMode exchange() {
         return exchange.exchange();
-    }
-
-    /** Returns the applications that are started separately, and share topics with this one. */
-    public SeparateApplications separateApplications() {
-        return new SeparateApplications(settings, logClient, outline);
     }
 
     /** Returns what a start does with the state. */
@@ -234,8 +173,14 @@ public final class ChangeCheck {
         if (!effect.isEmpty()) {
             log.warn("Application {}: exchange={} {}", applicationId, exchange(), effect);
         }
-        // The steps come first, because a store with a definition is no longer new.
-        Map<String, StoreDefinition> changed = new LinkedHashMap<>(fillPlan.added);
+        // The layout and the steps come first, because an application or a store with a definition is no longer new.
+        Map<String, StoreDefinition> changed = new LinkedHashMap<>();
+        Map<String, String> layout = execution.layout().entries();
+        boolean hasState = !declared.stores().isEmpty() || !declared.repartitions().isEmpty();
+        if (hasState && !layout.equals(recordedLayout.entries())) {
+            changed.put(StoreDefinitions.LAYOUT, new StoreDefinition(layout));
+        }
+        changed.putAll(fillPlan.added);
         fills = new Fills(StoreDefinitions.topic(applicationId), fillPlan.open);
         declared.stores().forEach(store -> addDefinition(store, changed));
         for (StateChange change : plan.changes()) {
@@ -261,7 +206,8 @@ public final class ChangeCheck {
             changed.putAll(exchange.unrecorded());
         }
         if (!changed.isEmpty()) {
-            boolean isRecorded = ifAllowed(
+            boolean isRecorded = EarlierRuns.ifAllowed(
+                    applicationId,
                     "record the definitions of its stores",
                     () -> {
                         StoreDefinitions.write(logClient, applicationId, changed, nowMs);
@@ -343,7 +289,7 @@ public final class ChangeCheck {
                 boolean isRepartition = topology.isRepartition(topic);
                 if (isRepartition && !exchange().hasTopics()) {
                     times.moveBehind(
-                            name, store.inputs(), taskCounts(exchange()).getOrDefault(store.subTopology(), 0));
+                            name, store.inputs(), execution.tasks().partitions().getOrDefault(store.subTopology(), 0));
                 } else {
                     times.moveTo(name, exchange().topic(topology, applicationId, topic), isRepartition);
                 }
@@ -366,22 +312,5 @@ public final class ChangeCheck {
                                 + " exchanged, each continues with the data of the other; give them names",
                         applicationId,
                         twins.stream().map(DeclaredState.Store::label).toList()));
-    }
-
-    /** An application that was set up for Kafka Streams may lack the permissions for this check, and must still run. */
-    private <T> T ifAllowed(String purpose, Supplier<T> access, T otherwise) {
-        try {
-            return access.get();
-        } catch (LogAccessFailure e) {
-            if (LogAccessFailure.isTimeout(e)) {
-                throw e;
-            }
-            log.warn(
-                    "Application {} cannot {}, so a changed topology may go unnoticed: {}",
-                    applicationId,
-                    purpose,
-                    e.getMessage());
-            return otherwise;
-        }
     }
 }

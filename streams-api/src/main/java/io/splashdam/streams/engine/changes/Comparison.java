@@ -195,7 +195,7 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
                 .anyMatch(other -> other.has(StoreDefinition.EMIT, StoreDefinition.ON_CLOSE)
                         && other.definition()
                                 .differs(StoreDefinition.EMIT, stored.definition(names.storedName(other.name()))));
-        return StoreMeaning.AGGREGATIONS.contains(now.get(StoreDefinition.METHOD))
+        return Set.of("count", "reduce", "aggregate").contains(now.get(StoreDefinition.METHOD))
                 && (now.differs(StoreDefinition.TABLE_JOINS, before)
                         || (emitsAgain && now.differs(StoreDefinition.WINDOW_RESULTS, before)));
     }

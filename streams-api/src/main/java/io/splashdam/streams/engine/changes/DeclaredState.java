@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.changes;
 
+import java.util.Optional;
+import io.splashdam.streams.engine.plan.ExecutionPlan;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.StoreType;
 import io.splashdam.streams.engine.plan.ExchangeMode;
@@ -68,20 +70,14 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
         }
     }
 
-    /**
-     * @param topology with the topics of its patterns, and with {@code state.names} applied
-     * @param taskCount returns the number of tasks of a sub-topology, or 0 if it is unknown
-     */
-    static DeclaredState of(
-            ProcessorTopology topology, AppSettings settings, ExchangeMode exchange, IntUnaryOperator taskCount) {
+    static DeclaredState of(ExecutionPlan plan, AppSettings settings) {
+        ProcessorTopology topology = plan.topology();
         List<Store> stores = new ArrayList<>();
-        Predicate<String> isUnordered = unordered(topology, settings, exchange);
         for (String name : topology.storeNames()) {
             for (SubTopology part : topology.subTopologies()) {
                 part.stores().stream()
                         .filter(spec -> spec.name().equals(name) && !isExpiryIndex(spec))
-                        .forEach(spec -> stores.add(store(
-                                topology, part, spec, stores.size(), settings, exchange, isUnordered, taskCount)));
+                        .forEach(spec -> stores.add(store(plan, part, spec, stores.size(), settings)));
             }
         }
         StateNames names = StateNames.of(settings);
@@ -90,15 +86,6 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
                 topology.repartitions().stream()
                         .map(each -> names.declaredName(each.topic()))
                         .toList());
-    }
-
-    /** Returns a test for the repartition topics before ordered operators whose records have no positions. */
-    static Predicate<String> unordered(ProcessorTopology topology, AppSettings settings, ExchangeMode exchange) {
-        if (exchange != ExchangeMode.PACKED || !settings.keepsOrder(exchange, topology)) {
-            return topology::isRepartition;
-        }
-        OrderPlan plan = OrderPlan.alone(settings.applicationId(), false, topology);
-        return topic -> topology.isRepartition(topic) && !plan.hasPositions(topic);
     }
 
     /** Returns the labels of the joins of a stream with a table, also by processors, if either comes through such a topic. */
@@ -140,21 +127,14 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
                 .filter(node -> node.stores().contains(store));
     }
 
-    private static Store store(
-            ProcessorTopology topology,
-            SubTopology part,
-            StoreSpec spec,
-            int position,
-            AppSettings settings,
-            ExchangeMode exchange,
-            Predicate<String> isUnordered,
-            IntUnaryOperator taskCount) {
+    private static Store store(ExecutionPlan plan, SubTopology part, StoreSpec spec, int position, AppSettings settings) {
+        ProcessorTopology topology = plan.topology();
+        ExchangeMode exchange = plan.exchange();
         CallSite call = topology.storeCallSite(spec.name()).orElse(null);
         // A join only reads the stores that other calls have added.
         List<ProcessorNode> writers = users(part, spec.name())
-                .filter(node -> topology.nodeCallSite(node.name())
-                        .filter(other -> StoreMeaning.JOINS.contains(other.method()) && !other.equals(call))
-                        .isEmpty())
+                .filter(node -> node.mayWrite(List.of(spec.name()))
+                        || topology.nodeCallSite(node.name()).equals(Optional.ofNullable(call)))
                 .toList();
         List<SourceNode> sources = sourcesBefore(topology, writers);
         Set<String> inputs =
@@ -168,7 +148,7 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
         fields.put(StoreDefinition.SUB_TOPOLOGY, spec.isLogged() ? "" : String.valueOf(part.id()));
         List<String> unordered = topology.storeSerdes(spec.name()).windows().isEmpty()
                 ? List.of()
-                : topics(sources).filter(isUnordered).toList();
+                : topics(sources).filter(plan::isUnordered).toList();
         if (!unordered.isEmpty()) {
             fields.put(StoreDefinition.EXCHANGE, exchange.toString());
         }
@@ -179,7 +159,7 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
         fields.putAll(meaning.fields());
         if ((spec.isLogged() || spec.type() != StoreType.BuiltIn.IN_MEMORY)
                 && part.storesByKey().contains(spec.name())) {
-            int tasks = taskCount.applyAsInt(part.id());
+            int tasks = plan.tasks().partitions().getOrDefault(part.id(), 0);
             fields.put(StoreDefinition.TASKS, tasks == 0 ? "" : String.valueOf(tasks));
         }
         fields.put(StoreDefinition.METHOD, call == null ? "" : call.method());

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.changes;
 
+import io.splashdam.streams.engine.plan.ExecutionPlan;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
@@ -22,129 +23,35 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Chooses the exchange of an application, and checks a change of it (ADR 90). An application keeps the exchange of its
- * last run unless the setting names another one. Used by one thread.
- */
+/** Checks and carries out a change of the exchange (ADR 90). Used by one thread. */
 final class ExchangeCheck {
     private static final String WITHOUT_VALUES = "without.values";
 
     private final ProcessorTopology topology;
     private final String applicationId;
-    private final AppSettings settings;
+    private final ExecutionPlan plan;
     private final LogClient logClient;
     private final StoreDefinition recorded;
-    private final Function<ExchangeMode, OrderPlan> orderWith;
     private final List<String> existing;
     private final @Nullable ExchangeMode before;
     private final ExchangeMode exchange;
     private final Map<TopicPartition, Long> drainedUpTo = new HashMap<>();
     private final String problem;
 
-    /**
-     * @param topics all topics of the log
-     * @param recorded what the last run has written, or {@link StoreDefinition#UNKNOWN}
-     */
-    ExchangeCheck(
-            ProcessorTopology topology,
-            AppSettings settings,
-            LogClient logClient,
-            Set<String> topics,
-            StoreDefinition recorded,
-            Function<ExchangeMode, OrderPlan> orderWith) {
-        this.topology = topology;
-        this.applicationId = settings.applicationId();
-        this.settings = settings;
+    ExchangeCheck(ExecutionPlan plan, EarlierRuns earlier, LogClient logClient) {
+        this.plan = plan;
+        this.topology = plan.topology();
+        this.applicationId = earlier.applicationId();
         this.logClient = logClient;
-        this.recorded = recorded;
-        this.orderWith = orderWith;
-        this.existing = repartitions()
-                .filter(topic -> topics.contains(ExchangeMode.physical(applicationId, topic)))
-                .toList();
-        String name = recorded.get(StoreDefinition.EXCHANGE);
-        // Kafka Streams records nothing.
-        this.before = !name.isEmpty() ? ExchangeMode.of(name) : existing.isEmpty() ? null : ExchangeMode.TOPIC;
-        this.exchange = settings.exchange().orElseGet(() -> before != null ? before : ofNewApplication());
-        expectSupported(settings);
+        this.recorded = earlier.entry(StoreDefinitions.EXCHANGE);
+        this.existing = earlier.repartitions(topology);
+        this.before = earlier.exchange(topology);
+        this.exchange = plan.exchange();
         this.problem = findProblem();
     }
 
     private Stream<String> repartitions() {
         return topology.repartitions().stream().map(Repartition::topic);
-    }
-
-    /** Returns the default of the log, unless only another exchange keeps the order. */
-    private ExchangeMode ofNewApplication() {
-        ExchangeMode byDefault = logClient.defaultExchange();
-        if (topology.repartitions().isEmpty()) {
-            return byDefault;
-        }
-        if (byDefault == ExchangeMode.TOPIC
-                && settings.text("processing.order").equals("time")
-                && orderWith.apply(ExchangeMode.PACKED).isOrdered()) {
-            throw new StartFailure("Application " + applicationId
-                    + " has processing.order=time, but would get exchange=topic, with which a backlog can make"
-                    + " records late. That is the default with interceptors, a client supplier or partitioner.class, and in the jar that replaces Kafka Streams."
-                    + (logClient.hasOwnPartitioner()
-                            ? " Replace partitioner.class and partitioner.ignore.keys by a StreamPartitioner"
-                            : " Set exchange=packed, whose clients see blocks of records")
-                    + ", or set processing.order=arrival");
-        }
-        // If neither keeps it, the refusal of the local exchange names a topic that the user can replace.
-        return Stream.of(byDefault, ExchangeMode.PACKED)
-                .filter(each -> orderWith.apply(each).gaps().isEmpty())
-                .findFirst()
-                .orElse(ExchangeMode.LOCAL);
-    }
-
-    private Stream<DeclaredState.Store> stores(AppSettings settings) {
-        return DeclaredState.of(topology, settings, ExchangeMode.PACKED, part -> 0).stores().stream();
-    }
-
-    private List<String> unorderedJoins(ExchangeMode assumed) {
-        return DeclaredState.unorderedTableJoins(topology, DeclaredState.unordered(topology, settings, assumed));
-    }
-
-    private void expectSupported(AppSettings settings) {
-        if (topology.repartitions().isEmpty()) {
-            return;
-        }
-
-        if (exchange == ExchangeMode.TOPIC && topology.hasWatermarks()) {
-            throw new StartFailure("With exchange=topic, watermarks do not pass the repartition topics "
-                    + repartitions().toList() + "; set exchange=packed");
-        }
-        if (exchange == ExchangeMode.PACKED && logClient.hasOwnPartitioner()) {
-            throw new StartFailure(
-                    "With exchange=packed, the producer's partitioner does not see repartitioned records; set"
-                            + " exchange=topic, or replace partitioner.class and partitioner.ignore.keys by a StreamPartitioner");
-        }
-        if (!topology.hasWatermarks()) {
-            return;
-        }
-        for (DeclaredState.Store store : stores(settings).toList()) {
-            for (String topic : store.unordered()) {
-                boolean isHeld = overtakesHeldRecords(topic);
-                if (carriesWatermarks(topic) && (isHeld || exchange.hasTopics())) {
-                    throw new StartFailure("Store " + store.label() + " gets records through " + topic
-                            + ", which leads back to the tasks that it comes from, so that their watermark would overtake these records; "
-                            + (isHeld
-                                    ? "remove the operator or withTtl that holds them, or "
-                                    : "set exchange=local, or ")
-                            + "repartition() the other input of the join or merge too");
-                }
-            }
-        }
-    }
-
-    private boolean carriesWatermarks(String topic) {
-        OrderPlan plan = OrderPlan.alone(applicationId, false, topology);
-        return plan.before(topic).stream().anyMatch(part -> plan.watermarkBoundMs(part) >= 0);
-    }
-
-    /** The reader of a topic that leads back learns too late what is held before that topic. */
-    private boolean overtakesHeldRecords(String topic) {
-        return !new Upstream(topology).holdersBefore(List.of(topic)).isEmpty();
     }
 
     private String findProblem() {
@@ -175,7 +82,7 @@ final class ExchangeCheck {
     String reasonForLocal() {
         List<String> returning = topology.subTopologies().stream()
                 .map(SubTopology::id)
-                .map(orderWith.apply(ExchangeMode.LOCAL)::returningTopics)
+                .map(plan.tasks().order()::returningTopics)
                 .flatMap(Set::stream)
                 .distinct()
                 .sorted()
@@ -187,7 +94,7 @@ final class ExchangeCheck {
 
     /** Returns how joins can differ from those of a local exchange, or an empty text. */
     String effectOnJoins() {
-        List<String> joins = exchange.hasTopics() ? unorderedJoins(exchange) : List.of();
+        List<String> joins = exchange.hasTopics() ? DeclaredState.unorderedTableJoins(topology, plan::isUnordered) : List.of();
         return joins.isEmpty()
                 ? ""
                 : "does not keep the order of time, so behind a backlog " + String.join(" and ", joins)

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.changes;
 
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.time.OrderPlan;
@@ -125,8 +126,8 @@ record Outline(String id, StoreDefinition recorded) {
     static Application readerOf(List<String> topics) {
         OperatorSpec observer = new OperatorSpec() {
             @Override
-            public boolean isCustom() {
-                return true;
+            public OperatorKind kind() {
+                return OperatorKind.PROCESSOR;
             }
         };
         List<TopologyNode> nodes = List.of(

@@ -34,10 +34,10 @@ public final class SeparateApplications {
     /** The outlines of the last plan. */
     private Map<String, Outline> planned = Map.of();
 
-    SeparateApplications(AppSettings settings, LogClient logClient, StoreDefinition recorded) {
+    public SeparateApplications(AppSettings settings, LogClient logClient, EarlierRuns earlier) {
         this.settings = settings;
         this.logClient = logClient;
-        this.recorded = recorded;
+        this.recorded = earlier.entry(StoreDefinitions.OUTLINE);
     }
 
     /**

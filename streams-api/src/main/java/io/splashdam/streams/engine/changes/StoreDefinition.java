@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.changes;
 
+import java.util.Set;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -81,6 +82,9 @@ public record StoreDefinition(Map<String, String> fields) {
 
     /** The methods of the table joins whose results a table is derived from. They decide which rows it has. */
     static final String TABLE_JOINS = "table.joins";
+
+    /** Absent in version 0.1.0, which has listed equal joins on one line of code only once. */
+    static final String TABLE_JOIN_COUNT = "table.join.count";
 
     /** Says whether a table is derived from all updates of windows, or from {@link #FINAL_RESULTS}. */
     static final String WINDOW_RESULTS = "window.results";
@@ -183,7 +187,8 @@ public record StoreDefinition(Map<String, String> fields) {
             compared.add(GRACE);
         }
         compared.addAll(movedKeys);
-        if (differs(TABLE_JOINS, stored)) {
+        if (differs(TABLE_JOINS, stored)
+                && (stored.fields.containsKey(TABLE_JOIN_COUNT) || !kindsOfJoins().equals(stored.kindsOfJoins()))) {
             compared.add(TABLE_JOINS);
         }
         // A final result does not replace the updates that an aggregation has already added.
@@ -208,6 +213,10 @@ public record StoreDefinition(Map<String, String> fields) {
                 .filter(field -> !get(field).equals(stored.get(field)))
                 .map(field -> field + " from " + stored.shown(field) + " to " + shown(field))
                 .toList();
+    }
+
+    private Set<String> kindsOfJoins() {
+        return Set.copyOf(List.of(get(TABLE_JOINS).split(",")));
     }
 
     /** Returns sentences that say how the results are affected if the store continues with the data of {@code stored}. */

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.changes;
 
+import io.splashdam.streams.engine.topology.OperatorKind;
+import java.util.Comparator;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.operator.table.Suppress;
@@ -35,10 +37,6 @@ record StoreMeaning(
         List<ProcessorNode> writers,
         List<ProcessorNode> readers,
         @Nullable Serde<?> defaultKeys) {
-    static final Set<String> JOINS = Set.of("join", "leftJoin", "outerJoin");
-
-    static final Set<String> AGGREGATIONS = Set.of("count", "reduce", "aggregate");
-
     /** Returns fields of a {@link StoreDefinition}. Those that do not apply are absent or empty. */
     Map<String, String> fields() {
         Map<String, String> fields = new HashMap<>();
@@ -88,7 +86,7 @@ record StoreMeaning(
     }
 
     private boolean isHeldUntilClose() {
-        return writers.stream().anyMatch(StoreMeaning::suppressesUntilClose);
+        return writers.stream().anyMatch(OperatorKind.SUPPRESS_UNTIL_CLOSE::is);
     }
 
     private String emitStrategy(StoreSerdes serdes) {
@@ -100,53 +98,45 @@ record StoreMeaning(
         }
         boolean isSuppressed = spec.shape().kind() == StoreShape.Kind.SESSION
                 && processors(part.nodes().stream())
-                        .filter(StoreMeaning::suppressesUntilClose)
+                        .filter(OperatorKind.SUPPRESS_UNTIL_CLOSE::is)
                         .anyMatch(node -> tablesBefore(List.of(node)).anyMatch(writers::contains));
         return isSuppressed ? StoreDefinition.UNTIL_CLOSE : "onWindowUpdate";
     }
 
     private Map<String, String> ofEarlierTables() {
         List<ProcessorNode> before = tablesBefore(writers).toList();
-        // The nodes of one join have the same call site.
-        String joins = before.stream()
-                .filter(node -> node.operator().orderUse() == OperatorSpec.OrderUse.LOOKS_UP)
+        List<String> joins = before.stream()
+                .filter(node -> OperatorKind.TABLE_JOIN.is(node) || OperatorKind.FOREIGN_KEY_JOIN.is(node))
                 .flatMap(node -> topology.nodeCallSite(node.name()).stream())
-                .filter(call -> JOINS.contains(call.method()))
                 .distinct()
+                .sorted(Comparator.comparingInt(CallSite::number).reversed())
                 .map(CallSite::method)
-                .collect(Collectors.joining(","));
+                .toList();
         List<StoreSerdes> windows = before.stream()
                 .flatMap(node -> node.stores().stream())
                 .map(topology::storeSerdes)
                 .filter(store -> !store.windows().isEmpty())
                 .toList();
         boolean isFinal = windows.stream().anyMatch(StoreMeaning::isFinal)
-                || before.stream().anyMatch(StoreMeaning::suppressesUntilClose);
-        boolean isAggregate = writers.stream().anyMatch(node -> AGGREGATIONS.contains(method(node)));
+                || before.stream().anyMatch(OperatorKind.SUPPRESS_UNTIL_CLOSE::is);
+        boolean isAggregate = writers.stream().anyMatch(node -> node.operator().kind().isAggregation());
         String results = isFinal ? StoreDefinition.FINAL_RESULTS : "all updates";
         return Map.of(
                 StoreDefinition.TABLE_JOINS,
-                joins,
+                String.join(",", joins),
+                StoreDefinition.TABLE_JOIN_COUNT,
+                joins.isEmpty() ? "" : String.valueOf(joins.size()),
                 StoreDefinition.WINDOW_RESULTS,
                 isAggregate && !windows.isEmpty() ? results : "");
     }
 
     /** Returns some nodes, and the operators on tables before them. A stream has no rows that could become outdated. */
     private Stream<ProcessorNode> tablesBefore(List<ProcessorNode> last) {
-        return processors(new Upstream(topology).upTo(last, node -> method(node).equals("toStream")));
-    }
-
-    private String method(TopologyNode node) {
-        return topology.nodeCallSite(node.name()).map(CallSite::method).orElse("");
+        return processors(new Upstream(topology).upTo(last, OperatorKind.TO_STREAM::is));
     }
 
     private static boolean isFinal(StoreSerdes windows) {
         return windows.release() == StoreSerdes.Release.BY_EVENT_TIME;
-    }
-
-    private static boolean suppressesUntilClose(ProcessorNode node) {
-        return node.operator() instanceof Suppress.Factory suppress
-                && suppress.config().isByWindow();
     }
 
     private static Stream<ProcessorNode> processors(Stream<TopologyNode> nodes) {

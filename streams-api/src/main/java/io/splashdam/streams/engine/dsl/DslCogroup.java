@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.dsl;
 
+import io.splashdam.streams.engine.topology.OperatorKind;
 import static io.splashdam.streams.kstream.internals.Arguments.UNNAMED;
 import static io.splashdam.streams.kstream.internals.Arguments.given;
 
@@ -155,7 +156,7 @@ final class DslCogroup<K, A> implements CogroupedKStream<K, A> {
                     (Aggregator<Object, @Nullable Object, @Nullable Object>) (Aggregator<?, ?, ?>) stream.getValue());
             boolean isLast = number == streams.size() - 1; // one of them hands the store's changes on at a commit
             graph.add(new ProcessorNode(
-                    name, List.of(parents.get(number)), isLast ? folding : WithoutFlush.of(folding), List.of(store)));
+                    name, List.of(parents.get(number)), (isLast ? folding : WithoutFlush.of(folding)).as(OperatorKind.AGGREGATE), List.of(store)));
             nodes.add(name);
             if (lateTopic != null) {
                 stream.getKey().writeLate(name, lateTopic);

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.dsl;
 
+import io.splashdam.streams.engine.topology.OperatorKind;
 import static io.splashdam.streams.kstream.internals.Arguments.UNNAMED;
 import static io.splashdam.streams.kstream.internals.Arguments.given;
 
@@ -271,7 +272,8 @@ final class DslGroupedStream<K, V> implements KGroupedStream<K, V> {
         String name = graph.name(operator, prefix);
         String parent = parent(store.name(), serdes.key());
         graph.builder().addStore(store, serdes);
-        graph.add(new ProcessorNode(name, List.of(parent), factory, List.of(store.name())));
+        OperatorFactory aggregation = factory.kind().isAggregation() ? factory : factory.as(OperatorKind.AGGREGATE);
+        graph.add(new ProcessorNode(name, List.of(parent), aggregation, List.of(store.name())));
         return name;
     }
 }

@@ -76,6 +76,7 @@ public final class DslStream<K, V> implements KStream<K, V> {
         this.keySerde = keySerde;
         this.valueSerde = valueSerde;
         this.hasNewKeys = hasNewKeys;
+        graph.builder().endCall();
     }
 
     @Override
@@ -485,6 +486,7 @@ public final class DslStream<K, V> implements KStream<K, V> {
                 produced.valueSerde() != null ? produced.valueSerde() : valueSerde,
                 UserChoices.partitions(produced.streamPartitioner(), keys),
                 topics));
+        graph.builder().endCall();
     }
 
     private <R> KStream<K, R> changeValues(Named named, String prefix, OperatorFactory operator) {
@@ -496,6 +498,7 @@ public final class DslStream<K, V> implements KStream<K, V> {
     private String add(@Nullable Named named, String prefix, OperatorFactory operator) {
         String name = graph.name(named, prefix);
         graph.addProcessor(name, node, operator);
+        graph.builder().endCall();
         return name;
     }
 

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.dsl;
 
+import io.splashdam.streams.engine.topology.OperatorKind;
 import static io.splashdam.streams.kstream.internals.Arguments.given;
 
 import io.splashdam.state.StoreSpec;
@@ -16,7 +17,6 @@ import io.splashdam.streams.engine.operator.table.TableRequirements;
 import io.splashdam.streams.engine.operator.table.TableTransform;
 import io.splashdam.streams.engine.processor.TransformerContext;
 import io.splashdam.streams.engine.stores.BuiltInStoreBuilder;
-import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.StoreSerdes;
@@ -70,12 +70,13 @@ final class DslTable<K, V> extends KTableImpl<K, V> {
         this.valueSerde = valueSerde;
         this.origin = origin;
         this.store = store;
+        graph.builder().endCall();
     }
 
     @Override
     public KStream<K, V> toStream(Named named) {
         String name = graph.name(given(named), "KTABLE-TOSTREAM-");
-        graph.addProcessor(name, node, PassThrough.factory().withOrderUse(OrderUse.STREAMS_UPDATES));
+        graph.addProcessor(name, node, PassThrough.factory().as(OperatorKind.TO_STREAM));
         graph.builder().useTable(origin, "", name);
         return new DslStream<>(graph, name, keySerde, valueSerde, false);
     }
@@ -185,7 +186,7 @@ final class DslTable<K, V> extends KTableImpl<K, V> {
         graph.addProcessor(
                 name,
                 node,
-                TableMap.stored(table.kept(), mapper, isDropping, demand).withOrderUse(OrderUse.CONVERGES));
+                TableMap.stored(table.kept(), mapper, isDropping, demand).as(OperatorKind.DERIVED_TABLE));
         table.addTo(graph, name);
         graph.builder().useTable(origin, table.kept().name(), name);
         return new DslTable<>(
@@ -231,7 +232,7 @@ final class DslTable<K, V> extends KTableImpl<K, V> {
             graph.addProcessor(
                     name,
                     node,
-                    TableTransform.of(maker, demand),
+                    TableTransform.of(maker, demand).as(OperatorKind.TABLE_TRANSFORMER),
                     BuiltInStoreBuilder.storesOf(supplier),
                     stateStoreNames);
             return new DslTable<>(
@@ -241,7 +242,7 @@ final class DslTable<K, V> extends KTableImpl<K, V> {
         graph.addProcessor(
                 name,
                 node,
-                TableTransform.stored(table.kept(), maker, demand),
+                TableTransform.stored(table.kept(), maker, demand).as(OperatorKind.TABLE_TRANSFORMER),
                 BuiltInStoreBuilder.storesOf(supplier),
                 stateStoreNames);
         table.addTo(graph, name);
@@ -267,7 +268,7 @@ final class DslTable<K, V> extends KTableImpl<K, V> {
         var select = (KeyValueMapper<Object, Object, @Nullable KeyValue<?, ?>>) (KeyValueMapper<?, ?, ?>) selector;
         String name = graph.name(grouped.named(), "KTABLE-SELECT-");
         origin.sendOldValues(true);
-        graph.addProcessor(name, node, TableRegroup.of((key, value) -> entry(select.apply(key, value))));
+        graph.addProcessor(name, node, TableRegroup.of((key, value) -> entry(select.apply(key, value))).as(OperatorKind.REGROUP));
         return new DslGroupedTable<>(graph, name, grouped, origin);
     }
 

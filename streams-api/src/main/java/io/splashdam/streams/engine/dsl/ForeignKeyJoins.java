@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.dsl;
 
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
 import io.splashdam.streams.engine.operator.RowPartitioner;
@@ -12,7 +13,6 @@ import io.splashdam.streams.engine.operator.foreignkey.SubscriptionReceiver;
 import io.splashdam.streams.engine.operator.foreignkey.SubscriptionResponse;
 import io.splashdam.streams.engine.operator.foreignkey.SubscriptionSender;
 import io.splashdam.streams.engine.operator.table.TableView;
-import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.Repartition;
@@ -127,19 +127,19 @@ record ForeignKeyJoins<K, V, KO, VO, R>(
         graph.add(new ProcessorNode(
                 receive,
                 List.of(askingSource),
-                SubscriptionReceiver.of(join).withOrderUse(OrderUse.CONVERGES),
+                SubscriptionReceiver.of(join).as(OperatorKind.FOREIGN_KEY_JOIN),
                 List.of(store)));
         TableView foreign = right.origin().view();
         graph.add(new ProcessorNode(
                 answer,
                 List.of(receive),
-                SubscriptionJoin.of(join, foreign).withOrderUse(OrderUse.LOOKS_UP),
+                SubscriptionJoin.of(join, foreign).as(OperatorKind.TABLE_JOIN),
                 foreign.stores()));
         graph.builder().join(answer, askingSource, right.node());
         graph.add(new ProcessorNode(
                 change,
                 List.of(right.node()),
-                ForeignTableJoin.of(join).withOrderUse(OrderUse.CONVERGES),
+                ForeignTableJoin.of(join).as(OperatorKind.FOREIGN_KEY_JOIN),
                 List.of(store)));
         KTable<K, R> joined = result(join, named, List.of(answer, change), materialized);
         for (String filled : List.of(store, Objects.requireNonNull(joined.queryableStoreName()))) {
@@ -162,7 +162,7 @@ record ForeignKeyJoins<K, V, KO, VO, R>(
                 named, "-subscription-response-resolver", "KTABLE-FK-JOIN-SUBSCRIPTION-RESPONSE-RESOLVER-PROCESSOR-");
         TableView own = left.origin().view();
         graph.add(new ProcessorNode(
-                resolve, List.of(source), ResponseJoin.of(join, own).withOrderUse(OrderUse.LOOKS_UP), own.stores()));
+                resolve, List.of(source), ResponseJoin.of(join, own).as(OperatorKind.TABLE_JOIN), own.stores()));
         graph.builder().join(resolve, source, left.node());
         String result = graph.name(named, "-result", OUTPUT);
         Serde<K> keys = materialized.keySerde() != null ? materialized.keySerde() : left.keySerde();

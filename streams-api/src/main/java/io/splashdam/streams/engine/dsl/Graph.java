@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.dsl;
 
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
 import io.splashdam.streams.StreamsConfig;
@@ -191,7 +192,7 @@ public final class Graph {
         builder.add(new ProcessorNode(
                 name,
                 List.of(parent),
-                operator.apply(store).withOrderUse(OperatorSpec.OrderUse.DELAYS),
+                operator.apply(store).as(OperatorKind.DELAY),
                 List.of(store)));
     }
 

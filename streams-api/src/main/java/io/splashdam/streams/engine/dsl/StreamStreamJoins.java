@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.dsl;
 
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.StoreType;
@@ -134,12 +135,12 @@ final class StreamStreamJoins<K, V1, V2, R> {
         graph.add(new ProcessorNode(
                 joinThis,
                 List.of(leftBuffer),
-                StreamStreamJoin.of(leftPlan),
+                StreamStreamJoin.of(leftPlan).as(OperatorKind.STREAM_JOIN),
                 waiting == null ? List.of(rightSide.store()) : List.of(rightSide.store(), waiting)));
         graph.add(new ProcessorNode(
                 joinOther,
                 List.of(rightBuffer),
-                StreamStreamJoin.of(rightPlan),
+                StreamStreamJoin.of(rightPlan).as(OperatorKind.STREAM_JOIN),
                 waiting == null ? List.of(leftSide.store()) : List.of(leftSide.store(), waiting)));
         graph.add(new ProcessorNode(merge, List.of(joinThis, joinOther), PassThrough.factory(), List.of()));
         graph.builder().join(merge, left, right);
@@ -157,7 +158,7 @@ final class StreamStreamJoins<K, V1, V2, R> {
 
     private void addBuffer(String name, String parent, StreamStreamJoin.SideConfig side) {
         graph.add(new ProcessorNode(
-                name, List.of(parent), JoinBuffer.of(side), List.of(side.mine().store())));
+                name, List.of(parent), JoinBuffer.of(side).as(OperatorKind.STREAM_JOIN), List.of(side.mine().store())));
     }
 
     /**
@@ -172,7 +173,7 @@ final class StreamStreamJoins<K, V1, V2, R> {
             names.subList(1, 4).forEach(nodes::remove);
             otherStores.stream().filter(Objects::nonNull).forEach(graph.builder()::removeStore);
             nodes.replace(new ProcessorNode(
-                    names.get(4), List.of(names.get(0)), SelfJoin.of(side, windows, joiner), List.of(side.store())));
+                    names.get(4), List.of(names.get(0)), SelfJoin.of(side, windows, joiner).as(OperatorKind.STREAM_JOIN), List.of(side.store())));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.dsl;
 
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
 import io.splashdam.streams.engine.operator.Operator;
@@ -57,24 +58,12 @@ final class StreamTableJoins {
             operator = GraceBuffer.of(held, view, operator);
             stores.add(0, buffer);
         }
-        graph.add(new ProcessorNode(name, List.of(parent), new TableJoin(operator), stores));
+        graph.add(new ProcessorNode(name, List.of(parent), operator.as(OperatorKind.STREAM_TABLE_JOIN), stores));
         graph.builder().join(name, parent, table.node());
         if (isLeft) {
             graph.keepNullKeysBefore(name);
         }
         return new DslStream<>(graph, name, keys, null, false);
-    }
-
-    private record TableJoin(OperatorFactory join) implements OperatorFactory {
-        @Override
-        public Operator create(OperatorContext context) {
-            return join.create(context);
-        }
-
-        @Override
-        public boolean joinsWithTable() {
-            return true;
-        }
     }
 
     private static long checkedGraceMs(Duration grace, DslTable<?, ?> table) {

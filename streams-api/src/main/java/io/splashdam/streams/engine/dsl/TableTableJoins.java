@@ -1,12 +1,12 @@
 package io.splashdam.streams.engine.dsl;
 
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.PassThrough;
 import io.splashdam.streams.engine.operator.join.TableTableJoin;
 import io.splashdam.streams.engine.operator.table.TableRequirements;
 import io.splashdam.streams.engine.operator.table.TableSource;
 import io.splashdam.streams.engine.operator.table.TableView;
-import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.KTable;
@@ -81,7 +81,7 @@ record TableTableJoins<K, V, O, R>(Graph graph, DslTable<K, V> left, DslTable<K,
                 merge,
                 joinThis,
                 joinOther,
-                TableSource.ofChanges(table.kept(), kept).withOrderUse(OrderUse.CONVERGES));
+                TableSource.ofChanges(table.kept(), kept).as(OperatorKind.DERIVED_TABLE));
         table.addTo(graph, merge);
         graph.builder().useTable(joined, store, merge);
         return new DslTable<>(graph, merge, keys, values, store, origin.askingToo(joined));
@@ -100,7 +100,7 @@ record TableTableJoins<K, V, O, R>(Graph graph, DslTable<K, V> left, DslTable<K,
             return TableTableJoin.of(other, join, isLeft, areRelated, demand).create(context);
         };
         graph.add(new ProcessorNode(
-                name, List.of((isLeft ? left : right).node()), side.withOrderUse(OrderUse.LOOKS_UP), other.stores()));
+                name, List.of((isLeft ? left : right).node()), side.as(OperatorKind.TABLE_JOIN), other.stores()));
     }
 
     /** Returns true if a change of one table can arrive after a lookup in the other table has begun to see its cause. */

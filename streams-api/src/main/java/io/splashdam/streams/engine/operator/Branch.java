@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.operator;
 
-import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
+import io.splashdam.streams.engine.topology.OperatorKind;
 import java.util.List;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +38,7 @@ public final class Branch implements StatelessOperator {
     /** Returns a factory for the operator. {@code branches} is read when a task is built. */
     public static OperatorFactory of(Branches branches) {
         OperatorFactory plain = context -> new Branch(context.output(), branches);
-        return plain.withOrderUse(OrderUse.SELECTS);
+        return plain.as(OperatorKind.FILTER);
     }
 
     @Override

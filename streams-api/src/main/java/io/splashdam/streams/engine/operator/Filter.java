@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.operator;
 
-import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
+import io.splashdam.streams.engine.topology.OperatorKind;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +26,7 @@ public final class Filter implements StatelessOperator {
      */
     public static OperatorFactory of(BiPredicate<@Nullable Object, @Nullable Object> predicate, boolean kept) {
         OperatorFactory plain = context -> new Filter(context.output(), predicate, kept);
-        return plain.withOrderUse(OrderUse.SELECTS);
+        return plain.as(OperatorKind.FILTER);
     }
 
     @Override

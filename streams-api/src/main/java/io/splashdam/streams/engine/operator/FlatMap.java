@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.operator;
 
-import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
+import io.splashdam.streams.engine.topology.OperatorKind;
 import java.util.Map;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +42,7 @@ public final class FlatMap implements StatelessOperator {
                                                     Map.Entry<? extends @Nullable Object, ? extends @Nullable Object>>>
                     mapper) {
         OperatorFactory plain = context -> new FlatMap(context.output(), mapper);
-        return plain.withOrderUse(OrderUse.CHANGES_KEYS);
+        return plain.as(OperatorKind.KEY_CHANGE);
     }
 
     @Override

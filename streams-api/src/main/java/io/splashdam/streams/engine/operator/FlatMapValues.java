@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.operator;
 
-import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
+import io.splashdam.streams.engine.topology.OperatorKind;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +29,7 @@ public final class FlatMapValues implements StatelessOperator {
             BiFunction<@Nullable Object, @Nullable Object, ? extends Iterable<? extends @Nullable Object>> mapper,
             boolean needsKeys) {
         OperatorFactory plain = context -> new FlatMapValues(context.output(), mapper, needsKeys);
-        return plain.withOrderUse(OrderUse.SELECTS);
+        return plain.as(OperatorKind.FILTER);
     }
 
     @Override

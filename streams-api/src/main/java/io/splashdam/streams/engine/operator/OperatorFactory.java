@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator;
 
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.OperatorSpec;
 
 /** Creates the operator of a processor node, once per task. */
@@ -13,8 +14,8 @@ public interface OperatorFactory extends OperatorSpec {
     interface Custom extends OperatorFactory {
 
         @Override
-        default boolean isCustom() {
-            return true;
+        default OperatorKind kind() {
+            return OperatorKind.PROCESSOR;
         }
     }
 
@@ -33,8 +34,8 @@ public interface OperatorFactory extends OperatorSpec {
         };
     }
 
-    /** Returns a factory that differs from this one in its {@link #orderUse}. This one must not be custom. */
-    default OperatorFactory withOrderUse(OrderUse use) {
+    /** Returns a factory that differs from this one in its {@link #kind}. */
+    default OperatorFactory as(OperatorKind kind) {
         OperatorFactory plain = this;
         return new OperatorFactory() {
             @Override
@@ -48,8 +49,13 @@ public interface OperatorFactory extends OperatorSpec {
             }
 
             @Override
-            public OrderUse orderUse() {
-                return use;
+            public boolean ignoresValues() {
+                return plain.ignoresValues();
+            }
+
+            @Override
+            public OperatorKind kind() {
+                return kind;
             }
         };
     }

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.operator;
 
-import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
+import io.splashdam.streams.engine.topology.OperatorKind;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +20,7 @@ public final class SelectKey implements StatelessOperator {
      */
     public static OperatorFactory of(BiFunction<@Nullable Object, @Nullable Object, @Nullable Object> selector) {
         OperatorFactory plain = context -> new SelectKey(context.output(), selector);
-        return plain.withOrderUse(OrderUse.CHANGES_KEYS);
+        return plain.as(OperatorKind.KEY_CHANGE);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.processor;
 
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.operator.DeferringOperator;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -39,23 +40,8 @@ public final class ProcessorWrapping {
         }
 
         @Override
-        public boolean isTableSource() {
-            return plain.isTableSource();
-        }
-
-        @Override
-        public boolean joinsWithTable() {
-            return plain.joinsWithTable();
-        }
-
-        @Override
-        public OrderUse orderUse() {
-            return plain.orderUse();
-        }
-
-        @Override
-        public boolean isAsynchronous() {
-            return plain.isAsynchronous();
+        public OperatorKind kind() {
+            return plain.kind();
         }
     }
 

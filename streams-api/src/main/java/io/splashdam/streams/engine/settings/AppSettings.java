@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.settings;
 
+import io.splashdam.streams.engine.plan.Semantics;
 import io.splashdam.streams.KafkaClientSupplier;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.log.HostBroker;
@@ -235,13 +236,22 @@ public final class AppSettings {
         return exchange().orElseGet(logClient::defaultExchange);
     }
 
-    /** Returns true if a topology runs with {@code processing.order=time}, which watermarks imply. */
-    public boolean keepsOrder(ExchangeMode exchange, ProcessorTopology topology) {
-        return topology.hasWatermarks()
-                || (text("processing.order").equals("time")
-                        && (exchange != ExchangeMode.TOPIC
-                                || topology.repartitions().isEmpty())
-                        && number("max.task.idle.ms") >= 0);
+    /**
+     * Returns the settings that the planner needs.
+     *
+     * @param chosen the exchange that an earlier plan of this run has chosen, or null
+     */
+    public Semantics semantics(LogClient logClient, @Nullable ExchangeMode chosen) {
+        return new Semantics(
+                applicationId(),
+                text("processing.order").equals("time"),
+                number("max.task.idle.ms") >= 0,
+                guarantee(),
+                isOn("backfill"),
+                exchange().orElse(chosen),
+                logClient.defaultExchange(),
+                logClient.hasOwnPartitioner(),
+                serdes());
     }
 
     /** Returns {@code commit.idle.interval.ms}, or else a given {@code commit.interval.ms}, or else what suits the log. */

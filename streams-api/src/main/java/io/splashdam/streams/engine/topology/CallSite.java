@@ -9,19 +9,20 @@ import java.util.Iterator;
  *
  * @param method the method of the API, for example {@code count} or {@code addProcessor}
  * @param place the caller's file and line, or its class if it was compiled without them
+ * @param number tells apart the calls of one topology, also on one line or in a loop; later calls have greater numbers
  */
-public record CallSite(String method, String place) {
+public record CallSite(String method, String place, int number) {
     // The packages are taken from classes, because the artifact that replaces Kafka Streams has other names for them.
     private static final String API = TopologyDescription.class.getPackageName() + ".";
     private static final String TOPOLOGY = CallSite.class.getPackageName() + ".";
     private static final String DSL = TOPOLOGY.substring(0, TOPOLOGY.lastIndexOf("topology")) + "dsl.";
 
     /** Returns the innermost call of the API on the current thread's stack. */
-    static CallSite current() {
-        return StackWalker.getInstance().walk(frames -> find(frames.iterator()));
+    static CallSite current(int number) {
+        return StackWalker.getInstance().walk(frames -> find(frames.iterator(), number));
     }
 
-    private static CallSite find(Iterator<StackFrame> frames) {
+    private static CallSite find(Iterator<StackFrame> frames, int number) {
         String method = "";
         while (frames.hasNext()) {
             StackFrame frame = frames.next();
@@ -30,10 +31,10 @@ public record CallSite(String method, String place) {
                 method = frame.getMethodName();
             } else if (!type.startsWith("java.")) {
                 boolean hasLine = frame.getFileName() != null && frame.getLineNumber() > 0;
-                return new CallSite(method, hasLine ? frame.getFileName() + ":" + frame.getLineNumber() : type);
+                return new CallSite(method, hasLine ? frame.getFileName() + ":" + frame.getLineNumber() : type, number);
             }
         }
-        return new CallSite(method, "unknown source");
+        return new CallSite(method, "unknown source", number);
     }
 
     private static boolean buildsTopologies(String type) {

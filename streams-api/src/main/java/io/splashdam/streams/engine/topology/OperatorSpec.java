@@ -27,27 +27,31 @@ public interface OperatorSpec {
         DELAYS
     }
 
+    default OperatorKind kind() {
+        return OperatorKind.MAP_VALUES;
+    }
+
     default OrderUse orderUse() {
-        return OrderUse.OBSERVES;
+        return kind().orderUse();
     }
 
     /** Returns true if the operator forwards its results when asynchronous calls complete. */
     default boolean isAsynchronous() {
-        return false;
+        return kind() == OperatorKind.ASYNC;
     }
 
     /** Returns true if the operator turns the records of its parent into a table. */
     default boolean isTableSource() {
-        return false;
+        return kind() == OperatorKind.TABLE_SOURCE;
     }
 
     /** Returns true if the operator joins a stream with a table, so that the order of their records decides its results. */
     default boolean joinsWithTable() {
-        return false;
+        return kind() == OperatorKind.STREAM_TABLE_JOIN;
     }
 
     /** Returns true for a processor of the application, which may use its stores and the time in any way. */
     default boolean isCustom() {
-        return false;
+        return kind() == OperatorKind.PROCESSOR;
     }
 }

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.topology;
 
+import java.util.function.Consumer;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.TopologyDescription;
 import io.splashdam.streams.kstream.ConnectorRef;
@@ -70,6 +71,13 @@ public final class ProcessorTopology {
         return new ProcessorTopology(graph().withSources(change));
     }
 
+    /** Returns a changed copy. If a sub-topology is split, the part with its first store keeps the id. */
+    public ProcessorTopology edited(Consumer<TopologyBuilder> change) {
+        TopologyBuilder builder = TopologyBuilder.editing(graph());
+        change.accept(builder);
+        return new ProcessorTopology(builder.graph());
+    }
+
     /** Returns a copy in which all nodes, except those of global stores, belong to sub-topology 0. */
     public ProcessorTopology merged() {
         return new ProcessorTopology(graph().merged());
@@ -135,6 +143,12 @@ public final class ProcessorTopology {
      */
     public Collection<Repartition> repartitions() {
         return graph().repartitions().values();
+    }
+
+    /** Returns true for a repartition topic that the planner has {@linkplain Repartition#isInserted inserted}. */
+    public boolean isInserted(String topic) {
+        Repartition found = graph().repartitions().get(topic);
+        return found != null && found.isInserted();
     }
 
     /** Returns true if the values of a repartition topic contain the old and the new value of a table's row. */

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.topology;
 
+import java.util.Comparator;
 import io.splashdam.state.StoreSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,8 +26,10 @@ final class SubTopologyPartitioner {
     /**
      * Returns the sub-topologies. They are numbered as in Kafka Streams: by their first nodes, in the order in which
      * these were added.
+     *
+     * @param earlier the sub-topologies before an edit. Each passes its id to the one that has its first store
      */
-    List<SubTopology> subTopologies() {
+    List<SubTopology> subTopologies(List<SubTopology> earlier) {
         Map<String, String> userOfStore = new HashMap<>();
         for (TopologyNode topologyNode : nodes.values()) {
             parents.put(topologyNode.name(), topologyNode.name());
@@ -45,8 +48,20 @@ final class SubTopologyPartitioner {
                 .forEach(topologyNode -> groups.computeIfAbsent(root(topologyNode.name()), any -> new ArrayList<>()));
         nodes.values().forEach(topologyNode -> groupOf(groups, topologyNode).add(topologyNode));
         List<SubTopology> cut = new ArrayList<>();
+        int nextId = 0;
+        for (SubTopology part : earlier) {
+            nextId = Math.max(nextId, part.id() + 1);
+            part.nodes().stream()
+                    .sorted(Comparator.comparing(node -> !(node instanceof ProcessorNode user) || user.stores().isEmpty()))
+                    .map(node -> root(node.name()))
+                    .filter(groups::containsKey)
+                    .findFirst()
+                    .map(groups::remove)
+                    .ifPresent(group -> cut.add(new SubTopology(part.id(), group, storesOf(part.id(), group))));
+        }
         for (List<TopologyNode> group : groups.values()) {
-            cut.add(new SubTopology(cut.size(), group, storesOf(cut.size(), group)));
+            cut.add(new SubTopology(nextId, group, storesOf(nextId, group)));
+            nextId++;
         }
         return cut;
     }

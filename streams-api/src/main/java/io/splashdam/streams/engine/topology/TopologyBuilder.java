@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.topology;
 
+import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.Serde;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.ConnectorRef;
@@ -29,6 +31,28 @@ public final class TopologyBuilder {
     private @Nullable CallSite earlierCall;
     private boolean isDeferring;
     private @Nullable TopologyException deferred;
+    private @Nullable CallSite lastCall;
+    private int calls;
+
+    /** The sub-topologies of the graph that is being edited, whose ids are kept. */
+    private List<SubTopology> earlierParts = List.of();
+
+    /** Returns a builder that continues with a copy of a graph. */
+    static TopologyBuilder editing(TopologyGraph graph) {
+        TopologyBuilder copy = new TopologyBuilder();
+        copy.nodes.putAll(graph.nodes());
+        copy.stores.putAll(graph.stores());
+        copy.storeSerdes.putAll(graph.storeSerdes());
+        copy.repartitions.putAll(graph.repartitions());
+        graph.joined().forEach((join, inputs) -> copy.joined.put(join, new LinkedHashSet<>(inputs)));
+        graph.globals().forEach(part -> copy.globalSources.add(part.sources().get(0).name()));
+        copy.connectors.addAll(graph.connectors());
+        copy.tableUses.addAll(graph.tableUses());
+        copy.callSites.nodes().putAll(graph.callSites().nodes());
+        copy.callSites.stores().putAll(graph.callSites().stores());
+        copy.earlierParts = Stream.concat(graph.subTopologies().stream(), graph.globals().stream()).toList();
+        return copy;
+    }
 
     /**
      * Defers each {@link TopologyException} until {@link #throwDeferred} is called. The DSL of Kafka Streams reports
@@ -73,7 +97,20 @@ public final class TopologyBuilder {
     }
 
     private CallSite callSite() {
-        return earlierCall != null ? earlierCall : CallSite.current();
+        if (earlierCall != null) {
+            return earlierCall;
+        }
+        CallSite call = CallSite.current(calls);
+        // The methods of the Processor API add one node each. Comparing records would slow down the start.
+        if (lastCall == null || !call.toString().equals(lastCall.toString()) || call.method().startsWith("add")) {
+            lastCall = new CallSite(call.method(), call.place(), ++calls);
+        }
+        return lastCall;
+    }
+
+    /** Notes that a call of the DSL has added all its nodes and stores. */
+    public void endCall() {
+        lastCall = null;
     }
 
     /**
@@ -143,7 +180,7 @@ public final class TopologyBuilder {
             return;
         }
         for (String topic : other.topics()) {
-            if (pattern.matcher(topic).matches()) {
+            if (pattern.matcher(topic).matches() && earlierParts.isEmpty()) {
                 reject("topic " + topic + " is read by " + label(other.name())
                         + " and also matches the pattern " + pattern + " of " + label(source.name())
                         + "; use a more specific pattern");
@@ -240,6 +277,32 @@ public final class TopologyBuilder {
     }
 
     /**
+     * Sends the records of a node to some of its children through an {@linkplain Repartition#isInserted inserted
+     * exchange}. Its sink takes the place of the first of these children.
+     *
+     * @return the name of the new source
+     */
+    public String insertExchange(
+            Repartition exchange, String parent, List<String> children, @Nullable Serde<?> keys, @Nullable Serde<?> values) {
+        String topic = exchange.topic();
+        String sink = topic + "-sink";
+        String source = topic + "-source";
+        List<String> order = List.copyOf(nodes.keySet());
+        addRepartition(exchange);
+        onBehalfOf(parent, () -> add(new SinkNode(sink, List.of(parent), topic, keys, values))
+                .add(new SourceNode(source, List.of(topic), keys, values, null)));
+        EditableGraph graph = edit();
+        graph.moveBehind(order.get(children.stream().mapToInt(order::indexOf).min().orElseThrow() - 1), List.of(sink, source));
+        children.forEach(child -> graph.replaceParent(child, parent, source));
+        joined.forEach((join, inputs) -> {
+            if (graph.withAncestors(join).contains(source) && inputs.remove(parent)) {
+                inputs.add(source);
+            }
+        });
+        return source;
+    }
+
+    /**
      * Declares that an operator joins the records of several nodes by key. The topics behind these nodes must have the
      * same number of partitions.
      */
@@ -280,7 +343,8 @@ public final class TopologyBuilder {
                 globalSources,
                 connectors,
                 tableUses,
-                callSites.copy());
+                callSites.copy(),
+                earlierParts);
     }
 
     /** Returns a view through which the nodes that have been added can be changed. */

@@ -61,9 +61,10 @@ public record TopologyGraph(
             Set<String> globalSources,
             List<ConnectorRef> connectors,
             List<TableUse> tableUses,
-            CallSites callSites) {
+            CallSites callSites,
+            List<SubTopology> earlierParts) {
         Map<Boolean, List<SubTopology>> cut = new SubTopologyPartitioner(nodes, stores)
-                .subTopologies().stream()
+                .subTopologies(earlierParts).stream()
                         .collect(Collectors.partitioningBy(part ->
                                 part.sources().stream().anyMatch(source -> globalSources.contains(source.name()))));
         return new TopologyGraph(
@@ -88,7 +89,7 @@ public record TopologyGraph(
         Map<String, Repartition> renamed = new LinkedHashMap<>();
         for (Repartition each : repartitions.values()) {
             String topic = rename.apply(each.topic());
-            renamed.put(topic, new Repartition(topic, each.partitions(), each.hasChangeValues()));
+            renamed.put(topic, new Repartition(topic, each.partitions(), each.hasChangeValues(), each.reason()));
         }
         UnaryOperator<String> topics = topic -> repartitions.containsKey(topic) ? rename.apply(topic) : topic;
         return withNodes(

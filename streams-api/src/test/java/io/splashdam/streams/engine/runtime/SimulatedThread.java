@@ -57,19 +57,15 @@ public final class SimulatedThread {
     private final TaskRegistry registry;
     private boolean mayCommit;
 
-    /** @param pipeline the topologies of all applications by their ids, including this one */
+    /** @param topology as the planner has laid it out */
     public record Application(
             String id,
-            Map<String, ProcessorTopology> pipeline,
+            ProcessorTopology topology,
             ExchangeMode exchange,
             DefaultSerdes serdes,
             int cacheBytes,
             int maxCommitBytes,
             int commitIntervalMs) {
-        public ProcessorTopology topology() {
-            return pipeline.get(id);
-        }
-
         /** Returns the tasks without an order. */
         public TaskPlan plan(LogClient log) {
             return TaskPlan.of(topology(), log::partitionCount, exchange);
@@ -186,16 +182,6 @@ public final class SimulatedThread {
     /** Discards the uncommitted work. */
     public void close() {
         engine.close();
-    }
-
-    /** @param exchanges by application; the default is {@code packed} */
-    public static OrderPlan order(
-            String id, Map<String, ExchangeMode> exchanges, Map<String, ProcessorTopology> pipeline) {
-        List<OrderPlan.Application> all = pipeline.entrySet().stream()
-                .map(each -> new OrderPlan.Application(
-                        each.getKey(), each.getValue(), exchanges.get(each.getKey()) == ExchangeMode.LOCAL))
-                .toList();
-        return new OrderPlan(id, exchanges.get(id) == ExchangeMode.LOCAL, all);
     }
 
     /** Creates a task without an engine. It has empty stores and no caches, and all its sinks write to {@code outputs}. */

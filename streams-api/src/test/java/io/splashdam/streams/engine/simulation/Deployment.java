@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.simulation;
 
+import io.splashdam.streams.engine.plan.ExecutionPlan;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.memory.MemoryBackend;
@@ -67,15 +68,17 @@ final class Deployment {
         this.clock = clock;
         this.bufferBytes = oneOf(1, 300, 3_000, 1 << 24);
         List<ExchangeMode> exchanges = pipeline.exchanges(id);
+        ExchangeMode exchange = exchanges.get(random.nextInt(4) == 0 ? exchanges.size() - 1 : 0);
+        ExecutionPlan planned = pipeline.plan(id, Map.of(id, exchange));
         this.application = new SimulatedThread.Application(
                 id,
-                pipeline.applications(),
-                exchanges.get(random.nextInt(4) == 0 ? exchanges.size() - 1 : 0),
+                planned.topology(),
+                exchange,
                 Pipeline.serdes(values, Map.of("exchange.buffer.bytes", bufferBytes)),
                 oneOf(0, 1 << 20, 1 << 20),
                 oneOf(100, 1_000, 1 << 20),
                 oneOf(10, 100, 300));
-        this.plan = application.plan(log);
+        this.plan = planned.tasks();
         if (!isLocal()) {
             plan.repartitionPartitionCounts()
                     .forEach((topic, count) ->
@@ -188,11 +191,10 @@ final class Deployment {
     }
 
     /** Plans the order, which depends on the exchanges of all applications. Called before the first step. */
-    void connect(List<Deployment> pipeline) {
+    void connect(Pipeline pipeline, List<Deployment> all) {
         Map<String, ExchangeMode> exchanges = new HashMap<>();
-        pipeline.forEach(each -> exchanges.put(each.application.id(), each.application.exchange()));
-        plan = plan.withOrder(
-                SimulatedThread.order(application.id(), exchanges, application.pipeline()), log::partitionCount);
+        all.forEach(each -> exchanges.put(each.application.id(), each.application.exchange()));
+        plan = pipeline.plan(application.id(), exchanges).tasks();
     }
 
     /** Crashes all instances. They start again with {@code processing.order=arrival}. */

@@ -1,5 +1,11 @@
 package io.splashdam.streams.engine.simulation;
 
+import io.splashdam.streams.engine.plan.Draft;
+import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.plan.Catalog;
+import io.splashdam.streams.engine.plan.ExecutionPlan;
+import io.splashdam.streams.engine.plan.Semantics;
+import io.splashdam.streams.engine.plan.Planner;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.runtime.SimulatedThread;
@@ -67,23 +73,43 @@ record Pipeline(
     /** Returns the exchanges with which the start of an application is not refused. */
     List<ExchangeMode> exchanges(String id) {
         return Stream.of(ExchangeMode.PACKED, ExchangeMode.LOCAL)
-                .filter(exchange -> SimulatedThread.order(id, Map.of(id, exchange), applications)
-                        .gaps()
-                        .isEmpty())
+                .filter(exchange -> isAccepted(id, exchange))
                 .toList();
     }
 
-    /** Returns false or throws if the start of an application is refused. */
+    private boolean isAccepted(String id, ExchangeMode exchange) {
+        try {
+            return plan(id, Map.of(id, exchange)).exchange() == exchange;
+        } catch (StartFailure refused) {
+            return false;
+        }
+    }
+
+    /** @param exchanges by application; the default is {@code packed} */
+    ExecutionPlan plan(String id, Map<String, ExchangeMode> exchanges) {
+        return Planner.plan(
+                layOut(id, exchanges),
+                applications.keySet().stream()
+                        .filter(other -> !other.equals(id))
+                        .map(other -> layOut(other, exchanges))
+                        .flatMap(other -> other.asMember(other.likelyExchange()).stream())
+                        .toList());
+    }
+
+    private Draft layOut(String id, Map<String, ExchangeMode> exchanges) {
+        return Planner.layOut(
+                applications.get(id),
+                Semantics.embedded(id, exchanges.getOrDefault(id, ExchangeMode.PACKED), serdes(Serdes.String(), Map.of())),
+                Catalog.ofNewApplication(this::partitionCount));
+    }
+
+    /** Returns false if the start of an application is refused. */
     boolean canStart() {
-        applications
-                .values()
-                .forEach(topology -> TaskPlan.of(topology, this::partitionCount)
-                        .expectKeysInOneTask(topology, this::partitionCount));
         return applications.keySet().stream().noneMatch(id -> exchanges(id).isEmpty());
     }
 
     boolean hasHolds(String id) {
-        return SimulatedThread.order(id, Map.of(), applications).hasHoldsBeforeJoins();
+        return plan(id, Map.of(id, exchanges(id).get(0))).tasks().order().hasHoldsBeforeJoins();
     }
 
     /** Returns true if an application reads the topic as a table. */

@@ -72,7 +72,7 @@ final class Simulation {
         for (String id : pipeline.applications().keySet()) {
             deployments.add(new Deployment(id, pipeline, values, log, calls, random, clock));
         }
-        deployments.forEach(each -> each.connect(deployments));
+        deployments.forEach(each -> each.connect(pipeline, deployments));
     }
 
     /** Returns the number of results that have been compared. */

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.join;
 
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.operator.Drops;
@@ -12,7 +13,6 @@ import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.table.TableHistory;
 import io.splashdam.streams.engine.operator.table.TableView;
-import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import java.util.List;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +78,7 @@ public final class StreamTableJoin implements Operator {
             boolean isLeft,
             Joiner joiner) {
         OperatorFactory plain = context -> new StreamTableJoin(context, table, keyOf, isLeft, joiner);
-        return plain.withOrderUse(OrderUse.SELECTS);
+        return plain.as(OperatorKind.FILTER);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.table;
 
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.operator.Field;
@@ -42,8 +43,8 @@ public final class Count implements Operator {
             }
 
             @Override
-            public OrderUse orderUse() {
-                return OrderUse.COUNTS;
+            public OperatorKind kind() {
+                return OperatorKind.COUNT;
             }
         };
     }

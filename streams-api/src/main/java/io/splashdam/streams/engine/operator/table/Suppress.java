@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.table;
 
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -88,6 +89,11 @@ public final class Suppress implements Operator {
         @Override
         public Operator create(OperatorContext context) {
             return new Suppress(context, store.apply(context), config);
+        }
+
+        @Override
+        public OperatorKind kind() {
+            return config.isByWindow() ? OperatorKind.SUPPRESS_UNTIL_CLOSE : OperatorKind.SUPPRESS_BY_TIME;
         }
     }
 

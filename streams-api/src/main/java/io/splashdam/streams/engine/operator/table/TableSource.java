@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.table;
 
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.operator.DropNullKeys;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.NextKeys;
@@ -37,8 +38,8 @@ public final class TableSource implements Operator {
             }
 
             @Override
-            public boolean isTableSource() {
-                return true;
+            public OperatorKind kind() {
+                return OperatorKind.TABLE_SOURCE;
             }
         };
     }

@@ -1,0 +1,142 @@
+package io.splashdam.streams.engine.app;
+
+import java.util.Objects;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.settings.AppSettings;
+import java.util.HashMap;
+import io.splashdam.streams.engine.plan.Catalog;
+import io.splashdam.streams.engine.changes.ChangeCheck;
+import io.splashdam.streams.engine.changes.SeparateApplications;
+import java.util.LinkedHashMap;
+import java.util.List;
+import io.splashdam.streams.engine.plan.Planner;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import io.splashdam.streams.engine.changes.EarlierRuns;
+import io.splashdam.streams.engine.plan.Draft;
+import io.splashdam.streams.engine.plan.ExchangeMode;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import io.splashdam.streams.engine.plan.ExecutionPlan;
+import io.splashdam.streams.engine.log.LogClient;
+import java.util.Set;
+import java.util.stream.Stream;
+import io.splashdam.streams.engine.time.OrderPlan.Application;
+import io.splashdam.streams.engine.plan.StartFailure;
+
+/** Reads from the log what the {@link Planner} needs for one application, and calls it. Thread-safe. */
+final class Planning {
+    private final ProcessorTopology declared;
+    private final InstanceContext context;
+    private final AppSettings settings;
+    private final LogClient logClient;
+    private volatile @Nullable EarlierRuns earlier;
+
+    /** The plan that the instance runs. Null before the start. */
+    private volatile @Nullable ExecutionPlan running;
+
+    /** Holds what a start would do. */
+    record Start(ExecutionPlan plan, ChangeCheck changes, SeparateApplications separate) {}
+
+    /** Holds the arguments of {@link Planner#plan}. */
+    record Input(Draft draft, List<Application> others) {
+        ExecutionPlan plan() {
+            return Planner.plan(draft, others);
+        }
+    }
+
+    Planning(ProcessorTopology declared, InstanceContext context) {
+        this.declared = declared;
+        this.context = context;
+        this.settings = context.settings();
+        this.logClient = context.logClient();
+    }
+
+    /**
+     * Plans a start, and compares the plan with the state. Changes nothing.
+     *
+     * @param planned the numbers of partitions of topics that count as existing
+     * @throws StartFailure if the application cannot run
+     */
+    Start examine(Map<String, Integer> planned) {
+        StartChecks.checkPatterns(declared, context, topics(logClient, planned));
+        EarlierRuns read = readEarlierRuns();
+        SeparateApplications separate = new SeparateApplications(settings, logClient, read);
+        ExecutionPlan plan = input(separate, planned).plan();
+        StartChecks.checkOutputs(plan.topology(), settings, logClient, planned.keySet());
+        return new Start(plan, new ChangeCheck(plan, read, settings, logClient), separate);
+    }
+
+    /** Lays out the applications of the pipeline for the present topics. */
+    Input input(SeparateApplications separate, Map<String, Integer> planned) {
+        Draft own = layOut(logClient, planned);
+        Map<Application, AppSettings> members = members(own, planned);
+        separate.read(members);
+        return new Input(own, withoutOwn(separate.with(members)));
+    }
+
+    /** Makes later plans continue from this one, and chooses the exchanges of the other applications. */
+    void adopt(ExecutionPlan plan) {
+        running = plan;
+        context.chosenExchange().set(plan.exchange());
+        context.others().forEach(other -> other.planning().chooseExchange());
+    }
+
+    /** Other applications need the exchange to understand the commits of this one, also before it starts. */
+    private void chooseExchange() {
+        if (context.chosenExchange().get() != null) {
+            return;
+        }
+        logClient.retain();
+        try (logClient) {
+            Draft own = layOut(logClient, Map.of());
+            List<Application> others = withoutOwn(SeparateApplications.withReaders(members(own, Map.of())));
+            context.chosenExchange().compareAndSet(null, Planner.chooseExchange(own, others));
+        }
+    }
+
+    /** Returns the applications of the pipeline that keep the order, or none if this application does not keep it. */
+    private Map<Application, AppSettings> members(Draft own, Map<String, Integer> planned) {
+        Map<Application, AppSettings> all = new LinkedHashMap<>();
+        own.asMember(own.likelyExchange()).ifPresent(member -> all.put(member, settings));
+        for (Lifecycle other : all.isEmpty() ? List.<Lifecycle>of() : context.others()) {
+            Draft draft = other.planning().layOut(logClient, planned);
+            draft.asMember(draft.likelyExchange()).ifPresent(member -> all.put(member, other.context().settings()));
+        }
+        return all;
+    }
+
+    private List<Application> withoutOwn(List<Application> all) {
+        return all.stream().filter(each -> !each.id().equals(settings.applicationId())).toList();
+    }
+
+    /** @param openLog the client of the application that is being planned; that of this one may be closed */
+    private Draft layOut(LogClient openLog, Map<String, Integer> planned) {
+        EarlierRuns read = Objects.requireNonNullElseGet(earlier, this::readEarlierRuns);
+        ExecutionPlan last = running;
+        ExchangeMode chosen = context.chosenExchange().get();
+        Map<String, Integer> counts = new HashMap<>(planned);
+        Catalog catalog = new Catalog(
+                topic -> counts.computeIfAbsent(topic, openLog::partitionCount),
+                read.stores(declared),
+                last == null ? read.layout() : last.layout(),
+                read.exchange(declared));
+        return Planner.layOut(
+                FoundSources.soFar(declared, settings, topics(openLog, planned)),
+                settings.semantics(logClient, chosen),
+                catalog);
+    }
+
+    private EarlierRuns readEarlierRuns() {
+        logClient.retain();
+        try (logClient) {
+            EarlierRuns read = EarlierRuns.read(declared, settings, logClient);
+            earlier = read;
+            return read;
+        }
+    }
+
+    private static Supplier<Set<String>> topics(LogClient openLog, Map<String, Integer> planned) {
+        return () -> Stream.concat(openLog.topics().stream(), planned.keySet().stream()).collect(Collectors.toSet());
+    }
+}

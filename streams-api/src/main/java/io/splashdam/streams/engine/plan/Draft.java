@@ -1,0 +1,95 @@
+package io.splashdam.streams.engine.plan;
+
+import java.util.TreeMap;
+import java.util.Optional;
+import io.splashdam.streams.engine.time.OrderPlan;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.TopologyBuilder;
+import io.splashdam.streams.engine.topology.Profile;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Holds the graph of one application while the passes of the {@link Planner} rewrite it. Used by one thread. */
+public final class Draft {
+    private final Semantics semantics;
+    private final Catalog catalog;
+    private ProcessorTopology topology;
+    private Layout layout;
+
+    Draft(ProcessorTopology topology, Semantics semantics, Catalog catalog) {
+        this.topology = topology;
+        this.semantics = semantics;
+        this.catalog = catalog;
+        this.layout = catalog.layout();
+        if (mayRewrite() && layout.entries().isEmpty()) {
+            boolean isNew = catalog.stores().isEmpty() && catalog.exchange() == null;
+            record(Layout.ORIGIN, isNew ? Layout.PLANNED : Layout.INHERITED);
+        }
+    }
+
+    /** Returns true if the passes may make new decisions. They always apply those that the layout records. */
+    boolean mayRewrite() {
+        return semantics.isByTime()
+                && semantics.waitsForPartitions()
+                && !Profile.isKafkaStreams()
+                && likelyExchange() != ExchangeMode.TOPIC;
+    }
+
+    /** Returns true if the application had state before the planner could rewrite it. */
+    boolean isInherited() {
+        return !layout.get(Layout.ORIGIN).equals(Layout.PLANNED);
+    }
+
+    /** Returns the exchange that is set, or else that of the last run. Empty if the planner chooses. */
+    Optional<ExchangeMode> fixedExchange() {
+        return Optional.ofNullable(semantics.exchange() != null ? semantics.exchange() : catalog.exchange());
+    }
+
+    /** Returns the exchange as far as it is known without the other applications of the pipeline. */
+    public ExchangeMode likelyExchange() {
+        return fixedExchange().orElse(semantics.defaultExchange());
+    }
+
+    /** Returns how the other applications of its pipeline see this one. Empty if it does not keep the order. */
+    public Optional<OrderPlan.Application> asMember(ExchangeMode exchange) {
+        return semantics.keepsOrder(exchange, topology)
+                ? Optional.of(new OrderPlan.Application(semantics.applicationId(), topology, exchange == ExchangeMode.LOCAL))
+                : Optional.empty();
+    }
+
+    /** Returns the numbers of partitions of the topics that tasks read, without the repartition topics. */
+    public Map<String, Integer> sourcePartitions() {
+        Map<String, Integer> partitions = new TreeMap<>();
+        topology.subTopologies().stream()
+                .flatMap(part -> part.sources().stream())
+                .flatMap(source -> source.topics().stream())
+                .filter(topic -> !topology.isRepartition(topic))
+                .forEach(topic -> partitions.put(topic, catalog.partitionCount().applyAsInt(topic)));
+        return partitions;
+    }
+
+    void edit(Consumer<TopologyBuilder> change) {
+        topology = topology.edited(change);
+    }
+
+    /** Adds a decision to the layout, which begins with those of the last run. */
+    void record(String key, String value) {
+        layout = layout.with(key, value);
+    }
+
+    public ProcessorTopology topology() {
+        return topology;
+    }
+
+    public Layout layout() {
+        return layout;
+    }
+
+    Semantics semantics() {
+        return semantics;
+    }
+
+    Catalog catalog() {
+        return catalog;
+    }
+}

@@ -1,0 +1,42 @@
+package io.splashdam.streams.engine.plan;
+
+import java.util.TreeMap;
+import java.util.Collections;
+import java.util.Map;
+
+
+/**
+ * Holds the decisions of the planner on which state depends. They are recorded, so that later runs and other instances
+ * decide alike. Immutable.
+ *
+ * @param entries each pass has its own keys, which contain neither {@code =} nor a line break
+ */
+public record Layout(Map<String, String> entries) {
+    /** The layout of an application that the planner has not laid out before. */
+    public static final Layout NONE = new Layout(Map.of());
+
+    /** Is {@link #INHERITED} or {@link #PLANNED} in each recorded layout. */
+    static final String ORIGIN = "origin";
+
+    /** The application had state before the planner could rewrite it: in Kafka Streams, in 0.1.0, or with other settings. */
+    static final String INHERITED = "inherited";
+
+    static final String PLANNED = "planned";
+
+    /** Copies the entries. */
+    public Layout {
+        entries = Collections.unmodifiableMap(new TreeMap<>(entries));
+    }
+
+    /** Returns an entry, or an empty text if it is absent. */
+    public String get(String key) {
+        return entries.getOrDefault(key, "");
+    }
+
+    /** Returns a copy with a further or a changed entry. */
+    public Layout with(String key, String value) {
+        Map<String, String> changed = new TreeMap<>(entries);
+        changed.put(key, value);
+        return new Layout(changed);
+    }
+}

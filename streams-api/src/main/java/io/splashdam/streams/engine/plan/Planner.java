@@ -1,0 +1,80 @@
+package io.splashdam.streams.engine.plan;
+
+import java.util.List;
+import java.util.function.ToIntFunction;
+import io.splashdam.streams.engine.time.OrderPlan;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import java.util.stream.Stream;
+import io.splashdam.streams.engine.time.OrderPlan.Application;
+
+/**
+ * Decides how an application runs (ADR 137). The start, {@code --plan}, the test driver and the simulation all use it.
+ * It has no side effects.
+ *
+ * <pre>
+ *   topology ─► layOut ─► Draft ─► plan ─► ExecutionPlan
+ *               one application    with the others of its pipeline: exchange, tasks, order, validation
+ * </pre>
+ */
+public final class Planner {
+    private Planner() {}
+
+    /**
+     * Rewrites the graph of one application. It refuses nothing, and topics may be missing.
+     *
+     * @param declared with the topics of its patterns
+     */
+    public static Draft layOut(ProcessorTopology declared, Semantics semantics, Catalog catalog) {
+        Draft draft = new Draft(declared, semantics, catalog);
+        return draft;
+    }
+
+    /**
+     * Returns the plan of an application.
+     *
+     * @param others the applications with which it keeps one order
+     * @throws StartFailure if it cannot run
+     */
+    public static ExecutionPlan plan(Draft draft, List<Application> others) {
+        Semantics semantics = draft.semantics();
+        ToIntFunction<String> partitionCount = draft.catalog().partitionCount();
+        ExchangeMode exchange = chooseExchange(draft, others);
+        OrderPlan order = order(draft, exchange, others);
+        TaskPlan tasks = TaskPlan.ofApplication(semantics.applicationId(), draft.topology(), partitionCount, exchange)
+                .withOrder(order, partitionCount);
+        ExecutionPlan plan = new ExecutionPlan(
+                semantics, draft.topology(), draft.layout(), exchange, tasks, List.copyOf(order.warnings()));
+        Validation.check(plan, draft.catalog());
+        return plan;
+    }
+
+    /** Returns the exchange. That of a new application is the default of its log, unless only another keeps the order. */
+    public static ExchangeMode chooseExchange(Draft draft, List<Application> others) {
+        Semantics semantics = draft.semantics();
+        if (draft.fixedExchange().isPresent() || draft.topology().repartitions().isEmpty()) {
+            return draft.likelyExchange();
+        }
+        if (semantics.defaultExchange() == ExchangeMode.TOPIC
+                && semantics.isByTime()
+                && order(draft, ExchangeMode.PACKED, others).isOrdered()) {
+            throw new StartFailure("Application " + semantics.applicationId()
+                    + " has processing.order=time, but would get exchange=topic, with which a backlog can make"
+                    + " records late. That is the default with interceptors, a client supplier or partitioner.class, and in the jar that replaces Kafka Streams."
+                    + (semantics.hasOwnPartitioner()
+                            ? " Replace partitioner.class and partitioner.ignore.keys by a StreamPartitioner"
+                            : " Set exchange=packed, whose clients see blocks of records")
+                    + ", or set processing.order=arrival");
+        }
+        // If neither keeps it, the refusal of the local exchange names a topic that the user can replace.
+        return Stream.of(semantics.defaultExchange(), ExchangeMode.PACKED)
+                .filter(each -> order(draft, each, others).gaps().isEmpty())
+                .findFirst()
+                .orElse(ExchangeMode.LOCAL);
+    }
+
+    static OrderPlan order(Draft draft, ExchangeMode exchange, List<Application> others) {
+        return draft.asMember(exchange)
+                .map(own -> new OrderPlan(own.id(), own.isLocal(), Stream.concat(Stream.of(own), others.stream()).toList()))
+                .orElse(OrderPlan.ARRIVAL);
+    }
+}

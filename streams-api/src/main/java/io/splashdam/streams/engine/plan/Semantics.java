@@ -1,0 +1,38 @@
+package io.splashdam.streams.engine.plan;
+
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.task.DefaultSerdes;
+import io.splashdam.streams.engine.task.TaskOrder;
+import org.jspecify.annotations.Nullable;
+
+
+/**
+ * Holds the settings that decide how an application is planned.
+ *
+ * @param isByTime true for {@code processing.order=time}
+ * @param waitsForPartitions false for {@code max.task.idle.ms=-1}
+ * @param exchange the setting; null if the planner chooses
+ * @param defaultExchange what suits the log and the clients
+ * @param hasOwnPartitioner true if the producer has a partitioner of the application
+ */
+public record Semantics(
+        String applicationId,
+        boolean isByTime,
+        boolean waitsForPartitions,
+        ProcessingGuarantee guarantee,
+        boolean isBackfill,
+        @Nullable ExchangeMode exchange,
+        ExchangeMode defaultExchange,
+        boolean hasOwnPartitioner,
+        DefaultSerdes serdes) {
+    /** Returns the semantics of an embedded application with the order that its serdes' settings name. */
+    public static Semantics embedded(String applicationId, @Nullable ExchangeMode exchange, DefaultSerdes serdes) {
+        return new Semantics(applicationId, TaskOrder.isByTime(serdes.appConfigs()), true, ProcessingGuarantee.EXACTLY_ONCE, false, exchange, ExchangeMode.LOCAL, false, serdes);
+    }
+
+    /** Returns true if a topology runs in the order of time, which watermarks imply. */
+    public boolean keepsOrder(ExchangeMode used, ProcessorTopology topology) {
+        return topology.hasWatermarks()
+                || (isByTime && waitsForPartitions && (used != ExchangeMode.TOPIC || topology.repartitions().isEmpty()));
+    }
+}

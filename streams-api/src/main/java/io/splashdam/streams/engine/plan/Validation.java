@@ -1,0 +1,96 @@
+package io.splashdam.streams.engine.plan;
+
+import java.util.List;
+import io.splashdam.streams.engine.time.OrderPlan;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.TopologyNode;
+import io.splashdam.streams.engine.topology.Repartition;
+import io.splashdam.streams.engine.time.Upstream;
+import java.util.SortedSet;
+import io.splashdam.streams.engine.topology.ProcessorNode;
+import java.util.stream.Stream;
+
+
+/** The last pass of the {@link Planner}: refuses a plan that could give wrong results. */
+final class Validation {
+    private Validation() {}
+
+    /** Throws a {@link StartFailure} with the first problem and its remedy, if there is one. */
+    static void check(ExecutionPlan plan, Catalog catalog) {
+        checkSettings(plan);
+        if (plan.topology().hasWatermarks()) {
+            checkWatermarks(plan);
+        }
+        if (plan.semantics().isByTime()) {
+            checkOrder(plan);
+            plan.tasks().expectKeysInOneTask(plan.topology(), catalog.partitionCount());
+        }
+    }
+
+    private static void checkSettings(ExecutionPlan plan) {
+        Semantics semantics = plan.semantics();
+        if (semantics.isBackfill() && !semantics.isByTime()) {
+            throw new StartFailure("backfill=true requires processing.order=time, but application "
+                    + semantics.applicationId() + " has arrival; change one of these settings");
+        }
+        if (plan.exchange() == ExchangeMode.PACKED && semantics.hasOwnPartitioner() && !plan.topology().repartitions().isEmpty()) {
+            throw new StartFailure(
+                    "With exchange=packed, the producer's partitioner does not see repartitioned records; set"
+                            + " exchange=topic, or replace partitioner.class and partitioner.ignore.keys by a StreamPartitioner");
+        }
+    }
+
+    private static void checkWatermarks(ExecutionPlan plan) {
+        ProcessorTopology topology = plan.topology();
+        if (plan.semantics().guarantee() != ProcessingGuarantee.EXACTLY_ONCE) {
+            throw new StartFailure(
+                    "With processing.guarantee=at_least_once, a crash can keep a watermark without the records before it, which"
+                            + " are then lost as late; set exactly_once_v2, or remove Consumed.withWatermarks");
+        }
+        if (plan.exchange() == ExchangeMode.TOPIC && !topology.repartitions().isEmpty()) {
+            throw new StartFailure("With exchange=topic, watermarks do not pass the repartition topics "
+                    + topology.repartitions().stream().map(Repartition::topic).toList() + "; set exchange=packed");
+        }
+        OrderPlan packed = OrderPlan.alone(plan.semantics().applicationId(), false, topology);
+        for (String store : topology.storeNames()) {
+            if (!topology.storeSerdes(store).windows().isEmpty()) {
+                repartitionsBefore(topology, store)
+                        .filter(topic -> !packed.hasPositions(topic))
+                        .filter(topic -> packed.before(topic).stream().anyMatch(part -> packed.watermarkBoundMs(part) >= 0))
+                        .forEach(topic -> checkReturningWatermarks(plan, store, topic));
+            }
+        }
+    }
+
+    private static Stream<String> repartitionsBefore(ProcessorTopology topology, String store) {
+        List<TopologyNode> writers = topology.subTopologies().stream()
+                .flatMap(part -> part.nodes().stream())
+                .filter(node -> node instanceof ProcessorNode user && user.mayWrite(List.of(store)))
+                .toList();
+        return new Upstream(topology)
+                .of(writers)
+                .flatMap(node -> node instanceof SourceNode source ? source.topics().stream() : Stream.empty())
+                .filter(topology::isRepartition);
+    }
+
+    /** The reader of a topic that leads back learns too late what is held before that topic. */
+    private static void checkReturningWatermarks(ExecutionPlan plan, String store, String topic) {
+        boolean isHeld = !new Upstream(plan.topology()).holdersBefore(List.of(topic)).isEmpty();
+        if (isHeld || plan.exchange().hasTopics()) {
+            throw new StartFailure("Store " + plan.topology().storeLabel(store) + " gets records through " + topic
+                    + ", which leads back to the tasks that it comes from, so that their watermark would overtake these records; "
+                    + (isHeld ? "remove the operator or withTtl that holds them, or " : "set exchange=local, or ")
+                    + "repartition() the other input of the join or merge too");
+        }
+    }
+
+    private static void checkOrder(ExecutionPlan plan) {
+        SortedSet<String> gaps = plan.tasks().order().gaps();
+        if (!gaps.isEmpty()) {
+            throw new StartFailure("The results of application " + plan.semantics().applicationId()
+                    + " would depend on which task is faster, because " + gaps.first()
+                    + ". To accept such results, as Kafka Streams does, set processing.order=arrival");
+        }
+    }
+}
