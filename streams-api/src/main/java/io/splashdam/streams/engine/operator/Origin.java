@@ -28,12 +28,14 @@ public final class Origin {
     private @Nullable TopicPartition read;
     private long readOffset;
     private int row = -1;
+    private boolean isCarried;
 
     private Origin(Origin position, @Nullable Field key, @Nullable Field value, @Nullable String id) {
         this(position.partition, key, value, id);
         this.read = position.read;
         this.readOffset = position.readOffset;
         this.row = position.row;
+        this.isCarried = position.isCarried;
     }
 
     private Origin(TopicPartition partition, @Nullable Field key, @Nullable Field value, @Nullable String id) {
@@ -63,6 +65,18 @@ public final class Origin {
         }
         readOffset = offset;
         return this;
+    }
+
+    /** Replaces the position in an inserted exchange by that of the source record. */
+    public void carry(TopicPartition source, long offset) {
+        moveTo(source, offset == NO_OFFSET ? read : source, offset == NO_OFFSET ? readOffset : offset);
+        row = -1;
+        isCarried = true;
+    }
+
+    /** Returns true if the task is known to commit an offset for the record. */
+    public boolean hasOwnOffset() {
+        return !isCarried && offset() != NO_OFFSET;
     }
 
     /** Returns the partition that the task reads, with the name that its topic has in the log. */

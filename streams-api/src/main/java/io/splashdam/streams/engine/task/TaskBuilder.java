@@ -71,6 +71,7 @@ public final class TaskBuilder {
     private final CallPaths callPaths;
     private final JoinPlacement placement;
     private final KeyChecks keyChecks;
+    private final TaskPosition position;
 
     /**
      * Holds the environment of a task.
@@ -141,6 +142,7 @@ public final class TaskBuilder {
         this.order = environment.order().plan();
         this.stages = order.stages(part.id());
         this.callPaths = new CallPaths(topology);
+        this.position = new TaskPosition(partition, CallStore.generations(topology));
         this.placement = new JoinPlacement(topology, environment);
         this.keyChecks = new KeyChecks(topology, environment, placement);
     }
@@ -204,7 +206,7 @@ public final class TaskBuilder {
         }
         Task task = new Task(
                 new TaskId(part.id(), partition),
-                new TaskPosition(partition, CallStore.generations(topology)),
+                position,
                 sources,
                 this::sourceLike,
                 // Records that go through repartition topics belong to a later commit, so that one stage is enough.
@@ -331,6 +333,9 @@ public final class TaskBuilder {
                 meter,
                 processors,
                 node -> gate(stages.of(source.name()), stages.of(node)));
+        if (topology.isInserted(topic)) {
+            input.takeOrigins(position::onCarried);
+        }
         if (callPaths.contains(source.name())) {
             input.giveIds(environment.topicId().apply(topicInLog(topic)), topology.isRepartition(topic));
         }
@@ -417,6 +422,9 @@ public final class TaskBuilder {
                         serdes.outputValue(RequiredSerdes.user(topology, sink.name()), sink.valueSerde()));
         TopicSink operator = new TopicSink(placement.place(sink), topicInLog(topic), target, format, policy, partition);
         operator.setPlannedPartitions(environment.partitions().hashed().applyAsInt(topic));
+        if (topology.isInserted(topic)) {
+            operator.carryOrigins();
+        }
         if (!format.hasValues()
                 && environment.handlers().deadLetterTopic() != null
                 && (sink.valueSerde() != null || serdes.value() != null)) {

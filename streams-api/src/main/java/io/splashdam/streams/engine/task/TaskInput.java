@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.task;
 
+import java.util.function.ObjLongConsumer;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.metrics.OperatorMeter;
@@ -93,6 +94,14 @@ public final class TaskInput {
 
     private boolean areIdsCarried;
 
+    /** Null unless the topic is an inserted exchange. */
+    private @Nullable SourceHeader sourceHeader;
+
+    /** Null unless the record that has been read had a {@link SourceHeader}. */
+    private @Nullable TopicPartition carried;
+
+    private ObjLongConsumer<TopicPartition> onCarried = (partition, offset) -> {};
+
     /** A processor whose stream time waits for asynchronous calls or held records. */
     record Processor(String node, EventClock clock, Sequencer.Gate gate) {}
 
@@ -135,6 +144,12 @@ public final class TaskInput {
         areIdsCarried = isRepartition;
     }
 
+    /** Gives records the positions of their source records, and reports those that have been processed. */
+    void takeOrigins(ObjLongConsumer<TopicPartition> onProcessed) {
+        sourceHeader = new SourceHeader();
+        onCarried = onProcessed;
+    }
+
     /** Returns the largest timestamp of the records so far, or {@link TaskProgress#NONE}. */
     long partitionTimeMs() {
         return partitionTimeMs;
@@ -167,12 +182,15 @@ public final class TaskInput {
             int end = Math.min(batch.count(), index + READ_AHEAD_RECORDS);
             output.readAhead(new NextKeys(batch, index, end, format.key(), extractor == null));
         }
-        batch.keys().wrap(index, format.key(), raw.key());
-        batch.values().wrap(index, format.value(), raw.value());
         raw.reuse(
                 batch.timestampMs(index),
                 PositionHeader.remove(batch.headers(index)),
                 origin.moveTo(partition, read, readOffset));
+        if (sourceHeader != null) {
+            carried = sourceHeader.take(raw, origin) ? origin.partition() : null;
+        }
+        batch.keys().wrap(index, format.key(), raw.key());
+        batch.values().wrap(index, format.value(), raw.value());
         if (topicId != null) {
             if (areIdsCarried) {
                 origin.setId(RecordIds.find(raw.headers()));
@@ -291,6 +309,9 @@ public final class TaskInput {
             isForwarded = forward();
         } finally {
             meter.exit(caller);
+        }
+        if (carried != null && origin.offset() != Origin.NO_OFFSET) {
+            onCarried.accept(carried, origin.offset());
         }
         if (isForwarded && !progress.usesWatermarks()) {
             punctuate();

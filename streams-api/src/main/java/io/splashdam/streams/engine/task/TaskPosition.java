@@ -31,6 +31,9 @@ public final class TaskPosition {
     private volatile Map<TopicPartition, Long> beforeCalls = Map.of();
     private boolean willHaveCalls;
 
+    /** The last source records that have come through inserted exchanges. They are published when a commit begins. */
+    private final Map<TopicPartition, Long> carried = new HashMap<>();
+
     // The offsets that are finished when the calls have reached a generation.
     private Map<TopicPartition, Long> next = Map.of();
     private long nextGeneration;
@@ -60,11 +63,21 @@ public final class TaskPosition {
         return copy;
     }
 
+    void onCarried(TopicPartition source, long offset) {
+        carried.put(source, offset);
+    }
+
     void onCallsRestored() {
         hasCalls = true;
     }
 
     void onCommitBegun(WaitingRecords.@Nullable Summary calls) {
+        if (!carried.isEmpty()) {
+            Map<TopicPartition, Long> all = new HashMap<>(processed);
+            carried.forEach((source, offset) -> all.merge(source, offset, Math::max));
+            carried.clear();
+            processed = all;
+        }
         willHaveCalls = calls != null;
         if (willHaveCalls && !hasCalls) {
             beforeCalls = withStarted(committed);

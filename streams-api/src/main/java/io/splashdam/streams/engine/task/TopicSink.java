@@ -52,6 +52,7 @@ final class TopicSink implements Operator {
     private final Row out = Row.reusable();
     private long bytesWithoutKey;
     private int plannedPartitions;
+    private boolean carriesOrigins;
 
     /** Writes the values that only a dead letter would need. Null if they are left out. */
     private @Nullable Codec<?> unreadValues;
@@ -106,6 +107,11 @@ final class TopicSink implements Operator {
         plannedPartitions = count;
     }
 
+    /** Gives each record a {@link SourceHeader}. */
+    void carryOrigins() {
+        carriesOrigins = true;
+    }
+
     /** Writes values although no operator reads them, so that the dead letters of later operators have them. */
     void keepUnreadValues(Codec<?> codec) {
         unreadValues = codec;
@@ -115,6 +121,9 @@ final class TopicSink implements Operator {
     public void process(Row in) {
         if ((format.hasChanges() && !ChangeCodec.isChange(in)) || !serialize(in)) {
             return;
+        }
+        if (carriesOrigins) {
+            out.setHeaders(SourceHeader.add(out.headers(), in.origin()));
         }
         advancePosition();
         if (!isAccepted(in, out)) {

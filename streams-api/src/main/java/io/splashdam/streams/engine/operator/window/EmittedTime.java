@@ -49,7 +49,7 @@ final class EmittedTime {
         progress.emittedMs().put(store, emittedMs);
         if (origin == null
                 || !origin.hasRecord()
-                || origin.offset() == Origin.NO_OFFSET
+                || !origin.hasOwnOffset()
                 || !progress.hasCommitMetadata()) {
             writeStored.accept(emittedMs);
         }

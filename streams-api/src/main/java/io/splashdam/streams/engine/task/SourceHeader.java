@@ -1,0 +1,62 @@
+package io.splashdam.streams.engine.task;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.operator.Origin;
+import io.splashdam.streams.engine.operator.Row;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries the position of a source record through an inserted exchange, so that functions cannot tell that it exists.
+ * They never see the header. Each source has an instance, which is owned by the task's thread.
+ *
+ * <pre>
+ *   splashdam.source    offset:8  partition:4  topic
+ * </pre>
+ */
+final class SourceHeader {
+    private static final String NAME = "splashdam.source";
+    private static final int TOPIC_AT = Long.BYTES + Integer.BYTES;
+
+    private final Map<ByteBuffer, TopicPartition> partitions = new HashMap<>();
+
+    /** Returns the headers with a last one for the origin, if there is one. */
+    static List<Header> add(List<Header> headers, @Nullable Origin origin) {
+        if (origin == null) {
+            return headers;
+        }
+        byte[] topic = origin.topic().getBytes(UTF_8);
+        ByteBuffer value = ByteBuffer.allocate(TOPIC_AT + topic.length)
+                .putLong(origin.offset())
+                .putInt(origin.partition().partition())
+                .put(topic);
+        Header[] all = headers.toArray(new Header[headers.size() + 1]);
+        all[headers.size()] = new RecordHeader(NAME, value.array());
+        return List.of(all);
+    }
+
+    /** Removes the header of a row, and moves the origin to its position. Returns false if the row has none. */
+    boolean take(Row row, Origin origin) {
+        List<Header> headers = row.headers();
+        int last = headers.size() - 1;
+        if (last < 0 || !NAME.equals(headers.get(last).key())) {
+            return false;
+        }
+        ByteBuffer value = ByteBuffer.wrap(headers.get(last).value());
+        long offset = value.getLong();
+        origin.carry(partitions.computeIfAbsent(value, SourceHeader::partition), offset);
+        row.setHeaders(last == 0 ? List.of() : headers.subList(0, last));
+        return true;
+    }
+
+    private static TopicPartition partition(ByteBuffer value) {
+        String topic = new String(value.array(), TOPIC_AT, value.limit() - TOPIC_AT, UTF_8);
+        return new TopicPartition(topic, value.getInt(Long.BYTES));
+    }
+}
