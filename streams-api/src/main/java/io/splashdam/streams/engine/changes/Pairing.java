@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.changes;
 
+import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.dsl.GeneratedNames;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,7 +41,7 @@ final class Pairing {
         declared.repartitions().stream()
                 .filter(topic -> isNumberedByItself(topic) || present.stored().containsKey(topic))
                 .forEach(topic -> proposed.put(topic, pairing.storedName(topic)));
-        proposed.entrySet().removeIf(pair -> pair.getKey().equals(pair.getValue()));
+        proposed.entrySet().removeIf(pair -> pair.getKey().equals(pair.getValue()) || pair.getKey().contains(SubTopology.COPY));
         return new StateNames(proposed);
     }
 

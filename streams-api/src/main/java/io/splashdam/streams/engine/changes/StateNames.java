@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.changes;
 
+import io.splashdam.streams.engine.topology.SubTopology;
+import java.util.regex.Pattern;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.StoreType;
 import io.splashdam.streams.engine.settings.AppSettings;
@@ -21,7 +23,7 @@ import org.apache.kafka.common.config.ConfigException;
 public record StateNames(Map<String, String> stored) {
     static final String SETTING = "state.names";
 
-    private static final String REPARTITION = "-repartition";
+    private static final Pattern SUFFIX = Pattern.compile("(" + SubTopology.COPY + "[0-9]+)?(-repartition)?$");
 
     /**
      * Reads the entries {@code NEW=OLD} of the setting.
@@ -40,11 +42,10 @@ public record StateNames(Map<String, String> stored) {
         return new StateNames(stored);
     }
 
-    /** Returns the stored name. The repartition topic that is named after a store follows it. */
+    /** Returns the stored name. The repartition topics and the copies that are named after a store follow it. */
     String storedName(String name) {
-        String ofStore =
-                name.endsWith(REPARTITION) ? stored.get(name.substring(0, name.length() - REPARTITION.length())) : null;
-        return stored.getOrDefault(name, ofStore == null ? name : ofStore + REPARTITION);
+        String store = SUFFIX.matcher(name).replaceFirst("");
+        return stored.getOrDefault(name, stored.getOrDefault(store, store) + name.substring(store.length()));
     }
 
     /** Returns the name in the topology for a stored name. */

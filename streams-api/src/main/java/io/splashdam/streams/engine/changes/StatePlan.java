@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.changes;
 
+import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.state.StateException;
 import io.splashdam.streams.engine.dsl.GeneratedNames;
 import io.splashdam.streams.engine.plan.TaskCountChange;
@@ -144,6 +145,7 @@ public record StatePlan(
         // Naming a store changes the numbers of those behind it, so these are named too.
         return text + "\nOr, better, put the old names into the code instead:"
                 + declared.stores().stream()
+                        .filter(store -> !store.name().contains(SubTopology.COPY))
                         .filter(store -> renamed.contains(store) || GeneratedNames.isGenerated(store.name()))
                         .filter(store ->
                                 MATERIALIZING.contains(store.definition().get(StoreDefinition.METHOD)))

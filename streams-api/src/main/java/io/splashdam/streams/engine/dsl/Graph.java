@@ -268,7 +268,7 @@ public final class Graph {
                 context -> (beforeLeftJoins.contains(names.filter()) ? PassThrough.factory() : DropNullKeys.factory())
                         .create(context));
         wrapping.declare(names.filter(), "KSTREAM-FILTER-");
-        addProcessor(names.filter(), parent, byNeed);
+        addProcessor(names.filter(), parent, byNeed.as(OperatorKind.PASS));
         builder.add(new SinkNode(
                 names.sink(), List.of(names.filter()), names.topic(), keySerde, valueSerde, partitioner, null));
         builder.add(new SourceNode(names.source(), List.of(names.topic()), keySerde, valueSerde, null));

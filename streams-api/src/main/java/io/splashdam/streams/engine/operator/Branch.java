@@ -38,7 +38,7 @@ public final class Branch implements StatelessOperator {
     /** Returns a factory for the operator. {@code branches} is read when a task is built. */
     public static OperatorFactory of(Branches branches) {
         OperatorFactory plain = context -> new Branch(context.output(), branches);
-        return plain.as(OperatorKind.FILTER);
+        return plain.as(OperatorKind.BRANCH);
     }
 
     @Override

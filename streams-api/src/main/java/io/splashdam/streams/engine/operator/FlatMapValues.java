@@ -29,7 +29,7 @@ public final class FlatMapValues implements StatelessOperator {
             BiFunction<@Nullable Object, @Nullable Object, ? extends Iterable<? extends @Nullable Object>> mapper,
             boolean needsKeys) {
         OperatorFactory plain = context -> new FlatMapValues(context.output(), mapper, needsKeys);
-        return plain.as(OperatorKind.FILTER);
+        return plain.as(OperatorKind.FLAT_MAP_VALUES);
     }
 
     @Override

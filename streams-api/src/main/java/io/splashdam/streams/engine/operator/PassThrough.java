@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.operator;
 
+import io.splashdam.streams.engine.topology.OperatorKind;
+
 /** Forwards records unchanged. Used where streams are merged and where a table is converted to a stream. */
 public final class PassThrough implements StatelessOperator {
     private final Output output;
@@ -10,7 +12,7 @@ public final class PassThrough implements StatelessOperator {
 
     /** Returns a factory for the operator. */
     public static OperatorFactory factory() {
-        return OperatorFactory.withoutUserCode(context -> new PassThrough(context.output()));
+        return OperatorFactory.withoutUserCode(context -> new PassThrough(context.output())).as(OperatorKind.PASS);
     }
 
     @Override

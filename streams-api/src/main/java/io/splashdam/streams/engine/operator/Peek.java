@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator;
 
+import io.splashdam.streams.engine.topology.OperatorKind;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,8 @@ public final class Peek implements StatelessOperator {
 
     /** Returns a factory for an operator that calls {@code action} with the key and value of each record. */
     public static OperatorFactory of(BiConsumer<@Nullable Object, @Nullable Object> action) {
-        return context -> new Peek(context.output(), action);
+        OperatorFactory plain = context -> new Peek(context.output(), action);
+        return plain.as(OperatorKind.PASS);
     }
 
     @Override

@@ -20,7 +20,7 @@ public final class SelectKey implements StatelessOperator {
      */
     public static OperatorFactory of(BiFunction<@Nullable Object, @Nullable Object, @Nullable Object> selector) {
         OperatorFactory plain = context -> new SelectKey(context.output(), selector);
-        return plain.as(OperatorKind.KEY_CHANGE);
+        return plain.as(OperatorKind.SELECT_KEY);
     }
 
     @Override

@@ -72,6 +72,15 @@ public final class Draft {
         topology = topology.edited(change);
     }
 
+    /** Appends the first number to a prefix with which no repartition topic begins. */
+    String unusedName(String prefix) {
+        int number = 1;
+        while (topology.isRepartition(prefix + number + "-repartition")) {
+            number++;
+        }
+        return prefix + number;
+    }
+
     /** Adds a decision to the layout, which begins with those of the last run. */
     void record(String key, String value) {
         layout = layout.with(key, value);

@@ -26,6 +26,7 @@ public final class Planner {
      */
     public static Draft layOut(ProcessorTopology declared, Semantics semantics, Catalog catalog) {
         Draft draft = new Draft(declared, semantics, catalog);
+        Cuts.apply(draft);
         return draft;
     }
 
@@ -48,13 +49,14 @@ public final class Planner {
         return plan;
     }
 
-    /** Returns the exchange. That of a new application is the default of its log, unless only another keeps the order. */
+    /** Returns the exchange that is set. Otherwise it is the last one or the default, unless only another keeps the order. */
     public static ExchangeMode chooseExchange(Draft draft, List<Application> others) {
         Semantics semantics = draft.semantics();
-        if (draft.fixedExchange().isPresent() || draft.topology().repartitions().isEmpty()) {
+        ExchangeMode last = draft.catalog().exchange();
+        if (semantics.exchange() != null || last == ExchangeMode.TOPIC || draft.topology().repartitions().isEmpty()) {
             return draft.likelyExchange();
         }
-        if (semantics.defaultExchange() == ExchangeMode.TOPIC
+        if (draft.likelyExchange() == ExchangeMode.TOPIC
                 && semantics.isByTime()
                 && order(draft, ExchangeMode.PACKED, others).isOrdered()) {
             throw new StartFailure("Application " + semantics.applicationId()
@@ -66,8 +68,8 @@ public final class Planner {
                     + ", or set processing.order=arrival");
         }
         // If neither keeps it, the refusal of the local exchange names a topic that the user can replace.
-        return Stream.of(semantics.defaultExchange(), ExchangeMode.PACKED)
-                .filter(each -> order(draft, each, others).gaps().isEmpty())
+        return Stream.of(draft.likelyExchange(), ExchangeMode.PACKED)
+                .filter(each -> (each == last && !semantics.isByTime()) || order(draft, each, others).gaps().isEmpty())
                 .findFirst()
                 .orElse(ExchangeMode.LOCAL);
     }

@@ -403,7 +403,6 @@ public final class TaskBuilder {
             Serde<?> keySerde = serdes.outputKey(RequiredSerdes.user(topology, sink.name()), sink.keySerde());
             Serde<?> valueSerde = serdes.outputValue(RequiredSerdes.user(topology, sink.name()), sink.valueSerde());
             return new DynamicTopicSink(topics, topic -> {
-                expectNoOrderedReader(sink, topic);
                 RecordFormat format = format(sink.name(), topic, keySerde, valueSerde);
                 return new TopicSink(sink, topic, environment.outputs().topic(topic), format, policy, partition);
             });
@@ -449,22 +448,6 @@ public final class TaskBuilder {
                         && node.stores().stream()
                                 .flatMap(store -> topology.storeSpec(store).stream())
                                 .anyMatch(store -> store.shape().kind() == StoreShape.Kind.VERSIONED));
-    }
-
-    /** A reader waits only for the writers that the plan knows. */
-    private void expectNoOrderedReader(SinkNode sink, String topic) {
-        // With watermarks, an application has a plan although it has given up the order.
-        if (!context.isOrderOfTime()) {
-            return;
-        }
-        order.orderedReader(part.id(), topic).ifPresent(reader -> {
-            throw new OperatorFailure(
-                    sink.name(),
-                    null,
-                    new TopologyException("a function has chosen topic " + topic + ", but application " + reader
-                            + " needs its records in the order of time, and cannot wait for an unknown writer. Name the topic with"
-                            + " split().branch(…) and to(\"" + topic + "\"), or set processing.order=arrival"));
-        });
     }
 
     /** Several sinks of a task for one topic must share their blocks. */

@@ -247,11 +247,12 @@ final class TaskContext {
 
         @Override
         public RawStore store(String name) {
-            if (stores == null || !node.stores().contains(name)) {
+            String own = part.storeFor(name);
+            if (stores == null || !(node.stores().contains(name) || node.stores().contains(own))) {
                 throw new TopologyException("processor " + label(node.name()) + " is not connected to store " + name
                         + "; name it where the processor is added, or with connectProcessorAndStateStores");
             }
-            return stores.store(name);
+            return stores.store(own);
         }
 
         @Override

@@ -310,20 +310,6 @@ public final class OrderPlan {
         return returning.getOrDefault(subTopology, Set.of());
     }
 
-    /** Returns an application that would need the order of a topic if a function of a sub-topology chose it. */
-    public Optional<String> orderedReader(int subTopology, String topic) {
-        return graph.parts().stream()
-                .filter(reader -> !graph.upstream(part(subTopology)).contains(reader))
-                .filter(reader -> reader.subTopology().sources().stream()
-                        .filter(source -> source.topics().contains(topic)
-                                || (source.pattern() != null
-                                        && source.pattern().matcher(topic).matches()))
-                        .anyMatch(source -> observers.needsOrder(reader, source.name())
-                                || reader.subTopology().isReadAsTable(source)))
-                .map(reader -> reader.application().id())
-                .findFirst();
-    }
-
     /** Returns the topics whose readers wait for their writers. */
     public Set<String> mergedTopics() {
         return Collections.unmodifiableSet(awaitedWriters.keySet());

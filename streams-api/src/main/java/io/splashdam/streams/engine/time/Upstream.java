@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.time;
 
+import java.util.Objects;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
@@ -28,6 +29,11 @@ public final class Upstream {
     public Upstream(ProcessorTopology topology) {
         this.topology = topology;
         topology.subTopologies().forEach(part -> part.nodes().forEach(node -> nodes.put(node.name(), node)));
+    }
+
+    /** Returns a node that a task runs. */
+    public TopologyNode node(String name) {
+        return Objects.requireNonNull(nodes.get(name), name);
     }
 
     /** Returns some nodes, and all nodes before them. */

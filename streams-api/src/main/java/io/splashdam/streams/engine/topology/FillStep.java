@@ -69,7 +69,7 @@ public record FillStep(
         }
         List<String> stores = uses.stream().map(TableUse::store).toList();
         Function<Kind, FillStep> step = kind -> new FillStep(kind, stores, part, path, use.table());
-        if (use.store().isEmpty() || path.size() > 1) {
+        if (use.store().isEmpty() || path.get(path.size() - 1) instanceof SinkNode) {
             return Stream.of(step.apply(use.store().isEmpty() ? Kind.STREAM : Kind.REPARTITION));
         }
         if (!isTableSource(path.get(0)) && !use.table().keyStores().isEmpty()) {

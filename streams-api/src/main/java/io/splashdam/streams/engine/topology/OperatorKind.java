@@ -4,11 +4,17 @@ import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 
 /** Says which operator a node is. The planner decides by these kinds, and never by names or serdes. */
 public enum OperatorKind {
-    /** Passes each record on under its key, such as {@code mapValues}, {@code peek} and {@code merge}. */
+    /** Passes its records on unchanged, such as {@code peek} and {@code merge}. */
+    PASS(OrderUse.OBSERVES),
+    /** Gives each record of a stream, or each change of a table, another value. */
     MAP_VALUES(OrderUse.OBSERVES),
-    /** Decides whether a record continues, such as {@code filter}, {@code split} and a join with a global table. */
     FILTER(OrderUse.SELECTS),
-    /** Gives the records of a stream new keys. */
+    /** Chooses one of its children for each record. */
+    BRANCH(OrderUse.SELECTS),
+    /** A {@code flatMapValues}, or a join with a global table. */
+    FLAT_MAP_VALUES(OrderUse.SELECTS),
+    SELECT_KEY(OrderUse.CHANGES_KEYS),
+    /** A {@code map} or a {@code flatMap}. */
     KEY_CHANGE(OrderUse.CHANGES_KEYS),
     /** Gives the changes of a table new keys. */
     REGROUP(OrderUse.OBSERVES),

@@ -16,6 +16,9 @@ import java.util.stream.Stream;
  * @param stores the stores that the nodes use, sorted by name
  */
 public record SubTopology(int id, List<TopologyNode> nodes, List<StoreSpec> stores) {
+    /** Stands between the name of a store and a number in the name of a copy that the planner has made. */
+    public static final String COPY = "-planned-copy-";
+
     /** Copies the lists of nodes and stores. */
     public SubTopology {
         nodes = List.copyOf(nodes);
@@ -31,6 +34,16 @@ public record SubTopology(int id, List<TopologyNode> nodes, List<StoreSpec> stor
             }
         }
         return sources;
+    }
+
+    /** Returns the name of the copy that the tasks have of a store, or else the name of that store. */
+    public String storeFor(String name) {
+        for (StoreSpec store : stores) {
+            if (store.name().startsWith(name + COPY)) {
+                return store.name();
+            }
+        }
+        return name;
     }
 
     /** Returns true if a store has a time to live. */

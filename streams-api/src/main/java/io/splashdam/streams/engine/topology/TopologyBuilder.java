@@ -332,6 +332,11 @@ public final class TopologyBuilder {
         tableUses.add(new TableUse(store, List.of(path), table));
     }
 
+    /** Declares a {@link TableUse} that precedes all others, so that the stores behind it are filled before its own. */
+    public void useTableFirst(TableUse.Table table, String store, String... path) {
+        tableUses.add(0, new TableUse(store, List.of(path), table));
+    }
+
     /** Returns the graph of everything that has been added so far. */
     public TopologyGraph graph() {
         return TopologyGraph.create(

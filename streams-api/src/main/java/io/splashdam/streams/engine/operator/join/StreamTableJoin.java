@@ -78,7 +78,7 @@ public final class StreamTableJoin implements Operator {
             boolean isLeft,
             Joiner joiner) {
         OperatorFactory plain = context -> new StreamTableJoin(context, table, keyOf, isLeft, joiner);
-        return plain.as(OperatorKind.FILTER);
+        return plain.as(OperatorKind.FLAT_MAP_VALUES);
     }
 
     @Override

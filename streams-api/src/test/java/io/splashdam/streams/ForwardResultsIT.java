@@ -1,0 +1,190 @@
+package io.splashdam.streams;
+
+import io.splashdam.streams.kstream.ValueJoiner;
+import org.junit.jupiter.params.provider.EnumSource;
+import io.splashdam.streams.kstream.KStream;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import io.splashdam.streams.kstream.KTable;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.io.TempDir;
+import org.apache.kafka.common.utils.Bytes;
+import org.junit.jupiter.api.Test;
+import java.util.stream.IntStream;
+import io.splashdam.streams.state.KeyValueStore;
+import io.splashdam.streams.kstream.Materialized;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.splashdam.streams.Rig.Mode;
+import java.util.function.Consumer;
+
+/** Programs whose results meet their own input run with default settings, share their tasks, and are exact (ADR 139). */
+class ForwardResultsIT {
+    private static final int RECORDS = 180;
+    private static final int ACCOUNTS = 12;
+
+    private final Path temp;
+    private final Rig rig;
+
+    ForwardResultsIT(@TempDir Path temp) {
+        this.temp = temp;
+        rig = new Rig(temp);
+        Stream.of("requests", "answers", "accounts").forEach(topic -> rig.client.createTopic(topic, 3, Map.of()));
+    }
+
+    @AfterEach
+    void close() {
+        rig.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"EMBEDDED", "MEMBER"})
+    void answersFindTheirRequestsInATableThatIsDefinedLast(Mode mode) throws Exception {
+        each(i -> "r" + i).forEach(key -> rig.lines.writeByKey("requests", key, "?" + key, 1));
+
+        run(mode, builder -> {
+            KStream<String, String> requests = builder.stream("requests");
+            requests.selectKey((key, value) -> value)
+                    .repartition()
+                    .map((key, value) -> KeyValue.pair(key.substring(1), "yes"))
+                    .to("answers");
+            builder.<String, String>stream("answers").join(requests.toTable(), String::concat).to("out");
+        });
+
+        assertThat(rig.lines.values("out")).containsExactlyInAnyOrderElementsOf(each(i -> "yes?r" + i));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"EMBEDDED", "MEMBER"})
+    void recordIsJoinedWithTheCountOfTheEarlierOnesAlsoAfterAFilterIsAdded(Mode mode) throws Exception {
+        writeTransfers(0, RECORDS / 2);
+        run(mode, builder -> joinWithCounts(builder.stream("requests")));
+        writeTransfers(RECORDS / 2, RECORDS);
+
+        run(mode, builder -> joinWithCounts(builder.<String, String>stream("requests").filter((key, value) -> true)));
+
+        assertThat(rig.lines.values("out")).containsExactlyInAnyOrderElementsOf(each(i -> account(i) + " "
+                + IntStream.range(0, i).filter(earlier -> account(earlier + 1).equals(account(i))).count()));
+    }
+
+    private static void joinWithCounts(KStream<String, String> transfers) {
+        KTable<String, Long> received = transfers.groupBy((sender, receiver) -> receiver).count(Materialized.as("received"));
+        transfers.leftJoin(received, (sender, receiver, count) -> sender + " " + (count == null ? 0 : count)).to("out");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"EMBEDDED", "MEMBER"})
+    void tableIsJoinedForTheSenderAndForTheReceiver(Mode mode) throws Exception {
+        for (int i = 0; i < RECORDS; i++) {
+            rig.lines.writeByKey("accounts", account(i), "s" + i, i);
+            rig.lines.writeByKey("accounts", account(i + 1), "r" + i, i);
+        }
+        writeTransfers(0, RECORDS);
+
+        run(mode, ForwardResultsIT::joinBothAccounts);
+
+        assertThat(rig.lines.values("out")).containsExactlyInAnyOrderElementsOf(each(i -> account(i + 1) + " s" + i + "r" + i));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"EMBEDDED", "MEMBER"})
+    void secondJoinThatIsAddedLaterFindsTheEarlierRows(Mode mode) throws Exception {
+        IntStream.range(0, ACCOUNTS).forEach(i -> rig.lines.writeByKey("accounts", account(i), account(i), 0));
+        run(mode, builder -> joinSender(builder, builder.table("accounts")).to("out"));
+        writeTransfers(0, RECORDS);
+
+        run(mode, ForwardResultsIT::joinBothAccounts);
+
+        assertThat(rig.lines.values("out")).containsExactlyInAnyOrderElementsOf(each(i -> account(i + 1) + " " + account(i) + account(i + 1)));
+    }
+
+    @Test
+    void copyFollowsTheProposedNameOfItsTable() throws Exception {
+        IntStream.range(0, ACCOUNTS).forEach(i -> rig.lines.writeByKey("accounts", account(i), account(i), 0));
+        run(Mode.EMBEDDED, ForwardResultsIT::joinBothAccounts);
+        writeTransfers(0, 1);
+        Consumer<StreamsBuilder> shifted = builder -> {
+            builder.stream("in");
+            joinBothAccounts(builder);
+        };
+        String names = "accounts-STATE-STORE-0000000001=accounts-STATE-STORE-0000000000";
+
+        assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, shifted)).hasMessageContaining("state.names=" + names + "\n");
+        Rig.catchUp(rig.start(Mode.EMBEDDED, shifted, "state.names", names));
+
+        assertThat(rig.lines.values("out")).containsExactly("a1 a0a1");
+    }
+
+    @Test
+    void tableIsJoinedWithItsOwnAggregate() throws Exception {
+        writeTransfers(0, ACCOUNTS);
+
+        run(Mode.MEMBER, builder -> {
+            KTable<String, String> managers = builder.table("requests");
+            KTable<String, Long> reports = managers.groupBy((employee, manager) -> KeyValue.pair(manager, employee)).count();
+            managers.join(reports, (manager, count) -> manager + " " + count).toStream().filter((key, value) -> value != null).to("out");
+        });
+
+        assertThat(rig.lines.values("out")).containsExactlyInAnyOrderElementsOf(each(i -> account(i) + " 1").subList(0, ACCOUNTS));
+    }
+
+    @Test
+    void joinsOnOneLineEqualThoseOnTwoLines() throws Exception {
+        Stream.of("requests", "answers", "accounts").forEach(topic -> rig.lines.writeByKey(topic, "k", "1"));
+        Materialized<String, String, KeyValueStore<Bytes, byte[]>> store = Materialized.as("joined");
+        for (boolean isOneLine : List.of(true, false)) {
+            rig.lines.writeByKey("accounts", "k", "" + isOneLine);
+            run(Mode.EMBEDDED, builder -> {
+                KTable<String, String> a = builder.table("requests");
+                KTable<String, String> b = builder.table("answers");
+                KTable<String, String> c = builder.table("accounts");
+                ValueJoiner<String, String, String> f = String::concat;
+                if (isOneLine) {
+                    a.join(b, f).join(c, f, store).toStream().to("out");
+                } else {
+                    KTable<String, String> both = a.join(b, f);
+                    both.join(c, f, store).toStream().to("out");
+                }
+            });
+        }
+
+        assertThat(rig.lines.values("out")).endsWith("11true", "11false");
+    }
+
+    private static void joinBothAccounts(StreamsBuilder builder) {
+        KTable<String, String> accounts = builder.table("accounts");
+        joinSender(builder, accounts).selectKey((sender, value) -> value.split(" ", -1)[0]).join(accounts, String::concat).to("out");
+    }
+
+    private static KStream<String, String> joinSender(StreamsBuilder builder, KTable<String, String> accounts) {
+        return builder.<String, String>stream("requests").join(accounts, (receiver, row) -> receiver + " " + row);
+    }
+
+    private void writeTransfers(int from, int to) {
+        IntStream.range(from, to).forEach(i -> rig.lines.writeByKey("requests", account(i), account(i + 1), i));
+    }
+
+    private static String account(int number) {
+        return "a" + number % ACCOUNTS;
+    }
+
+    private static List<String> each(IntFunction<String> text) {
+        return IntStream.range(0, RECORDS).mapToObj(text).toList();
+    }
+
+    /** Runs a program until it has caught up. Over TCP, there are two instances, and both must get tasks. */
+    private void run(Mode mode, Consumer<StreamsBuilder> program) throws InterruptedException {
+        List<KafkaStreams> instances = IntStream.range(0, mode == Mode.MEMBER ? 2 : 1)
+                .mapToObj(number -> rig.start(mode, program, "state.dir", temp.resolve("state" + number).toString(), "heartbeat.interval.ms", 100))
+                .toList();
+        for (KafkaStreams instance : instances) {
+            Rig.eventually(() -> assertThat(instance.metadataForLocalThreads()).anyMatch(thread -> !thread.activeTasks().isEmpty()));
+            Rig.catchUp(instance);
+        }
+        instances.forEach(KafkaStreams::close);
+    }
+}
