@@ -108,7 +108,8 @@ class ChangedExchangeIT {
                 .close();
         assertThat(rig.start(Mode.MEMBER, ChangedExchangeIT::closedCounts)
                         .unwrap(Lifecycle.class)
-                        .plan(Map.of())
+                        .preview(Map.of())
+                        .state()
                         .changes())
                 .contains(new StateChange("exchange", "exchange " + exchange, StateChange.Outcome.KEPT, "", ""));
     }

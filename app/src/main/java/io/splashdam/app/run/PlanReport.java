@@ -1,5 +1,8 @@
 package io.splashdam.app.run;
 
+import java.util.stream.Stream;
+import io.splashdam.streams.engine.plan.ExecutionPlan;
+import io.splashdam.streams.engine.app.StartPreview;
 import io.splashdam.connect.pipeline.PipelineParts;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.Json;
@@ -17,13 +20,24 @@ record PlanReport(PrintStream out, boolean isJson) {
     private record Row(
             String application, String name, String state, String outcome, boolean conflict, String problem) {}
 
+    private record Tasks(String application, int maxInstances, List<ExecutionPlan.Stage> stages, List<String> findings) {
+        Tasks(ExecutionPlan plan) {
+            this(plan.semantics().applicationId(), plan.maxInstances(), plan.stages(), plan.findings());
+        }
+    }
+
     /** @throws CommandFailure if there is a conflict */
-    void print(PipelineParts parts, List<StatePlan> plans) {
-        List<Row> rows = plans.stream()
+    void print(PipelineParts parts, List<StartPreview> previews) {
+        List<ExecutionPlan> plans = previews.stream().map(StartPreview::plan).toList();
+        if (!isJson) {
+            plans.forEach(plan -> out.println(plan.explain()));
+        }
+        List<Row> rows = previews.stream()
+                .map(StartPreview::state)
                 .flatMap(plan -> plan.changes().stream().map(change -> row(plan, change)))
                 .toList();
         if (isJson) {
-            out.println(Json.line(rows));
+            out.println(Json.line(Stream.concat(rows.stream(), plans.stream().map(Tasks::new)).toList()));
         } else if (rows.isEmpty()) {
             out.println("There is no state.");
         } else {
@@ -35,11 +49,13 @@ record PlanReport(PrintStream out, boolean isJson) {
                     row.conflict() ? "yes" : row.problem().isEmpty() ? "" : "accepted"));
             table.print(out);
         }
-        throwConflicts(parts, plans);
+        throwConflicts(parts, previews);
+        previews.forEach(StartPreview::verify);
     }
 
     /** Explains the conflicts of all applications, if there are any, with the keys that the pipeline's file needs. */
-    static void throwConflicts(PipelineParts parts, List<StatePlan> plans) {
+    static void throwConflicts(PipelineParts parts, List<StartPreview> previews) {
+        List<StatePlan> plans = previews.stream().map(StartPreview::state).toList();
         String conflicts = IntStream.range(0, plans.size())
                 .filter(index -> !plans.get(index).conflicts().isEmpty())
                 .mapToObj(index -> plans.get(index)

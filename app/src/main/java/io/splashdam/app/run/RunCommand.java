@@ -151,8 +151,8 @@ public final class RunCommand implements Callable<Integer> {
     @Option(
             names = "--plan",
             description =
-                    "Print which state would be kept, new, filled, changed and given up, and exit: with 5 if a start would"
-                            + " be refused for that. Changes nothing.")
+                    "Print the stages and tasks, and which state would be kept, new, filled, changed and given up. Fails if a"
+                            + " start would be refused: with 5 if that is because of the state. Changes nothing.")
     boolean isPlanning;
 
     @Mixin

@@ -188,7 +188,7 @@ final class Runner {
         PipelineInstance pipeline = new PipelineInstance(parts, logClient, definition.clientSettings());
         if (planReport != null) {
             try (pipeline) {
-                planReport.print(parts, pipeline.plans());
+                planReport.print(parts, pipeline.previews());
             }
             return;
         }
@@ -230,7 +230,7 @@ final class Runner {
             pipeline.startHeld();
         } catch (StartFailure e) {
             if (e.kind() == StartFailure.Kind.CHANGED_STATE) {
-                PlanReport.throwConflicts(parts, pipeline.plans());
+                PlanReport.throwConflicts(parts, pipeline.previews());
             }
             throw e;
         }

@@ -167,7 +167,8 @@ class PipelineFileIT {
         assertThat(changed.out()).contains("\"conflict\":true");
         assertThat(changed.err()).contains("does not match its state:\n  store ");
         assertThat(unchanged.exitCode()).isZero();
-        assertThat(unchanged.out()).contains(" kept ");
+        assertThat(unchanged.out()).contains(" kept ", "Application sums-a has ", "    reads   raw\n", "    writes  result\n");
+        assertThat(changed.out()).contains("\"maxInstances\":1", "\"reads\":[\"raw\"]");
     }
 
     @ParameterizedTest

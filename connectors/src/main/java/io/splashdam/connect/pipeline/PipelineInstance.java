@@ -1,5 +1,6 @@
 package io.splashdam.connect.pipeline;
 
+import io.splashdam.streams.engine.app.StartPreview;
 import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.connect.runtime.ConnectorHold;
 import io.splashdam.connect.runtime.ConnectorState;
@@ -68,12 +69,12 @@ public final class PipelineInstance implements AutoCloseable {
         return missing;
     }
 
-    /** Returns for each application what a start would do with its state. Changes nothing. */
-    public List<StatePlan> plans() {
+    /** Returns for each application what a start would do. Changes nothing. */
+    public List<StartPreview> previews() {
         Map<String, Integer> planned = partitionCounts(TopicPlan.missingTopics(parts, logClient));
         new RenameCheck(parts, logClient).verify();
         return apps.stream()
-                .map(app -> app.unwrap(Lifecycle.class).plan(planned))
+                .map(app -> app.unwrap(Lifecycle.class).preview(planned))
                 .toList();
     }
 

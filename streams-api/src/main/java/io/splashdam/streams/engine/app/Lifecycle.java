@@ -146,12 +146,12 @@ public final class Lifecycle {
     }
 
     /**
-     * Returns what a start would do with the state. It changes nothing, and may be called while another instance runs.
+     * Returns what a start would do.
      *
      * @param planned as in {@link #check}
      */
-    public StatePlan plan(Map<String, Integer> planned) {
-        return planning.examine(planned).changes().plan();
+    public StartPreview preview(Map<String, Integer> planned) {
+        return new StartPreview(planning, context, planned);
     }
 
     /** Implements {@link KafkaStreams#start}. */

@@ -166,7 +166,7 @@ public final class ChangeCheck {
             log.warn(
                     "Application {} has one active instance, with exchange=local, because {}. docs/scaling.md explains how to share its tasks",
                     applicationId,
-                    exchange.reasonForLocal());
+                    execution.reasonForOneInstance());
         }
         // Programs for Kafka Streams have never had this order, and processing.order=arrival gives it up.
         String effect = settings.text("processing.order").equals("arrival") ? "" : exchange.effectOnJoins();

@@ -78,20 +78,6 @@ final class ExchangeCheck {
                         + ". Stop the input, and run the application as it was until it has caught up";
     }
 
-    /** Says why the application has {@code exchange=local} although that is neither set nor the default. */
-    String reasonForLocal() {
-        List<String> returning = topology.subTopologies().stream()
-                .map(SubTopology::id)
-                .map(plan.tasks().order()::returningTopics)
-                .flatMap(Set::stream)
-                .distinct()
-                .sorted()
-                .toList();
-        return returning.isEmpty()
-                ? "it has run so before"
-                : "operators need the order of records that come back through " + String.join(", ", returning);
-    }
-
     /** Returns how joins can differ from those of a local exchange, or an empty text. */
     String effectOnJoins() {
         List<String> joins = exchange.hasTopics() ? DeclaredState.unorderedTableJoins(topology, plan::isUnordered) : List.of();

@@ -41,14 +41,20 @@ public final class RepartitionTopics {
      */
     public void create(TaskPlan taskPlan) {
         taskPlan.repartitionPartitionCounts().forEach((name, partitions) -> {
-            if (partitions == 0) {
-                // Its writer reads a pattern that matches no topic yet.
-                return;
+            // There are none if the writer reads a pattern that matches no topic yet.
+            if (partitions > 0) {
+                logClient.createTopicIfAbsent(ExchangeMode.physical(applicationId, name), partitions, settings);
             }
+        });
+        check(taskPlan);
+    }
+
+    /** Checks the topics that exist, like {@link #create}. */
+    public void check(TaskPlan taskPlan) {
+        taskPlan.repartitionPartitionCounts().forEach((name, partitions) -> {
             String topic = ExchangeMode.physical(applicationId, name);
-            logClient.createTopicIfAbsent(topic, partitions, settings);
             int present = logClient.partitionCount(topic);
-            if (present != partitions) {
+            if (present != partitions && present > 0 && partitions > 0) {
                 throw new StartFailure(
                         StartFailure.Kind.MISCONFIGURED_INTERNAL_TOPIC,
                         "Repartition topic " + topic + " has " + present

@@ -62,12 +62,20 @@ public final class StartOffsets {
         Map<TopicPartition, Long> valid = new TopicStamps(logClient).valid(config.applicationId(), own);
         Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
         for (TopicPartition partition : partitions) {
-            if (!own.containsKey(partition) && !Profile.isKafkaStreams()) {
-                known.expectNew(partition, "Or use " + StateException.RESET);
+            if (!own.containsKey(partition)) {
+                checkUncommitted(partition);
             }
             offsets.put(partition, of(partition, valid.get(partition), nowMs));
         }
         return offsets;
+    }
+
+    /** Throws a {@link StartFailure} if a partition must not be read without a committed offset. */
+    public void checkUncommitted(TopicPartition partition) {
+        if (!Profile.isKafkaStreams()) {
+            known.expectNew(partition, "Or use " + StateException.RESET);
+        }
+        expectReset(partition, "has committed no offset of " + partition);
     }
 
     /** Returns those of the start offsets that were not committed, and that depend on the time of the start. */

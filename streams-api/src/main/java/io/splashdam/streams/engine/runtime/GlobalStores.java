@@ -179,6 +179,11 @@ public final class GlobalStores implements AutoCloseable {
     }
 
     private int partitions(SubTopology part) {
+        return partitions(topology, part, logClient);
+    }
+
+    /** Returns the number of partitions that fill a global store, or throws a {@link StartFailure} if its topic is missing. */
+    public static int partitions(ProcessorTopology topology, SubTopology part, LogClient logClient) {
         String topic = part.sources().get(0).topics().get(0);
         int partitions = logClient.partitionCount(topic);
         if (partitions < 0) {

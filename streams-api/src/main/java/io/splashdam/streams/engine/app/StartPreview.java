@@ -1,0 +1,67 @@
+package io.splashdam.streams.engine.app;
+
+import io.splashdam.streams.engine.runtime.GlobalStores;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import java.util.Map;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.plan.ExecutionPlan;
+import java.util.stream.IntStream;
+import io.splashdam.streams.engine.restore.StartOffsets;
+import io.splashdam.streams.engine.log.ResetMarker;
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.changes.StatePlan;
+import java.util.Set;
+import io.splashdam.streams.engine.task.RequiredSerdes;
+import io.splashdam.streams.engine.log.RepartitionTopics;
+import io.splashdam.streams.engine.plan.StartFailure;
+
+/** Describes what a start would do, for {@code run --plan}. It changes nothing, so another instance may run. Used by one thread. */
+public final class StartPreview {
+    private final InstanceContext context;
+    private final Planning.Start start;
+    private final Set<String> plannedTopics;
+
+    StartPreview(Planning planning, InstanceContext context, Map<String, Integer> planned) {
+        this.context = context;
+        this.start = planning.examine(planned);
+        this.plannedTopics = planned.keySet();
+        RequiredSerdes.check(plan().topology(), context.settings().serdes(), plan().exchange().omitsValues());
+    }
+
+    public ExecutionPlan plan() {
+        return start.plan();
+    }
+
+    public StatePlan state() {
+        return start.changes().plan();
+    }
+
+    /**
+     * Checks the state, and what a start checks only when it opens its topics and offsets.
+     *
+     * @throws StartFailure if a start would be refused
+     */
+    public void verify() {
+        LogClient logClient = context.logClient();
+        String id = context.applicationId();
+        ProcessorTopology topology = plan().topology();
+        var unused = ResetMarker.generation(logClient, id);
+        start.changes().verify();
+        topology.globals().stream()
+                .filter(part -> !plannedTopics.containsAll(part.sources().get(0).topics()))
+                .forEach(part -> GlobalStores.partitions(topology, part, logClient));
+        if (plan().exchange().hasTopics()) {
+            new RepartitionTopics(id, logClient, Map.of()).check(plan().tasks());
+        }
+        StartOffsets offsets = new StartOffsets(topology, plan().tasks(), context.engineConfig("0", 1), logClient);
+        Set<TopicPartition> committed = logClient.latestCommittedOffsets(id).keySet();
+        topology.subTopologies().stream()
+                .flatMap(part -> part.sources().stream())
+                .flatMap(source -> source.topics().stream())
+                .filter(topic -> plan().exchange().hasTopics() || !topology.isRepartition(topic))
+                .map(topic -> topology.logTopic(id, topic))
+                .flatMap(topic -> IntStream.range(0, logClient.partitionCount(topic)).mapToObj(number -> new TopicPartition(topic, number)))
+                .filter(partition -> !committed.contains(partition))
+                .forEach(offsets::checkUncommitted);
+    }
+}
