@@ -106,7 +106,7 @@ record StoreMeaning(
     private Map<String, String> ofEarlierTables() {
         List<ProcessorNode> before = tablesBefore(writers).toList();
         List<String> joins = before.stream()
-                .filter(node -> OperatorKind.TABLE_JOIN.is(node) || OperatorKind.FOREIGN_KEY_JOIN.is(node))
+                .filter(OperatorKind.TABLE_JOIN::is)
                 .flatMap(node -> topology.nodeCallSite(node.name()).stream())
                 .distinct()
                 .sorted(Comparator.comparingInt(CallSite::number).reversed())
