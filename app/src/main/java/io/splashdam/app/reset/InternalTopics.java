@@ -44,7 +44,9 @@ record InternalTopics(Set<String> own, Set<String> doubtful) {
         // If the stores are known, a further changelog may be an ordinary topic, such as the changes of a database.
         boolean areStoresKnown = hasTopology || topics.contains(id + DEFINITIONS);
         for (String topic : topics) {
-            if (topic.equals(id + DEFINITIONS) || claims.apply(id).contains(topic)) {
+            if (topic.equals(id + DEFINITIONS)
+                    || topic.equals(id + "-writer-progress")
+                    || claims.apply(id).contains(topic)) {
                 found.own.add(topic);
             } else if (hasInternalName(id, topic)) {
                 List<String> others = applications.stream()

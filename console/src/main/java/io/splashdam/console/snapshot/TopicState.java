@@ -29,6 +29,7 @@ public record TopicState(TopicImage image, Map<Integer, Replica> leaders, double
                 || name.endsWith("-changelog")
                 || name.endsWith(REPARTITION)
                 || name.endsWith("-store-definitions")
+                || name.endsWith("-writer-progress")
                 || name.endsWith("-store-replay")
                 || name.endsWith("-connect-offsets")
                 || OF_WORKERS.matcher(name).matches()

@@ -44,10 +44,6 @@ final class GroupCurve {
     private static final Duration WINDOW = Duration.ofSeconds(10);
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-    // Each reader commits the progress of up to 600 writers.
-    private static final String METADATA_SETTING = "offset.metadata.max.bytes";
-    private static final String METADATA_BYTES = "16384";
-
     private final ScalePlan plan;
     private final Workspace workspace;
     private final LocalCluster cluster;
@@ -63,9 +59,7 @@ final class GroupCurve {
 
     static void measure(ScalePlan plan, Workspace workspace, Consumer<Point> listener)
             throws IOException, LoadFailure, InterruptedException {
-        Map<String, String> broker = new HashMap<>(plan.broker());
-        broker.putIfAbsent(METADATA_SETTING, METADATA_BYTES);
-        try (LocalCluster cluster = LocalCluster.format(new SplashdamProduct(broker), NODES, workspace)) {
+        try (LocalCluster cluster = LocalCluster.format(new SplashdamProduct(plan.broker()), NODES, workspace)) {
             cluster.start();
             var curve = new GroupCurve(plan, workspace, cluster);
             curve.point(0, INSTANCES, PARTITIONS);
@@ -133,7 +127,6 @@ final class GroupCurve {
         settings.put("bootstrap.servers", cluster.bootstrap());
         settings.put("state.dir", workspace.newDirectory("state").toString());
         settings.putIfAbsent("replication.factor", NODES);
-        settings.putIfAbsent(METADATA_SETTING, METADATA_BYTES);
         var app = new KafkaStreams(topology(id), new StreamsConfig(settings));
         app.pause();
         app.start();

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.streams.engine.commit.ProgressTopic;
 import io.splashdam.streams.engine.changes.StoreDefinitions;
 import io.splashdam.streams.engine.dsl.UserChoices;
 import io.splashdam.streams.engine.log.KnownPartitions;
@@ -103,6 +104,7 @@ public final class FoundSources {
         return topic.endsWith(StoreDefinitions.topic(""))
                 || (topic.endsWith(KnownPartitions.CONNECTOR_TOPIC_SUFFIX) && !Profile.isKafkaStreams())
                 || topic.endsWith(ResetMarker.SUFFIX)
+                || topic.endsWith(ProgressTopic.SUFFIX)
                 || (topic.startsWith(applicationId + "-")
                         && (topic.endsWith("-changelog")
                                 || topic.endsWith("-repartition")

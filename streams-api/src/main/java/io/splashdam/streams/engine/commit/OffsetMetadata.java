@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.commit;
 
+import io.splashdam.streams.engine.task.Outputs;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.input.RecordQueue;
 import io.splashdam.streams.engine.log.LogClient;
@@ -34,6 +35,7 @@ public final class OffsetMetadata {
     private final Map<TopicPartition, RecordQueue> queues;
     private final DownstreamTimes downstreamTimes;
     private final TopicStamps stamps;
+    private final ProgressTopic progress;
 
     /** The partitions whose offsets are committed with metadata. */
     private final Set<TopicPartition> resumed = new HashSet<>();
@@ -43,6 +45,7 @@ public final class OffsetMetadata {
     public OffsetMetadata(
             EngineConfig config,
             LogClient logClient,
+            Outputs outputs,
             Map<TopicPartition, RecordQueue> queues,
             DownstreamTimes downstreamTimes) {
         this.applicationId = config.applicationId();
@@ -51,6 +54,7 @@ public final class OffsetMetadata {
         this.queues = queues;
         this.downstreamTimes = downstreamTimes;
         this.stamps = new TopicStamps(logClient);
+        this.progress = new ProgressTopic(config, logClient, outputs);
     }
 
     /**
@@ -75,7 +79,7 @@ public final class OffsetMetadata {
                             .toList());
         }
         found.forEach((partition, text) -> {
-            CommitMetadata metadata = CommitMetadata.decode(text);
+            CommitMetadata metadata = progress.load(partition, CommitMetadata.decode(text));
             Objects.requireNonNull(queues.get(partition))
                     .resume(downstreamTimes.resume(isReset ? withoutOperatorTimes(metadata) : metadata));
             resumed.add(partition);
@@ -108,8 +112,13 @@ public final class OffsetMetadata {
     }
 
     /** Leaves out the times of downstream tasks and of operators as far as the broker would refuse the metadata. */
-    private String encode(TopicPartition partition, long offset, CommitMetadata times) {
+    private String encode(TopicPartition partition, long offset, CommitMetadata whole) {
+        CommitMetadata times = whole;
         String text = stamps.add(partition, offset, times).encode();
+        if (text.length() > maxCharacters) {
+            times = progress.store(partition, whole);
+            text = stamps.add(partition, offset, times).encode();
+        }
         if (text.length() <= maxCharacters) {
             return text;
         }

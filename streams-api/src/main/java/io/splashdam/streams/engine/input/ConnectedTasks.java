@@ -39,6 +39,9 @@ public final class ConnectedTasks {
     private Predicate<Lane> isIncluded = lane -> true;
     private boolean isWaiting;
 
+    /** The awaited lanes while only a new record or promise can change anything, so that polls skip the lanes. */
+    private @Nullable List<Lane> blockedBy;
+
     /** The lane whose next record waits for the steps that its watermark has caused. */
     private @Nullable Lane interrupted;
 
@@ -146,6 +149,16 @@ public final class ConnectedTasks {
         return true;
     }
 
+    /** Returns true if all records that have been read are processed. */
+    boolean isEmpty() {
+        for (RecordQueue queue : queues) {
+            if (!queue.isEmpty()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Returns true if {@link PostponedSteps} have to run before the next record. */
     boolean hasSteps() {
         return !postponed.isEmpty();
@@ -176,6 +189,12 @@ public final class ConnectedTasks {
 
     /** Must be called before {@link #next} if records or promises were added, or time has passed. */
     void refresh() {
+        for (RecordQueue queue : queues) {
+            blockedBy = queue.takeChange() ? null : blockedBy;
+        }
+        if (blockedBy != null) {
+            return;
+        }
         int count = 0;
         boolean hasMoved = false;
         for (RecordQueue queue : queues) {
@@ -202,6 +221,7 @@ public final class ConnectedTasks {
     void keepOnlyComputed(boolean isOrdered) {
         isIncluded = Lane::hasWorker;
         laneCount = -1;
+        blockedBy = null;
         isWaiting &= isOrdered || tasks.stream().anyMatch(Task::dependsOnStreamTime);
     }
 
@@ -224,7 +244,7 @@ public final class ConnectedTasks {
     /** Returns the lane whose record is next. Null if there is none, if steps are left, or if a task holds too many asynchronous calls. */
     @Nullable
     Lane next() {
-        if (hasSteps() || isSaturated()) {
+        if (blockedBy != null || hasSteps() || isSaturated()) {
             return null;
         }
         Lane lane = isWaiting ? merge.next() : merge.first();
@@ -238,6 +258,15 @@ public final class ConnectedTasks {
 
     /** Returns the lanes for which the earliest record waits. */
     List<Lane> awaited() {
-        return isWaiting ? merge.awaited() : List.of();
+        return blockedBy != null ? blockedBy : isWaiting ? merge.awaited() : List.of();
+    }
+
+    /** Returns {@link #awaited}, and keeps that result if possible. Must directly follow {@link #refresh}. */
+    List<Lane> block() {
+        List<Lane> lanes = awaited();
+        if (blockedBy == null && (lanes.isEmpty() ? isEmpty() : lanes.stream().allMatch(Lane::dependsOnlyOnLog))) {
+            blockedBy = lanes;
+        }
+        return lanes;
     }
 }

@@ -49,6 +49,9 @@ final class Lane implements Merge.Input {
     /** The first row that has not been processed; see {@link Origin#offsetOfRow}. It may be before all queued rows. */
     private long nextRow;
 
+    /** No row from this one on has been processed. */
+    private long untouchedRow;
+
     /** True if the record at {@link #index} of the first part has been read. */
     private boolean isRead;
 
@@ -159,6 +162,11 @@ final class Lane implements Merge.Input {
         return clock != null;
     }
 
+    /** Returns true if the {@link #frontier} changes only when records or promises arrive. */
+    boolean dependsOnlyOnLog() {
+        return clock != null && worker == null && !queue.isIdling();
+    }
+
     /** Lets a worker thread run the task. Must be called before the first record. */
     void runOn(WorkerPool workers) {
         worker = new OffloadedTask(workers, queue.task(), input);
@@ -171,6 +179,7 @@ final class Lane implements Merge.Input {
     /** Continues at a row. The lane must be empty. */
     void startAt(MergeState.Progress progress) {
         nextRow = progress.nextRow();
+        untouchedRow = nextRow;
         addedOffset = Origin.blockOfRow(nextRow);
         logicalTimeMs = progress.logicalTimeMs();
         if (logicalTimeMs != TaskProgress.NONE && queue.isSplit()) {
@@ -189,6 +198,11 @@ final class Lane implements Merge.Input {
     /** Returns the first row that has not been processed. */
     long nextRow() {
         return isEmpty() && Origin.blockOfRow(nextRow) != addedOffset ? Origin.offsetOfRow(addedOffset, 0) : nextRow;
+    }
+
+    /** Returns false if a restart at this row would repeat no record of the lane. */
+    boolean hasProcessedFrom(long row) {
+        return untouchedRow > row;
     }
 
     long addedOffset() {
@@ -420,6 +434,7 @@ final class Lane implements Merge.Input {
             logicalTimeMs = position.timeMs();
         }
         nextRow = part.row(index);
+        untouchedRow = nextRow;
         queue.onProcessed(part.batch().offset(processed), nextTimestampMs);
         if (index == part.to()) {
             remove(part);

@@ -201,8 +201,7 @@ public final class RecordDispatcher {
      */
     public boolean isBusy() {
         for (ConnectedTasks group : groups) {
-            if (!group.queues().stream().allMatch(RecordQueue::isEmpty)
-                    && group.awaited().stream().noneMatch(Lane::needsPromises)) {
+            if (!group.isEmpty() && group.awaited().stream().noneMatch(Lane::needsPromises)) {
                 return true;
             }
         }
@@ -219,7 +218,7 @@ public final class RecordDispatcher {
         long maxBytes = Math.min(MAX_QUEUE_BYTES, MAX_TOTAL_BYTES / Math.max(1, queues.size()));
         Set<TopicPartition> full = new HashSet<>();
         for (ConnectedTasks group : groups) {
-            List<Lane> lanes = group.awaited();
+            List<Lane> lanes = group.block();
             waits.update(group, lanes, context.nowMs());
             if (!lanes.isEmpty()) {
                 awaited.put(group.tasks().iterator().next(), lanes);
@@ -233,16 +232,19 @@ public final class RecordDispatcher {
             }
         }
         if (roundDueInMs() == 0) {
-            writerProgress.begin(queues.values());
+            writerProgress.begin(groups.stream()
+                    .filter(group -> !group.isEmpty() || group.clock() != null)
+                    .flatMap(group -> group.queues().stream())
+                    .toList());
         }
         return full;
     }
 
     /** Returns the time in milliseconds after which {@link #prepareRead} has a round to begin. */
     public long roundDueInMs() {
-        return awaited.values().stream().flatMap(List::stream).anyMatch(Lane::needsPromises)
-                        || groups.stream().anyMatch(ConnectedTasks::followsWriters)
-                ? writerProgress.dueInMs(wasSliceFull)
+        boolean isWaiting = awaited.values().stream().flatMap(List::stream).anyMatch(Lane::needsPromises);
+        return isWaiting || groups.stream().anyMatch(ConnectedTasks::followsWriters)
+                ? writerProgress.dueInMs(wasSliceFull, isWaiting)
                 : Long.MAX_VALUE;
     }
 

@@ -66,6 +66,12 @@ public final class RecordQueue {
 
     private boolean hasMoved;
 
+    /** True if all records are processed and reported. A poll then need not look at the lanes. */
+    private boolean isDrained;
+
+    /** True if records or promises have arrived since the last {@link #takeChange}. */
+    private boolean hasChanged;
+
     /** The records before this offset were in the log when the round {@link #knownRound} began. */
     private long knownOffset;
 
@@ -176,6 +182,7 @@ public final class RecordQueue {
         boolean isResumed = isCommitted && Origin.blockOfRow(row) == offset;
         firstRow = isResumed ? row : Origin.offsetOfRow(offset, 0);
         reportedRow = firstRow;
+        isDrained = false;
         lanes.startAt(offset);
         Map<Long, MergeState.Progress> writers =
                 isResumed ? MergeState.decode(committed.order()).writers() : Map.of();
@@ -205,7 +212,7 @@ public final class RecordQueue {
             // The time of a writer that no longer exists would stay in the metadata for ever.
             boolean isKnown = lane.needsPromises() || lane.writer() == PositionHeader.NO_WRITER;
             long timeMs = isKnown && order.hasLogicalTime(lane.writer()) ? own.logicalTimeMs() : impliedMs;
-            long nextRow = isSplit ? own.nextRow() : baseRow;
+            long nextRow = isSplit && lane.hasProcessedFrom(baseRow) ? own.nextRow() : baseRow;
             if (nextRow > baseRow || timeMs != impliedMs) {
                 writers.put(lane.writer(), new MergeState.Progress(nextRow, timeMs));
             }
@@ -237,6 +244,8 @@ public final class RecordQueue {
         if (isEmpty() && batch.records().count() > 0) {
             context.lags().advance(partition(), batch.offset(0), batch.records().timestampMs(0));
         }
+        isDrained = false;
+        hasChanged = true;
         if (order.refusesBlocks()) {
             PackedInput.expectNoBlocks(batch);
         }
@@ -268,6 +277,7 @@ public final class RecordQueue {
     /** Passes the promises of a round to the lanes. */
     void onRound(long round, long endOffset, Map<Long, Promise> byWriter) {
         roundEndOffset = endOffset;
+        hasChanged = true;
         if (position() >= knownOffset) {
             knownOffset = endOffset;
             knownRound = round + 1;
@@ -278,6 +288,13 @@ public final class RecordQueue {
                 lane.clock().add(endOffset, order.hasLogicalTime(lane.writer()) ? promise.withoutPosition() : promise);
             }
         }
+    }
+
+    /** Returns true if records or promises have arrived since the last call. */
+    boolean takeChange() {
+        boolean isChanged = hasChanged;
+        hasChanged = false;
+        return isChanged;
     }
 
     /** Returns the end that the partition had in the last round. */
@@ -320,7 +337,7 @@ public final class RecordQueue {
      * @return true if the partition has to be read although the queue may be full
      */
     boolean readFor(List<Lane> awaitedByTask) {
-        if (!isSplit) {
+        if (!isSplit || isDrained) {
             return unstamped != null && unstamped.isTentative();
         }
         List<Lane> awaited =
@@ -341,11 +358,14 @@ public final class RecordQueue {
     }
 
     long sizeBytes() {
-        return lanes.sizeBytes();
+        return isDrained ? 0 : lanes.sizeBytes();
     }
 
     /** Returns true if all records that have been read are processed. */
     boolean isEmpty() {
+        if (isDrained) {
+            return true;
+        }
         for (Lane lane : lanes.all()) {
             if (!lane.isEmpty() || lanes.isBehind(lane)) {
                 return false;
@@ -363,6 +383,10 @@ public final class RecordQueue {
     /** Returns what has been processed since the last call, or null if that is nothing. */
     @Nullable
     InputProgress takeProgress() {
+        if (isDrained) {
+            return null;
+        }
+        isDrained = isEmpty();
         Lane first = null;
         for (Lane lane : lanes.all()) {
             first = first == null || lane.nextRow() < first.nextRow() ? lane : first;

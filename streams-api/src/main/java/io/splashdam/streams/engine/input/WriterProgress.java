@@ -46,6 +46,9 @@ final class WriterProgress {
     private static final long MIN_PAUSE_MS = 2;
     private static final long MAX_PAUSE_MS = 100;
 
+    /** The upper bound while no record waits and the writers commit nothing. */
+    private static final long MAX_IDLE_PAUSE_MS = 1_000;
+
     /** The pause while the thread has other records to process. */
     private static final long BUSY_PAUSE_MS = 50;
 
@@ -64,6 +67,8 @@ final class WriterProgress {
     private Fills fills = Fills.NONE;
     private long endedMs;
     private long activeMs;
+    private long changedMs;
+    private int lastCommitsHash;
     private boolean isFailing;
     private long finishedRound;
 
@@ -76,7 +81,8 @@ final class WriterProgress {
     private record Merged(String topic, Part reader, List<Part> writers) {}
 
     /** @param promises by topic and writer */
-    private record Result(long round, Map<TopicPartition, Long> ends, Map<String, Map<Long, Promise>> promises) {}
+    private record Result(
+            long round, int commitsHash, Map<TopicPartition, Long> ends, Map<String, Map<Long, Promise>> promises) {}
 
     WriterProgress(TaskPlan plan, LogClient logClient, InputContext context) {
         this.plan = plan;
@@ -97,6 +103,7 @@ final class WriterProgress {
     /** Called when records have arrived or have been processed. */
     void onActivity() {
         activeMs = context.nowMs();
+        changedMs = activeMs;
     }
 
     /** Returns the last round whose promises the queues have. */
@@ -105,12 +112,13 @@ final class WriterProgress {
     }
 
     /** Returns the time until the next round may begin, in milliseconds. */
-    long dueInMs(boolean isBusy) {
+    long dueInMs(boolean isBusy, boolean isWaiting) {
         long nowMs = context.nowMs();
+        long idleMs = isWaiting ? 0 : Math.min(MAX_IDLE_PAUSE_MS, Math.abs(nowMs - changedMs) / 4);
         long pauseMs = isBusy || isFailing
                 ? BUSY_PAUSE_MS
                 : Math.max(MIN_PAUSE_MS, Math.min(MAX_PAUSE_MS, Math.abs(nowMs - activeMs) / 4));
-        return running != null ? Long.MAX_VALUE : Math.max(0, pauseMs - Math.abs(nowMs - endedMs));
+        return running != null ? Long.MAX_VALUE : Math.max(0, Math.max(idleMs, pauseMs) - Math.abs(nowMs - endedMs));
     }
 
     /** Begins a round for those of the queues that need promises. */
@@ -152,6 +160,8 @@ final class WriterProgress {
                 }
             }
             finishedRound = result.round;
+            changedMs = result.commitsHash == lastCommitsHash ? changedMs : endedMs;
+            lastCommitsHash = result.commitsHash;
             isFailing = false;
         } catch (CompletionException e) {
             if (!isFailing) {
@@ -164,12 +174,14 @@ final class WriterProgress {
     private Result read(long round, Set<TopicPartition> own, Set<Merged> merged, long nowMs) {
         if (!fills.areFinished(logClient)) {
             // The offsets of a writer do not show that it still has the rows of a table to send.
-            return new Result(round, Map.of(), Map.of());
+            return new Result(round, 0, Map.of(), Map.of());
         }
         Map<String, Set<String>> topics = upstream.topics(merged.stream().flatMap(each -> each.writers.stream()));
         Map<Input, Committed> commits = new HashMap<>();
+        Map<TopicPartition, LogClient.Commit> read = new HashMap<>();
         topics.forEach((id, ofApplication) -> logClient.latestCommits(id).forEach((partition, commit) -> {
             if (ofApplication.contains(partition.topic())) {
+                read.put(partition, commit);
                 CommitMetadata metadata = CommitMetadata.decode(commit.metadata());
                 WaitingRecords.Summary calls = CallMarks.of(metadata);
                 commits.put(
@@ -200,7 +212,7 @@ final class WriterProgress {
         // A queue of a task that has arrived since then has other writers.
         Map<TopicPartition, Long> ownEnds = new HashMap<>();
         own.forEach(partition -> ownEnds.put(partition, ends.getOrDefault(partition, 0L)));
-        return new Result(round, ownEnds, promises);
+        return new Result(round, read.hashCode(), ownEnds, promises);
     }
 
     private Map<TopicPartition, Long> readEnds(Set<TopicPartition> own, Set<String> upstreamTopics) {

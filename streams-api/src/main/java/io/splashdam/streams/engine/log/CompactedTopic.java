@@ -34,15 +34,17 @@ public final class CompactedTopic {
         try (OutputTransaction writer =
                 logClient.transaction(applicationId, "definitions", ProcessingGuarantee.AT_LEAST_ONCE)) {
             Outputs.TopicOutput output = writer.topic(topic);
-            Row row = Row.reusable();
-            values.forEach((key, value) -> {
-                String text = value.toString();
-                row.key().wrapBytes(key.getBytes(StandardCharsets.UTF_8));
-                row.value().wrapBytes(text.isEmpty() ? null : text.getBytes(StandardCharsets.UTF_8));
-                output.append(0, row.reuse(nowMs, List.of(), null));
-            });
+            values.forEach((key, value) -> output.append(0, row(key, value.toString(), nowMs)));
             writer.commit();
         }
+    }
+
+    /** Returns a record for such a topic. An empty value deletes its key. */
+    public static Row row(String key, String value, long nowMs) {
+        Row row = Row.reusable();
+        row.key().wrapBytes(key.getBytes(StandardCharsets.UTF_8));
+        row.value().wrapBytes(value.isEmpty() ? null : value.getBytes(StandardCharsets.UTF_8));
+        return row.reuse(nowMs, List.of(), null);
     }
 
     /** Returns the last committed value of each key in a partition of any topic. */

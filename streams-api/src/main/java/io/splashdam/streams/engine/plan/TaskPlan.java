@@ -50,9 +50,6 @@ public record TaskPlan(
     public static final TaskPlan EMPTY =
             new TaskPlan(List.of(), Map.of(), Map.of(), Set.of(), OrderPlan.ARRIVAL, Map.of());
 
-    /** The progress of each writer is committed in the metadata of an offset. */
-    private static final int METADATA_BYTES_PER_WRITER = 16;
-
     /** Returns a copy with other {@link #addedPartitions}. */
     public TaskPlan withAddedPartitions(Set<TopicPartition> added) {
         return new TaskPlan(groups, partitions, repartitionPartitionCounts, Set.copyOf(added), order, upstreamTasks);
@@ -82,25 +79,12 @@ public record TaskPlan(
         return new TaskPlan(groups, partitions, repartitionPartitionCounts, addedPartitions, kept, counts);
     }
 
-    /**
-     * Returns the numbers of the tasks whose records the reader of a topic merges.
-     *
-     * @throws StartFailure if they are too many
-     */
-    public List<Long> awaitedWriters(String topic, int maxMetadataBytes) {
-        List<Long> writers = order.awaitedWriters(topic).stream()
+    /** Returns the numbers of the tasks whose records the reader of a topic merges. */
+    public List<Long> awaitedWriters(String topic) {
+        return order.awaitedWriters(topic).stream()
                 .flatMap(part ->
                         IntStream.range(0, upstreamTasks.getOrDefault(part, 0)).mapToObj(part::writer))
                 .toList();
-        int neededBytes = writers.size() * METADATA_BYTES_PER_WRITER;
-        if (neededBytes > maxMetadataBytes) {
-            throw new StartFailure("Topic " + topic + " is written by " + writers.size()
-                    + " tasks, whose progress does not fit into offset.metadata.max.bytes=" + maxMetadataBytes
-                    + "; set it to "
-                    + neededBytes
-                    + " (at most 32767) on the brokers and in the application, or set processing.order=arrival");
-        }
-        return writers;
     }
 
     /**

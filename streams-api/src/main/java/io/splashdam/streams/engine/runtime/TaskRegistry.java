@@ -207,7 +207,7 @@ final class TaskRegistry {
                     read,
                     kind(part, source, topic),
                     taskPlan.order().isOrdered(part.id()),
-                    taskPlan.awaitedWriters(topic, config.maxMetadataBytes()),
+                    taskPlan.awaitedWriters(topic),
                     source.timestampExtractor() != null,
                     order().applicationNumber(),
                     order().watermarkBoundMs(part.id()));

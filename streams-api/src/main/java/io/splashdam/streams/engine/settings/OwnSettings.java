@@ -49,8 +49,8 @@ final class OwnSettings extends SettingTable {
                         EngineConfig.DEFAULT_METADATA_BYTES,
                         ConfigDef.Range.between(EngineConfig.DEFAULT_METADATA_BYTES, Short.MAX_VALUE))
                 .means(
-                        "The value that this setting has on the brokers. The reader of an ordered topic needs 16 bytes for each"
-                                + " task that writes it.");
+                        "The value that this setting has on the brokers. If the progress of many writing tasks does not fit,"
+                                + " it is stored in the topic `ID-writer-progress`.");
         define(
                         "processing.order",
                         Type.STRING,

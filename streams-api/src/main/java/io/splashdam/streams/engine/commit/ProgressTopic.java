@@ -1,0 +1,96 @@
+package io.splashdam.streams.engine.commit;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.log.CompactedTopic;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
+import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.task.Outputs;
+import io.splashdam.streams.engine.time.CommitMetadata;
+import io.splashdam.streams.engine.time.MergeState;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Keeps the progress of the writers of a partition if it does not fit into the metadata of the offset (ADR 143). The
+ * record is part of the commit, and the topic is created when it is first needed.
+ *
+ * <pre>
+ *   key: TOPIC-PARTITION SLOT     value: the whole metadata     entry of the offset: 2 * hash of the value + SLOT
+ * </pre>
+ *
+ * <p>The slot alternates between 0 and 1, because a commit without a transaction can fail after it has written its
+ * record. Owned by the stream thread.
+ */
+public final class ProgressTopic {
+    /** Follows the application id in the name of the topic. */
+    public static final String SUFFIX = "-writer-progress";
+
+    private static final String ENTRY = CommitMetadata.OF_INPUT + "progress";
+    private static final int PARTITIONS = 16;
+    private static final long RETRY_PAUSE_NS = 10_000_000;
+
+    /** A start reads all that has not been compacted, so the segments are small. */
+    private static final Map<String, String> SETTINGS = Map.of("cleanup.policy", "compact", "segment.bytes", "52428800");
+
+    private final String topic;
+    private final boolean isExactlyOnce;
+    private final LogClient logClient;
+    private final Outputs outputs;
+    private final Map<TopicPartition, Long> slots = new HashMap<>();
+
+    ProgressTopic(EngineConfig config, LogClient logClient, Outputs outputs) {
+        this.topic = config.applicationId() + SUFFIX;
+        this.isExactlyOnce = config.guarantee() == ProcessingGuarantee.EXACTLY_ONCE;
+        this.logClient = logClient;
+        this.outputs = outputs;
+    }
+
+    /** Writes the progress of the writers to the topic. Returns the metadata that refers to that record. */
+    CommitMetadata store(TopicPartition input, CommitMetadata metadata) {
+        if (MergeState.decode(metadata.order()).writers().size() < 2) {
+            return metadata;
+        }
+        if (slots.isEmpty()) {
+            logClient.createTopicIfAbsent(topic, PARTITIONS, SETTINGS);
+        }
+        long slot = slots.merge(input, 1L, (last, one) -> one - last);
+        String value = metadata.encode();
+        Row row = CompactedTopic.row(input + " " + slot, value, System.currentTimeMillis());
+        outputs.topic(topic).append(input.partition() % PARTITIONS, row);
+        return metadata.withOrder(MergeState.decodeOfTask(metadata.order()).encode())
+                .with(ENTRY, 2L * value.hashCode() + slot);
+    }
+
+    /** Returns committed metadata with the progress that {@link #store} has removed from it. */
+    CommitMetadata load(TopicPartition input, CommitMetadata committed) {
+        Long entry = committed.emittedMs().get(ENTRY);
+        if (entry == null) {
+            return committed;
+        }
+        String value = logClient.partitionCount(topic) < 0 ? null : read(input).get(input + " " + (entry & 1));
+        if (value != null && value.hashCode() == entry >> 1) {
+            slots.put(input, entry & 1);
+            return committed.withOrder(CommitMetadata.decode(value).order());
+        }
+        if (isExactlyOnce) {
+            throw new StartFailure("Topic " + topic + " no longer says which records of " + input
+                    + " have been processed; restore that topic, or process the input again with `splashdam reset`");
+        }
+        return committed;
+    }
+
+    private Map<String, String> read(TopicPartition input) {
+        var partition = new TopicPartition(topic, input.partition() % PARTITIONS);
+        long end = logClient.logEndOffsets(Set.of(partition)).getOrDefault(partition, 0L);
+        // The open transaction of another thread can hide the record until it ends or times out.
+        while (logClient.endOffset(partition) < end) {
+            LockSupport.parkNanos(RETRY_PAUSE_NS);
+        }
+        return CompactedTopic.read(logClient, topic, partition.partition());
+    }
+}
