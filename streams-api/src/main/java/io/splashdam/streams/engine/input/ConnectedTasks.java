@@ -146,6 +146,7 @@ public final class ConnectedTasks {
         }
         interrupted = null;
         lane.processNext();
+        lane.queue().task().finish();
         return true;
     }
 

@@ -317,7 +317,7 @@ public final class WaitingRecords {
     /** Returns true if a commit has to wait. Until the commit, calls that it does not need are no longer started. */
     public boolean blocksCommit() {
         boolean isBlocked = sequencer.waiting() > entriesInQueues
-                || sequencer.blocksCycle()
+                || (sequencer.hasExchanged() && !sequencer.isEmpty())
                 || !entries.stream().allMatch(Entry::serialize);
         isDraining |= isBlocked;
         return isBlocked;
@@ -336,8 +336,8 @@ public final class WaitingRecords {
         if (!isTransactional) {
             return "open calls are stored only with exactly_once_v2";
         }
-        if (sequencer.blocksCycle()) {
-            return "records in a cycle wait for a call";
+        if (sequencer.hasExchanged()) {
+            return "repartitioned records wait for a call of the same input record";
         }
         return sequencer.waiting() > entriesInQueues
                 ? "the time of a later operator waits behind a call"

@@ -210,6 +210,7 @@ final class TaskRegistry {
                     taskPlan.awaitedWriters(topic),
                     source.timestampExtractor() != null,
                     order().applicationNumber(),
+                    order().level(part.id()),
                     order().watermarkBoundMs(part.id()));
             RecordQueue queue = new RecordQueue(task, order, context, source.watermarks());
             queues.put(read, queue);
@@ -268,7 +269,7 @@ final class TaskRegistry {
         Task task = Objects.requireNonNull(queues.get(known)).task();
         task.addTopic(known.topic(), topic);
         TopicPartition added = new TopicPartition(topic, known.partition());
-        InputOrder order = new InputOrder(topic, added, InputOrder.Kind.STREAM, false, List.of(), false, 0, -1);
+        InputOrder order = new InputOrder(topic, added, InputOrder.Kind.STREAM, false, List.of(), false, 0, 0, -1);
         queues.put(added, new RecordQueue(task, order, context, null));
     }
 

@@ -32,10 +32,10 @@ final class LocalExchange implements SinkTarget {
         return partitions.length;
     }
 
-    /** The limit of a cycle stops the application, so it must not depend on estimated sizes. */
+    /** The limit of queued records stops the application, so it must not depend on estimated sizes. */
     @Override
     public boolean keepsObjects() {
-        return !partitions[0].isInCycle();
+        return !partitions[0].isQueued();
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.task;
 
+import java.util.function.LongConsumer;
+import io.splashdam.streams.engine.time.Sequencer;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.RecordBatch;
@@ -14,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by the stream thread.
  */
 public final class LocalPartition {
-    /** Records are delivered between two input records, unless a single one causes more than this outside of a cycle. */
+    /** A batch is delivered between two input records, unless a single one causes more than this. */
     private static final int MAX_BYTES = 4 << 20;
 
     private final LocalPartitions all;
@@ -29,7 +31,7 @@ public final class LocalPartition {
 
     private long pendingBytes;
     private @Nullable TaskInput reader;
-    private @Nullable ReturningRecords cycle;
+    private @Nullable LongConsumer queue;
     private int delivered;
 
     LocalPartition(LocalPartitions all, int index, TopicPartition partition, boolean isDeliveredAtOnce) {
@@ -44,16 +46,18 @@ public final class LocalPartition {
         reader = input;
     }
 
-    String topic() {
-        return partition.topic();
+    boolean isQueued() {
+        return queue != null;
     }
 
-    boolean isInCycle() {
-        return cycle != null;
-    }
-
-    void setCycle(ReturningRecords records) {
-        cycle = records;
+    /** Lets a sequencer decide when each record is delivered; see {@link Sequencer#exchange}. */
+    void queueIn(Sequencer sequencer, int stage, boolean needsPositions) {
+        Runnable delivery = this::deliverNext;
+        all.addSequencer(sequencer);
+        queue = addedBytes -> {
+            all.onQueued(partition.topic(), addedBytes, !sequencer.hasExchanged());
+            sequencer.exchange(stage, needsPositions, delivery);
+        };
     }
 
     void add(Row serialized, long keptBytes) {
@@ -83,8 +87,8 @@ public final class LocalPartition {
         long bytes = pending.sizeBytes();
         long addedBytes = bytes - pendingBytes;
         pendingBytes = bytes;
-        if (cycle != null) {
-            cycle.add(this, addedBytes);
+        if (queue != null) {
+            queue.accept(addedBytes);
             return;
         }
         if (isDeliveredAtOnce) {
@@ -108,7 +112,7 @@ public final class LocalPartition {
     }
 
     /** Delivers the first pending record. */
-    void deliverNext() {
+    private void deliverNext() {
         TaskInput input = reader;
         if (input == null) {
             throw new IllegalStateException("Expected a task that reads " + partition + ", but there is none");

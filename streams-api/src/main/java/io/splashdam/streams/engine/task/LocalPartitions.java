@@ -5,7 +5,7 @@ import io.splashdam.streams.engine.time.Sequencer;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,15 +16,16 @@ import org.jspecify.annotations.Nullable;
 public final class LocalPartitions {
     private static final int FULL_BYTES = 1 << 20;
 
-    /** Limits the records that one record may cause in a cycle. Their arrays are copied while they grow. */
-    private static final long MAX_CYCLE_BYTES = Math.min(Runtime.getRuntime().maxMemory() / 8, 1 << 30);
+    /** Limits the queued records that one record may cause. Their arrays are copied while they grow. */
+    private static final long MAX_QUEUED_BYTES = Math.min(Runtime.getRuntime().maxMemory() / 8, 1 << 30);
 
     private final Map<String, List<LocalPartition>> byTopic = new HashMap<>();
     private final List<LocalPartition> upstreamFirst = new ArrayList<>();
-    private final Map<Set<String>, ReturningRecords> cycles = new LinkedHashMap<>();
+    private final Set<Sequencer> sequencers = new LinkedHashSet<>();
     private final BitSet filled = new BitSet();
     private int count;
     private long bytes;
+    private long queuedBytes;
 
     /**
      * Creates the partitions of a repartition topic. Upstream topics must be added first.
@@ -47,13 +48,18 @@ public final class LocalPartitions {
         return byTopic.get(topic);
     }
 
-    /** Returns the queue of some topics that form a cycle, and creates it at the first call. */
-    ReturningRecords cycle(Set<String> topics, Sequencer sequencer, int stage) {
-        return cycles.computeIfAbsent(topics, any -> {
-            ReturningRecords cycle = new ReturningRecords(sequencer, stage, MAX_CYCLE_BYTES);
-            topics.forEach(topic -> Objects.requireNonNull(of(topic)).forEach(partition -> partition.setCycle(cycle)));
-            return cycle;
-        });
+    void addSequencer(Sequencer sequencer) {
+        sequencers.add(sequencer);
+    }
+
+    /** @throws IllegalStateException if the records are too large. Delivering some of them early would change results */
+    void onQueued(String topic, long addedBytes, boolean isFirst) {
+        queuedBytes = (isFirst ? 0 : queuedBytes) + addedBytes;
+        if (queuedBytes > MAX_QUEUED_BYTES) {
+            throw new IllegalStateException("this record causes more than " + MAX_QUEUED_BYTES
+                    + " bytes that wait for their turn in " + topic + ". The limit is an eighth of the heap, and at most"
+                    + " 1 GB. Increase -Xmx, or set processing.order=arrival");
+        }
     }
 
     void onFilled(int index) {
@@ -87,19 +93,11 @@ public final class LocalPartitions {
                 filled.clear(index);
                 upstreamFirst.get(index).deliver();
             }
-        } while (!cycles.isEmpty() && deliverCycle());
+            if (!sequencers.isEmpty()) {
+                sequencers.forEach(Sequencer::finish);
+            }
+        } while (!filled.isEmpty());
         count = 0;
         bytes = 0;
-    }
-
-    /** Delivers what has entered a cycle without a record, as in a punctuation. Returns false if there is nothing. */
-    private boolean deliverCycle() {
-        for (ReturningRecords cycle : cycles.values()) {
-            if (cycle.isDue()) {
-                cycle.deliver();
-                return true;
-            }
-        }
-        return false;
     }
 }

@@ -198,6 +198,11 @@ public final class Task implements TimedTask, AutoCloseable {
         }
     }
 
+    /** Called after a record of the log has been processed. */
+    public void finish() {
+        order.sequencer().finish();
+    }
+
     /** Returns a position that no later result precedes. Called after the task has been flushed. */
     public Position frontier() {
         return order.sequencer().frontier();
@@ -226,6 +231,10 @@ public final class Task implements TimedTask, AutoCloseable {
      */
     public boolean advanceWallClock(long nowMs) {
         taskProgress.wallClock(nowMs);
+        // Further results of the last source record must not get behind the punctuation.
+        if (isSequenced && postponedSteps().isEmpty() && !order.plan().readsResults(id.subtopology())) {
+            order.sequencer().beginPunctuation();
+        }
         boolean hasRun = postponedSteps().isEmpty() && punctuations.runByWallClock(nowMs);
         lastPunctuationMs = hasRun ? nowMs : lastPunctuationMs;
         return hasRun;

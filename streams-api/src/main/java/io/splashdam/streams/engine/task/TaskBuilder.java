@@ -339,17 +339,6 @@ public final class TaskBuilder {
         if (callPaths.contains(source.name())) {
             input.giveIds(environment.topicId().apply(topicInLog(topic)), topology.isRepartition(topic));
         }
-        Set<String> returning = order.returningTopics(part.id());
-        LocalPartitions local = environment.localPartitions();
-        if (local != null
-                && !returning.isEmpty()
-                && !returning.contains(topic)
-                && order.needsOrder(part, source.name())
-                && stages.of(source.name()) <= stages.ofCycle(returning)) {
-            Sequencer sequencer = environment.order().sequencer();
-            int stage = stages.ofCycle(returning);
-            input.enterCycle(local.cycle(returning, sequencer, stage), sequencer.gate(stages.of(source.name()), stage));
-        }
         return input;
     }
 
@@ -412,6 +401,10 @@ public final class TaskBuilder {
         List<LocalPartition> local = environment.localPartitions() == null
                 ? null
                 : environment.localPartitions().of(topic);
+        if (local != null && order.isQueued(topic)) {
+            local.forEach(each ->
+                    each.queueIn(environment.order().sequencer(), stages.of(sink.name()), order.isSequenced(part.id())));
+        }
         SinkTarget target = local != null ? new LocalExchange(local) : output(sink);
         RecordFormat format = topology.isRepartition(topic)
                 ? format(sink.name(), topic, sink.keySerde(), sink.valueSerde())
@@ -434,6 +427,7 @@ public final class TaskBuilder {
             operator.setPositions(
                     environment.order().sequencer(),
                     stages.of(sink.name()),
+                    order.addedDepth(part.id(), topic),
                     taskProgress.clock().of(sink.name()),
                     topology.isRepartition(topic)
                             ? PositionHeader.NO_WRITER

@@ -86,9 +86,6 @@ public final class TaskInput {
     /** Returns the gate between this source and a node, or null if no asynchronous call lies between them. */
     private final Function<String, Sequencer.@Nullable Gate> gateTo;
 
-    /** Null unless the records enter a cycle here. */
-    private @Nullable Runnable finishCycle;
-
     /** Null unless the records reach an asynchronous call. */
     private @Nullable String topicId;
 
@@ -130,12 +127,6 @@ public final class TaskInput {
         this.policy = policy;
         this.isEager = policy.isDeserializingEagerly() || extractor != null || format.usesHeaders();
         this.rewritesKeys = !isRepartition && !Codecs.isStandard(format.key());
-    }
-
-    /** Makes each record end with those that it has caused in a cycle. */
-    void enterCycle(ReturningRecords cycle, Sequencer.Gate gate) {
-        Runnable deliver = cycle::deliver;
-        finishCycle = () -> gate.run(deliver);
     }
 
     /** Gives each record an {@linkplain RecordIds id}. That of a repartitioned record comes from its writer. */
@@ -316,9 +307,6 @@ public final class TaskInput {
         if (isForwarded && !progress.usesWatermarks()) {
             punctuate();
             expireRows();
-        }
-        if (finishCycle != null) {
-            finishCycle.run();
         }
     }
 

@@ -61,6 +61,7 @@ final class TopicSink implements Operator {
     private @Nullable Sequencer sequencer;
 
     private int stage;
+    private int addedDepth;
 
     private @Nullable EventClock clock;
 
@@ -95,7 +96,8 @@ final class TopicSink implements Operator {
     }
 
     /** Gives each record a position. It is written as a header, unless the writer is {@link PositionHeader#NO_WRITER}. */
-    void setPositions(Sequencer positions, int stageOfSink, EventClock ofSink, long writer) {
+    void setPositions(Sequencer positions, int stageOfSink, int steps, EventClock ofSink, long writer) {
+        addedDepth = steps;
         clock = ofSink;
         sequencer = positions;
         stage = stageOfSink;
@@ -144,7 +146,7 @@ final class TopicSink implements Operator {
         if (sequencer == null || clock == null) {
             return;
         }
-        sequencer.nextChild(stage);
+        sequencer.nextChild(stage).addDepth(addedDepth);
         if (writerInHeader == PositionHeader.NO_WRITER) {
             sequencer.stamp().setTimes(clock.watermarkMs(), clock.heldMs());
         } else {

@@ -20,28 +20,19 @@ import java.util.stream.Stream;
  * the same store or write the same topic have the same stage. Nodes that need no order have stage 0. Immutable.
  */
 public final class CallStages {
-    static final CallStages NONE = new CallStages(List.of(), node -> false, topic -> false, Set.of());
+    static final CallStages NONE = new CallStages(List.of(), node -> false, topic -> false);
 
     private final Map<String, Integer> stages = new HashMap<>();
     private final List<TopologyNode> nodes;
     private final Collection<SubTopology> parts;
     private final Predicate<String> isInMemory;
-    private final Set<Set<String>> cycles;
     private final Set<String> calls = new HashSet<>();
     private final Set<String> blocking = new HashSet<>();
 
-    /**
-     * @param isInMemory returns true for a topic through which these sub-topologies exchange records in memory
-     * @param cycles see {@link OrderPlan#returningTopics}. The topics of a cycle have the same stage
-     */
-    CallStages(
-            Collection<SubTopology> parts,
-            Predicate<String> needsOrder,
-            Predicate<String> isInMemory,
-            Set<Set<String>> cycles) {
+    /** @param isInMemory returns true for a topic through which these sub-topologies exchange records in memory */
+    CallStages(Collection<SubTopology> parts, Predicate<String> needsOrder, Predicate<String> isInMemory) {
         this.parts = parts;
         this.isInMemory = isInMemory;
-        this.cycles = cycles;
         this.nodes = parts.stream()
                 .flatMap(part -> part.nodes().stream())
                 .filter(node -> needsOrder.test(node.name()))
@@ -83,8 +74,7 @@ public final class CallStages {
     /** Returns the nodes that must not have a later stage than a node, besides its parents. */
     private Stream<? extends TopologyNode> awaited(TopologyNode node) {
         if (node instanceof SinkNode sink) {
-            return sinks(topic -> topic.equals(sink.topic())
-                    || cycles.stream().anyMatch(cycle -> cycle.contains(topic) && cycle.contains(sink.topic())));
+            return sinks(sink.topic()::equals);
         }
         if (node instanceof SourceNode source) {
             return sinks(topic -> source.topics().contains(topic) && isInMemory.test(topic));
@@ -125,10 +115,5 @@ public final class CallStages {
     /** Returns the calls that fit into no stage. The task waits for each of their results, as for a plain function. */
     public Set<String> blocking() {
         return blocking;
-    }
-
-    /** Returns the stage in which the topics of a cycle are written and read. */
-    public int ofCycle(Set<String> topics) {
-        return sinks(topics::contains).mapToInt(sink -> of(sink.name())).max().orElse(0);
     }
 }

@@ -11,6 +11,7 @@ import java.util.function.LongPredicate;
  * @param isOrdered false if the task takes its records by their timestamps, as in Kafka Streams
  * @param writers the tasks whose records are merged; empty if the partition is read like a source
  * @param application see {@link OrderPlan#applicationNumber}
+ * @param level see {@link OrderPlan#level}
  */
 public record InputOrder(
         String topic,
@@ -20,6 +21,7 @@ public record InputOrder(
         List<Long> writers,
         boolean extractsTimestamps,
         int application,
+        int level,
         long watermarkBoundMs) {
     public enum Kind {
         STREAM,
@@ -44,13 +46,14 @@ public record InputOrder(
             return new PositionRule.ByTimestamp();
         }
         if (!hasLogicalTime(writer)) {
-            return new PositionRule.OfWriter(kind == Kind.PACKED ? -1 : application);
+            return new PositionRule.OfWriter(kind == Kind.PACKED ? -1 : application, level);
         }
         // The offsets of different writers interleave by chance, so each writer is a source of its own.
         String name = writer == PositionHeader.NO_WRITER ? partition.topic() : partition.topic() + " " + writer;
         return new PositionRule.OfSource(
                 Position.source(name, partition.partition(), kind == Kind.TABLE),
                 application,
+                level,
                 writer != PositionHeader.NO_WRITER,
                 isFuture);
     }

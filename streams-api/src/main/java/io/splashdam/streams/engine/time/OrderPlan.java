@@ -40,6 +40,9 @@ public final class OrderPlan {
     private final Set<Integer> timed = new HashSet<>();
     private final Set<String> withPositions = new HashSet<>();
     private final Set<String> deliveredAtOnce = new HashSet<>();
+    private final Set<String> queued = new HashSet<>();
+    private final Map<Integer, Depths> depths = new HashMap<>();
+    private final Set<Integer> readingResults = new HashSet<>();
     private final Map<Integer, Set<String>> returning = new HashMap<>();
     private final SortedSet<String> gaps = new TreeSet<>();
     private final SortedSet<String> warnings = new TreeSet<>();
@@ -208,28 +211,24 @@ public final class OrderPlan {
                 .collect(Collectors.partitioningBy(
                         topic -> isLocal && topology.isRepartition(topic), Collectors.toSet()));
         Set<String> exchanges = written.getOrDefault(true, Set.of());
-        Set<Set<String>> cycles =
-                all.stream().map(part -> returningTopics(part.id())).collect(Collectors.toSet());
-        CallStages calls =
-                new CallStages(all, orderedNodes::contains, exchanges::contains, isLocal ? cycles : Set.of());
+        CallStages calls = new CallStages(all, orderedNodes::contains, exchanges::contains);
         calls.blocking()
                 .forEach(
                         call -> warnings.add(
                                 topology.nodeLabel(call)
                                         + " makes one call at a time, because operators before and behind"
-                                        + " it share a store or a cycle. Move these operators to one side of the call, or set processing.order=arrival"));
+                                        + " it share a store. Move these operators to one side of the call, or set processing.order=arrival"));
         boolean isSequenced = !calls.calls().isEmpty()
                 || written.getOrDefault(false, Set.of()).stream().anyMatch(withPositions::contains);
         withPositions.removeAll(exchanges);
         boolean isTimed = together.stream().anyMatch(this::commitsTimes) && !orderedNodes.isEmpty();
         // A single exchange keeps the order in batches too, which read their keys ahead.
         // However, the rest of a batch cannot wait for postponed deletions.
-        if (isSequenced || isTimed || exchanges.size() > 1 || all.stream().anyMatch(SubTopology::hasExpiry)) {
-            exchanges.stream()
-                    .filter(awaitedWriters::containsKey)
-                    .filter(topic -> cycles.stream().noneMatch(cycle -> cycle.contains(topic)))
-                    .forEach(deliveredAtOnce::add);
-        }
+        planDepths(
+                topology,
+                all,
+                exchanges,
+                !isSequenced && !isTimed && exchanges.size() <= 1 && all.stream().noneMatch(SubTopology::hasExpiry));
         for (SubTopology part : all) {
             stages.put(part.id(), calls);
             if (!orderedNodes.isEmpty()) {
@@ -240,6 +239,31 @@ public final class OrderPlan {
             }
             if (isTimed) {
                 timed.add(part.id());
+            }
+        }
+    }
+
+    private void planDepths(
+            ProcessorTopology topology, List<SubTopology> all, Set<String> exchanges, boolean allowsBatches) {
+        Set<String> orderedExchanges = new HashSet<>();
+        for (SubTopology part : all) {
+            for (SourceNode source : part.sources()) {
+                for (String topic : source.topics()) {
+                    if (exchanges.contains(topic) && needsOrder(part, source.name())) {
+                        orderedExchanges.add(topic);
+                    } else if (awaitedWriters.containsKey(topic) && source.timestampExtractor() == null) {
+                        all.forEach(each -> readingResults.add(each.id()));
+                    }
+                }
+            }
+        }
+        Depths found = new Depths(topology, all, orderedExchanges);
+        all.forEach(part -> depths.put(part.id(), found));
+        for (String topic : orderedExchanges) {
+            if (!found.isEven() && Depths.steps(topology, topic) > 0) {
+                queued.add(topic);
+            } else if (!allowsBatches) {
+                deliveredAtOnce.add(topic);
             }
         }
     }
@@ -304,7 +328,6 @@ public final class OrderPlan {
 
     /**
      * Returns the repartition topics that need order in the cycle of a sub-topology, such as those of a foreign-key join.
-     * Their records are processed first in, first out, directly after the record that has entered the cycle.
      */
     public Set<String> returningTopics(int subTopology) {
         return returning.getOrDefault(subTopology, Set.of());
@@ -440,6 +463,39 @@ public final class OrderPlan {
     /** Returns true if a record passes the operators behind an exchange in memory before its writer continues. */
     public boolean isDeliveredAtOnce(String topic) {
         return deliveredAtOnce.contains(topic);
+    }
+
+    /** Returns true if the records of an exchange in memory wait for those of a lower depth. */
+    public boolean isQueued(String topic) {
+        return queued.contains(topic);
+    }
+
+    /**
+     * Returns the steps in memory before a sub-topology that the {@link Sequencer} does not count. Its sources subtract
+     * them from the depth, and its sinks add them. Only differences matter, so the number can be negative.
+     */
+    public int level(int subTopology) {
+        Depths found = depths.get(subTopology);
+        return found == null ? 0 : found.level(subTopology);
+    }
+
+    /** Returns what a sink adds to the depth of the positions that it writes. */
+    public int addedDepth(int subTopology, String topic) {
+        return level(subTopology) + Depths.steps(part(subTopology).application().topology(), topic);
+    }
+
+    /** Returns true if these tasks, or those that they are merged with, can read several results of one source record. */
+    public boolean readsResults(int subTopology) {
+        return readingResults.contains(subTopology);
+    }
+
+    /**
+     * Returns true if the plan has no gaps, and orders all results by depth. Queued records cannot wait for further
+     * results of their source record that are still in the log, because a commit cannot store them.
+     */
+    public boolean isExact() {
+        return gaps.isEmpty()
+                && depths.entrySet().stream().allMatch(each -> each.getValue().isEven() || !readsResults(each.getKey()));
     }
 
     public Part part(int subTopology) {

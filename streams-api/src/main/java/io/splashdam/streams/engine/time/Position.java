@@ -6,8 +6,11 @@ import java.util.Arrays;
  * The place of a record in the one order of its pipeline. Positions are compared number by number.
  *
  * <pre>
- *   logical time │ source: table or stream, topic, partition │ offset │ path: which child, at each step
+ *   logical time │ source: table or stream, topic, partition │ offset │ depth │ path: which child, at each step
  * </pre>
+ *
+ * <p>The depth counts the topics and repartitionings that a record has passed (ADR 138). It shares a number with the
+ * first step of the path, which is the application: {@code punctuation:30 depth:10 application:24}, in bits.
  *
  * <p>Positions order records, and never identify them. An instance is mutable, so that a record needs no allocation, and
  * is owned by one thread.
@@ -21,6 +24,9 @@ public final class Position implements Comparable<Position> {
 
     /** The numbers that describe the source record. */
     private static final int SOURCE_RECORD_LENGTH = 3;
+
+    private static final long ONE_DEEPER = 1L << 24;
+    private static final long ONE_PUNCTUATION = 1L << 34;
 
     private long[] numbers = new long[SOURCE_RECORD_LENGTH + 3];
     private int length;
@@ -86,6 +92,29 @@ public final class Position implements Comparable<Position> {
 
     void add(int index, long difference) {
         numbers[index] += difference;
+    }
+
+    /** Makes this the position of a result of another record, at the same depth. */
+    Position setChild(Position parent, long index) {
+        return set(parent).addDepth(0).append(index);
+    }
+
+    /** Changes the depth. A position that is too short to have one, such as a frontier, is filled with zeros. */
+    public Position addDepth(int steps) {
+        if (length <= SOURCE_RECORD_LENGTH) {
+            setLength(SOURCE_RECORD_LENGTH + 1);
+        }
+        numbers[SOURCE_RECORD_LENGTH] += steps * ONE_DEEPER;
+        return this;
+    }
+
+    /** Moves this position behind its results at all depths, but not past the next source record. */
+    void skipResults() {
+        addDepth(0).add(SOURCE_RECORD_LENGTH, ONE_PUNCTUATION);
+    }
+
+    boolean hasSourceRecordOf(Position other) {
+        return number(0) == other.number(0) && number(1) == other.number(1) && number(2) == other.number(2);
     }
 
     public Position copy() {

@@ -44,14 +44,16 @@ public sealed interface PositionRule {
      *
      * @param source see {@link Position#source}
      * @param application the first step of the path
+     * @param level see {@link OrderPlan#level}
      * @param needsStamps true if the records have stamps, whose times apply
      * @param isFuture returns true for a timestamp that must not advance the time
      */
-    record OfSource(long source, int application, boolean needsStamps, LongPredicate isFuture) implements PositionRule {
+    record OfSource(long source, int application, int level, boolean needsStamps, LongPredicate isFuture)
+            implements PositionRule {
         @Override
         public void locate(long row, long timestampMs, long logicalTimeMs, Stamp into) {
             long timeMs = timestampMs > logicalTimeMs && !isFuture.test(timestampMs) ? timestampMs : logicalTimeMs;
-            into.position().set(timeMs, source, row).append(application);
+            into.position().set(timeMs, source, row).append(application).addDepth(-level);
         }
     }
 
@@ -59,8 +61,9 @@ public sealed interface PositionRule {
      * Keeps the positions that the writer has given its records.
      *
      * @param application a further step of the path if the topic can have several readers, or else -1
+     * @param level see {@link OrderPlan#level}
      */
-    record OfWriter(int application) implements PositionRule {
+    record OfWriter(int application, int level) implements PositionRule {
         @Override
         public boolean needsStamps() {
             return true;
@@ -69,7 +72,7 @@ public sealed interface PositionRule {
         @Override
         public void locate(long row, long timestampMs, long logicalTimeMs, Stamp into) {
             if (application >= 0) {
-                into.position().append(application);
+                into.position().append(application).addDepth(-level);
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.time;
 
+import java.util.Objects;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -16,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  *   prices ─────────────► │                                       │ ─► table     {@linkplain CallStages stage}
  * </pre>
  *
- * <p>A commit stores the queues, or waits until they are empty (ADR 100). Pure. Owned by the stream thread.
+ * <p>A commit stores the queues, or waits until they are empty (ADR 100). Where {@linkplain Depths paths of different
+ * lengths} meet in memory, exchanged records wait too: for the results of their source record that have a lower depth.
+ *
+ * <p>Pure. Owned by the stream thread.
  */
 public final class Sequencer {
     /** The sources stop while so many records wait. */
@@ -44,8 +48,13 @@ public final class Sequencer {
     /** The ticket from which the next results are derived. Null if they follow the last record that was read. */
     private @Nullable Ticket cause;
 
-    /** The number of records that wait in cycles. */
-    private int returning;
+    /** The records that wait in exchanges, by stage. Each stage takes its records in order, so each queue is sorted. */
+    private final List<Deque<Ticket>> exchanges = new ArrayList<>();
+
+    private int exchanged;
+
+    /** Numbers the records of the log and the punctuations. Only results of the same one are ordered by depth. */
+    private int input;
 
     private Runnable afterRelease = () -> {};
 
@@ -54,12 +63,14 @@ public final class Sequencer {
         private final Position position;
         private final int stage;
         private final long epoch;
+        private final int input;
         private int queue;
         private long number;
         private long children;
         private @Nullable Runnable action;
 
-        private Ticket(Position position, int stage, long epoch) {
+        private Ticket(Position position, int stage, long epoch, int input) {
+            this.input = input;
             this.epoch = epoch;
             this.position = position;
             this.stage = stage;
@@ -82,6 +93,14 @@ public final class Sequencer {
         /** Sets what is done when it is the record's turn. Until then, all later records wait. */
         public void complete(Runnable whenDue) {
             action = whenDue;
+        }
+
+        /** All tickets that a restart has restored have the same input, so their source records are compared too. */
+        private boolean follows(@Nullable Ticket other) {
+            return other != null
+                    && input == other.input
+                    && position.hasSourceRecordOf(other.position)
+                    && position.compareTo(other.position) > 0;
         }
     }
 
@@ -107,7 +126,7 @@ public final class Sequencer {
 
         /** Reserves a place in the queue of this gate that is closest to the one with this index. */
         public Ticket reserve(int queue) {
-            Ticket ticket = new Ticket(nextChild(from).copy(), to, releasing == null ? epoch : releasing.epoch);
+            Ticket ticket = newTicket(nextChild(from).copy(), to);
             waitingFromLastEpoch += ticket.epoch < epoch ? 1 : 0;
             enqueue(ticket, Math.max(from, Math.min(queue, to - 1)));
             waiting++;
@@ -171,6 +190,12 @@ public final class Sequencer {
         return new Gate(from, to);
     }
 
+    private Ticket newTicket(Position position, int stage) {
+        return releasing == null
+                ? new Ticket(position, stage, epoch, input)
+                : new Ticket(position, stage, releasing.epoch, releasing.input);
+    }
+
     private void enqueue(Ticket ticket, int queue) {
         ticket.queue = queue;
         ticket.number = nextNumber();
@@ -187,6 +212,8 @@ public final class Sequencer {
         Position frontier = MergeState.decode(committed.order()).frontier();
         isTentative = frontier.compareTo(current) > 0 ? MergeState.isTentative(committed) : isTentative;
         current.set(Position.max(current, frontier));
+        // The last record of the earlier run may have had results, which punctuations have to follow.
+        children = Math.max(children, current.length() > 0 ? 1 : 0);
         if (PostponedSteps.areLeft(committed)) {
             children = committed.emittedMs().getOrDefault(PostponedSteps.ENTRY, 0L);
             postponedSteps.resume();
@@ -208,6 +235,14 @@ public final class Sequencer {
     public void begin(Position position) {
         current.set(position);
         children = 0;
+    }
+
+    /** Lets the next results follow all results of the last record or punctuation, at any depth. */
+    public void beginPunctuation() {
+        if (children > 0) {
+            current.skipResults();
+            children = 0;
+        }
     }
 
     /** Returns true if the last record may be an outlier, so that later results can precede the {@link #frontier}. */
@@ -240,9 +275,7 @@ public final class Sequencer {
         if (next != null) {
             return child.set(next.position);
         }
-        return cause == null
-                ? child.set(current).append(children++)
-                : child.set(cause.position).append(cause.children++);
+        return cause == null ? child.setChild(current, children++) : child.setChild(cause.position, cause.children++);
     }
 
     /** Returns the stamp with the position of the last derived record. It is always the same object. */
@@ -270,29 +303,34 @@ public final class Sequencer {
                 if (areEmpty(i + 1, first.stage)) {
                     waiting--;
                     waitingFromLastEpoch -= first.epoch < epoch ? 1 : 0;
-                    run(first, first.action);
+                    run(first, true);
                 } else {
                     enqueue(first, i + 1);
+                    deliverExchanged();
                 }
             }
         }
-        if (waitingFromLastEpoch == 0 && releasing == null && returning == 0) {
+        if (waitingFromLastEpoch == 0 && releasing == null && exchanged == 0) {
             epoch++;
             waitingFromLastEpoch = waiting;
         }
         return hasReleased;
     }
 
-    private void run(Ticket ticket, Runnable action) {
+    private void run(Ticket ticket, boolean hasWaitedForCall) {
+        Ticket outerCause = cause;
         Ticket outer = releasing;
         releasing = ticket;
         try {
             cause = ticket;
-            action.run();
-            afterRelease.run();
+            Objects.requireNonNull(ticket.action).run();
+            if (hasWaitedForCall) {
+                deliverExchanged();
+                afterRelease.run();
+            }
         } finally {
             releasing = outer;
-            cause = outer;
+            cause = outerCause;
         }
     }
 
@@ -303,17 +341,56 @@ public final class Sequencer {
 
     /** Returns true if all records so far have passed all operators. */
     boolean isSettled() {
-        return waiting == 0 && releasing == null && returning == 0;
+        return waiting == 0 && releasing == null && exchanged == 0;
     }
 
-    /** Counts records that enter a cycle, or leave it if the number is negative. No hold ends while there are any. */
-    public void addReturning(int count) {
-        returning += count;
+    /**
+     * Queues the delivery of a record that a node of a stage writes to an exchange. No hold ends while it waits.
+     *
+     * @param needsPosition false if the tasks have no calls and write no positions
+     */
+    public void exchange(int stage, boolean needsPosition, Runnable delivery) {
+        while (exchanges.size() <= stage) {
+            exchanges.add(new ArrayDeque<>());
+        }
+        Ticket ticket = newTicket(needsPosition ? nextChild(stage).copy().addDepth(1) : Position.FIRST, stage);
+        ticket.complete(delivery);
+        exchanges.get(stage).add(ticket);
+        exchanged++;
     }
 
-    /** Returns true if records in a cycle may wait for a call. A commit cannot store them. */
-    public boolean blocksCycle() {
-        return returning > 0 && waiting > 0;
+    /** Called after a record of the log, a punctuation or a flush. Delivers the exchanged records that are due. */
+    public void finish() {
+        deliverExchanged();
+        input++;
+    }
+
+    private void deliverExchanged() {
+        // Later stages come first, so that no record passes a gate while an earlier one is due behind that gate.
+        for (int stage = exchanges.size() - 1; exchanged > 0 && stage >= 0; stage--) {
+            Ticket first = exchanges.get(stage).peek();
+            if (first != null && isDue(first)) {
+                exchanges.get(stage).remove();
+                exchanged--;
+                run(first, false);
+                stage = exchanges.size();
+            }
+        }
+    }
+
+    /** Returns true if no earlier result of the same record can still reach the stage of an exchanged record. */
+    private boolean isDue(Ticket ticket) {
+        for (int i = 0; i < ticket.stage; i++) {
+            if (ticket.follows(queues.get(i).peek()) || ticket.follows(exchanges.get(i).peek())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns true if records wait in exchanges. A commit cannot store them. */
+    public boolean hasExchanged() {
+        return exchanged > 0;
     }
 
     private boolean areEmpty(int from, int to) {

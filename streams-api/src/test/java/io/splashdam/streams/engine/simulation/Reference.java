@@ -11,21 +11,18 @@ import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.task.TaskInput;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SubTopology;
-import io.splashdam.streams.engine.topology.WritersFirst;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.serialization.Serdes;
 
 /**
  * Defines the right results. Takes the source records in the order of their positions, and runs each of them to its
- * end: a sink passes its record at once to the task that reads the topic. Within a cycle of sub-topologies, records
- * are queued until the current one has ended. Uses the engine's operators without caches, but none of its queues,
+ * end: records for topics and repartitionings wait in one queue, and are processed first in, first out.
+ * Uses the engine's operators without caches, but none of its queues,
  * exchanges or commits.
  */
 final class Reference {
@@ -37,15 +34,13 @@ final class Reference {
     private final Map<String, List<Message>> outputs = new HashMap<>();
     private final List<Task> tasks = new ArrayList<>();
 
-    /** Holds the waiting records of each cycle that a record is passing. */
-    private final Map<Set<SubTopology>, Deque<Runnable>> returning = new HashMap<>();
+    private final Deque<Runnable> waiting = new ArrayDeque<>();
 
     private final List<SourceRecord> timed = new ArrayList<>();
     private final Map<List<Integer>, Long> writerTimesMs = new HashMap<>();
     private long nextOffset;
 
-    /** @param cycle the sub-topology of the task, and those through which its records can come back */
-    private record Reader(Task task, TaskInput input, Set<SubTopology> cycle) {}
+    private record Reader(Task task, TaskInput input) {}
 
     private Reference(Pipeline pipeline) {
         this.pipeline = pipeline;
@@ -74,22 +69,17 @@ final class Reference {
 
     private void runToEnd(SourceRecord record) {
         deliver(record.partition(), record.message());
+        while (!waiting.isEmpty()) {
+            waiting.remove().run();
+        }
     }
 
     private void deliver(TopicPartition partition, Message message) {
         Reader reader = readers.get(partition);
         if (reader == null) {
             outputs.computeIfAbsent(partition.topic(), any -> new ArrayList<>()).add(message);
-        } else if (returning.containsKey(reader.cycle())) {
-            returning.get(reader.cycle()).add(() -> process(reader, partition, message));
         } else {
-            Deque<Runnable> waiting = new ArrayDeque<>();
-            returning.put(reader.cycle(), waiting);
-            process(reader, partition, message);
-            while (!waiting.isEmpty()) {
-                waiting.remove().run();
-            }
-            returning.remove(reader.cycle());
+            waiting.add(() -> process(reader, partition, message));
         }
     }
 
@@ -102,21 +92,6 @@ final class Reference {
         for (int pass = 0; pass < EXPIRY_PASSES; pass++) {
             reader.task().flush(0, () -> {});
         }
-    }
-
-    private static Set<SubTopology> cycle(ProcessorTopology topology, SubTopology part) {
-        return downstream(topology, part).stream()
-                .filter(other -> downstream(topology, other).contains(part))
-                .collect(Collectors.toSet());
-    }
-
-    private static List<SubTopology> downstream(ProcessorTopology topology, SubTopology part) {
-        return WritersFirst.downstream(
-                part,
-                topology.subTopologies(),
-                (writer, reader) -> writer.sinks().stream()
-                        .anyMatch(sink -> reader.sources().stream()
-                                .anyMatch(source -> source.topics().contains(sink.topic()))));
     }
 
     private void write(int writer, TopicPartition partition, Message message) {
@@ -144,7 +119,7 @@ final class Reference {
                         .toList()) {
                     readers.put(
                             new TopicPartition(ExchangeMode.TOPIC.topic(topology, id, topic), number),
-                            new Reader(task, task.source(topic), cycle(topology, part)));
+                            new Reader(task, task.source(topic)));
                 }
             }
         }
