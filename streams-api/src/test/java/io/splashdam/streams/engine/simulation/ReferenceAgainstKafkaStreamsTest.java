@@ -44,6 +44,7 @@ class ReferenceAgainstKafkaStreamsTest {
     void someTopologiesHaveTheSameResults() throws Exception {
         compare(30);
         compareItems(24);
+        compareDiamonds(40);
     }
 
     @Test
@@ -51,6 +52,7 @@ class ReferenceAgainstKafkaStreamsTest {
     void manyTopologiesHaveTheSameResults() throws Exception {
         compare(Soak.size(2_000));
         compareItems(Soak.size(1_000));
+        compareDiamonds(Soak.size(1_000));
     }
 
     private void compare(int defaultCount) throws Exception {
@@ -87,6 +89,17 @@ class ReferenceAgainstKafkaStreamsTest {
             assertThatCode(() -> found.expectEqualTo(expected))
                     .as("%s, -Dreference.seeds=1 -Dreference.first=%d", kind, seed)
                     .doesNotThrowAnyException();
+        }
+    }
+
+    private void compareDiamonds(int defaultCount) throws Exception {
+        ApacheLoader loader = new ApacheLoader(Diamonds.class, Values.class);
+        for (int seed = FIRST; seed < FIRST + Integer.getInteger("reference.seeds", defaultCount); seed++) {
+            Pipeline pipeline = DiamondsTest.pipeline(Diamonds.topology(random(seed)), 1);
+            List<SourceRecord> input = DiamondsTest.input(pipeline, random(~seed));
+            assertThat(Reference.run(pipeline, input))
+                    .as("-Dreference.seeds=1 -Dreference.first=%d%n%s", seed, pipeline.description())
+                    .isEqualTo(Results.of(pipeline, runKafkaStreams(loader.topology(random(seed)), input)));
         }
     }
 

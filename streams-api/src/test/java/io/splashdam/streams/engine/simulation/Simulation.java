@@ -28,6 +28,9 @@ final class Simulation {
     /** From this seed on, all pipelines have held records and joins with shared tables. */
     static final long FIRST_SEED_WITH_TABLES = 10_000_000;
 
+    /** From this seed on, all pipelines are {@link Diamonds}. */
+    static final long FIRST_SEED_OF_DIAMONDS = 900_000_000;
+
     private final Random random;
     private final OpenCalls calls;
     private final SimulatedLog log;
@@ -54,7 +57,9 @@ final class Simulation {
         // The first numbers of generators with neighbouring seeds are similar.
         random = new Random(new SplittableRandom(seed).nextLong());
         InstantSource clock = () -> Instant.ofEpochMilli(nowMs);
-        if (seed < 0 && seed % 2 == 0) {
+        if (seed >= FIRST_SEED_OF_DIAMONDS) {
+            scenario = DiamondsTest.scenario(random, calls);
+        } else if (seed < 0 && seed % 2 == 0) {
             scenario = RandomItems.scenario(random, Item.Kind.number(seed / 2));
         } else if (seed >= FIRST_SEED_WITH_TABLES) {
             scenario = RandomHolds.scenarioWithTables(random, calls, clock);
