@@ -1,5 +1,6 @@
 package io.splashdam.streams;
 
+import io.splashdam.streams.engine.testing.DriverPlan;
 import io.splashdam.streams.engine.plan.Planner;
 import io.splashdam.streams.engine.plan.Catalog;
 import io.splashdam.streams.engine.plan.Draft;
@@ -11,7 +12,6 @@ import io.splashdam.streams.engine.app.StartChecks;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.ExchangeMode;
-import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.runtime.GlobalStores;
 import io.splashdam.streams.engine.runtime.TaskEngine;
 import io.splashdam.streams.engine.serde.Codec;
@@ -29,8 +29,6 @@ import io.splashdam.streams.engine.testing.PatternSources;
 import io.splashdam.streams.engine.testing.StoredRecord;
 import io.splashdam.streams.engine.testing.TemporaryStores;
 import io.splashdam.streams.engine.testing.UnprocessedRecords;
-import io.splashdam.streams.engine.time.OrderPlan;
-import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Profile;
@@ -117,6 +115,9 @@ public class TopologyTestDriver implements Closeable {
     private final TemporaryStores stores = new InMemory();
     private final PatternSources patterns = new PatternSources();
     private long nowMs;
+
+    /** See {@link DriverPlan#isMerging}. */
+    private boolean isMerging;
 
     /** Creates a driver whose wall clock starts at 0, or at the current time in {@code kafka-streams-test-utils}. */
     public TopologyTestDriver(Topology topology) {
@@ -258,17 +259,12 @@ public class TopologyTestDriver implements Closeable {
             Draft draft = Planner.layOut(topology, semantics, Catalog.ofNewApplication(log::partitionCount));
             topology = Planner.plan(draft, List.of()).topology();
         }
-        TaskPlan taskPlan = TaskPlan.of(topology, log::partitionCount, config.exchange());
-        // A driver has one order anyway, but only a plan lets time wait for held records.
-        if (config.exchange() == ExchangeMode.LOCAL) {
-            OrderPlan order = OrderPlan.alone(config.applicationId(), true, topology);
-            if (!new Upstream(topology).delaysBeforeWindows(sink -> false).isEmpty()
-                    || (order.hasHoldsBeforeJoins() && TaskOrder.isByTime(serdes.appConfigs()))) {
-                taskPlan = taskPlan.withOrder(order, log::partitionCount);
-            }
-        }
-        for (List<SubTopology> group : taskPlan.groups()) {
-            TaskEngine engine = new TaskEngine(topology, taskPlan, config, log, stores);
+        DriverPlan plan = DriverPlan.of(
+                config.applicationId(), topology, config.exchange(), TaskOrder.isByTime(serdes.appConfigs()), log);
+        isMerging = plan.isMerging();
+        for (List<SubTopology> group : plan.groups()) {
+            TaskEngine engine =
+                    new TaskEngine(topology, plan.tasks(), config.withExchange(plan.exchange()), log, stores);
             engines.add(engine);
             engine.punctuate(nowMs);
             engine.start(group).keySet().forEach(partition -> readers.put(partition.topic(), engine));
@@ -361,6 +357,9 @@ public class TopologyTestDriver implements Closeable {
         for (TaskEngine engine : engines) {
             engine.punctuate(nowMs);
             engine.commit();
+            if (isMerging) {
+                processAll();
+            }
         }
         processAll();
     }
@@ -512,15 +511,27 @@ public class TopologyTestDriver implements Closeable {
         for (UnprocessedRecords.Entry next = nextRecord(); next != null; next = nextRecord()) {
             TaskEngine engine = Objects.requireNonNull(readers.get(next.topic()));
             next.record().fill(batch, new TopicPartition(next.topic(), 0), next.offset());
-            engine.process(batch);
+            engine.add(batch);
+            if (!isMerging) {
+                processQueued(engine);
+            }
+            // A task needs the results of all tasks before it, so the first one with input runs when nothing is left.
+            for (int i = 0; isMerging && i < engines.size() && unprocessed.isEmpty(); i++) {
+                processQueued(engines.get(i));
+            }
+        }
+    }
 
+    private void processQueued(TaskEngine engine) {
+        if (engine.hasQueued()) {
+            engine.processQueued();
             engine.commit();
             refillGlobals();
         }
     }
 
     private UnprocessedRecords.@Nullable Entry nextRecord() {
-        return unprocessed.poll(readers.keySet(), nowMs, config.maxTaskIdleMs());
+        return unprocessed.poll(readers.keySet(), nowMs, isMerging ? 0 : config.maxTaskIdleMs());
     }
 
     private void refillGlobals() {
@@ -544,7 +555,7 @@ public class TopologyTestDriver implements Closeable {
         List<StoredRecord> records = log.records(new TopicPartition(topic, 0));
         int next = pipedIn.getOrDefault(topic, NONE).nextClearBit(read.getOrDefault(topic, 0));
         read.put(topic, next);
-        return next < records.size() ? records.get(next) : null;
+        return next < records.size() ? records.get(next).withoutPosition() : null;
     }
 
     @Nullable

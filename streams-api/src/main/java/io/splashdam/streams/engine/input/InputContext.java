@@ -141,6 +141,10 @@ public final class InputContext implements PartitionClock.WallClock {
                 || (isOrdered && knowsCurrentEnds() ? source.isAtEnd(partition) : source.isReadToEnd(partition));
     }
 
+    boolean canSeek() {
+        return source != null;
+    }
+
     void seek(TopicPartition partition, long offset) {
         if (source == null) {
             throw new IllegalStateException("Expected a source that reads " + partition + " again, but there is none");

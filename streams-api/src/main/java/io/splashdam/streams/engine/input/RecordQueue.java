@@ -262,7 +262,7 @@ public final class RecordQueue {
         }
         long round = batch.nextOffset() <= knownOffset ? knownRound : context.nextRound();
         if (isSplit) {
-            lanes.split(batch, round, maxBytes);
+            lanes.split(batch, round, context.canSeek() ? maxBytes : Long.MAX_VALUE);
         } else {
             lanes.addTo(lanes.of(PositionHeader.NO_WRITER), context.copy(batch, round));
         }

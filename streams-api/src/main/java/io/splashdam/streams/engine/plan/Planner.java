@@ -67,7 +67,7 @@ public final class Planner {
         }
         // If neither keeps it, the refusal of the local exchange names a topic that the user can replace.
         return Stream.of(semantics.defaultExchange(), ExchangeMode.PACKED)
-                .filter(each -> order(draft, each, others).gaps().isEmpty())
+                .filter(each -> order(draft, each, others).isExact())
                 .findFirst()
                 .orElse(ExchangeMode.LOCAL);
     }

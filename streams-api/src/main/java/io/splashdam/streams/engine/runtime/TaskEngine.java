@@ -306,7 +306,8 @@ public final class TaskEngine implements AutoCloseable {
         dispatcher().add(batch);
     }
 
-    private boolean hasQueued() {
+    /** Returns true if records have been added and not processed. */
+    public boolean hasQueued() {
         return dispatcher().hasQueued();
     }
 

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.testing;
 
+import io.splashdam.streams.engine.time.PositionHeader;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.operator.RecordBatch;
@@ -10,6 +11,11 @@ import org.jspecify.annotations.Nullable;
 /** A record in a {@link MemoryLog}. */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record StoredRecord(long timestampMs, byte @Nullable [] key, byte @Nullable [] value, List<Header> headers) {
+    /** Returns the record with only the headers that the topology has given it. */
+    public StoredRecord withoutPosition() {
+        return new StoredRecord(timestampMs, key, value, PositionHeader.remove(headers));
+    }
+
     /** Makes this the only record of a batch. */
     public void fill(SourceBatch batch, TopicPartition partition, long offset) {
         addTo(batch.begin(partition, offset), 0);

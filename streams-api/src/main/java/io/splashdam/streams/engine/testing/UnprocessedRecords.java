@@ -53,6 +53,10 @@ public final class UnprocessedRecords {
         return next;
     }
 
+    public boolean isEmpty() {
+        return byTime.isEmpty();
+    }
+
     private boolean isIdling(Set<String> topics, long nowMs, long maxIdleMs) {
         boolean isIdling = false;
         for (String topic : topics) {

@@ -498,6 +498,11 @@ public final class OrderPlan {
                 && depths.entrySet().stream().allMatch(each -> each.getValue().isEven() || !readsResults(each.getKey()));
     }
 
+    /** Returns true if an operator may observe in which order different paths deliver the results of one record. */
+    public boolean observesPaths() {
+        return ordered.stream().map(this::part).anyMatch(graph::hasSeveralPaths);
+    }
+
     public Part part(int subTopology) {
         return Objects.requireNonNull(parts.get(subTopology));
     }

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.time;
 
+import java.util.HashSet;
 import io.splashdam.streams.engine.time.OrderPlan.Application;
 import io.splashdam.streams.engine.topology.Reachable;
 import io.splashdam.streams.engine.topology.SinkNode;
@@ -181,6 +182,12 @@ public final class PipelineGraph {
     /** Returns true if the records of a part can come back to it. */
     boolean isInCycle(Part part) {
         return writersOf(part).anyMatch(writer -> upstream(writer).contains(part));
+    }
+
+    /** Returns true if results of one record can reach a part through different topics, or from different parts. */
+    boolean hasSeveralPaths(Part part) {
+        Set<Part> seen = new HashSet<>(Set.of(part));
+        return !writersOf(part).flatMap(writer -> upstream(writer).stream()).allMatch(seen::add);
     }
 
     /** Returns the writers of a topic, or none if it closes a cycle. A cycle is cut before its first part. */

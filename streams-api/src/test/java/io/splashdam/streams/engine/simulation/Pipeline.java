@@ -70,7 +70,7 @@ record Pipeline(
         return partitions.getOrDefault(topic, -1);
     }
 
-    /** Returns the exchanges with which the start of an application is not refused. */
+    /** Returns the exchanges with which an application starts, and orders all results by depth. */
     List<ExchangeMode> exchanges(String id) {
         return Stream.of(ExchangeMode.PACKED, ExchangeMode.LOCAL)
                 .filter(exchange -> isAccepted(id, exchange))
@@ -79,7 +79,7 @@ record Pipeline(
 
     private boolean isAccepted(String id, ExchangeMode exchange) {
         try {
-            return plan(id, Map.of(id, exchange)).exchange() == exchange;
+            return plan(id, Map.of(id, exchange)).tasks().order().isExact();
         } catch (StartFailure refused) {
             return false;
         }

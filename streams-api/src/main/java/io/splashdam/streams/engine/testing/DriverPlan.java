@@ -1,0 +1,53 @@
+package io.splashdam.streams.engine.testing;
+
+import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.TaskPlan;
+import io.splashdam.streams.engine.topology.WritersFirst;
+import io.splashdam.streams.engine.time.OrderPlan;
+import io.splashdam.streams.engine.time.Upstream;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SubTopology;
+import java.util.List;
+
+/**
+ * Says how a test driver runs a topology. A driver takes one record at a time, so it needs an {@link OrderPlan} only
+ * for held records, and for paths that meet again.
+ *
+ * @param isMerging true if paths meet again, and topics of the log have positions. A group of tasks then has to get
+ *     all results of the groups before it at once
+ */
+public record DriverPlan(TaskPlan tasks, ExchangeMode exchange, boolean isMerging) {
+    /** @param isByTime true for {@code processing.order=time} */
+    public static DriverPlan of(String id, ProcessorTopology topology, ExchangeMode exchange, boolean isByTime, MemoryLog log) {
+        TaskPlan tasks = TaskPlan.of(topology, log::partitionCount, exchange);
+        if (exchange != ExchangeMode.LOCAL) {
+            return new DriverPlan(tasks, exchange, false);
+        }
+        OrderPlan local = OrderPlan.alone(id, true, topology);
+        OrderPlan packed = OrderPlan.alone(id, false, topology);
+        boolean observesPaths = isByTime && local.observesPaths();
+        // Time passes a packed topic only with the metadata of offsets, which a driver does not keep.
+        boolean isTimed = topology.subTopologies().stream().anyMatch(part -> packed.isTimed(part.id()));
+        if (observesPaths && !local.isExact() && packed.isExact() && !isTimed) {
+            TaskPlan separate = TaskPlan.of(topology, log::partitionCount, ExchangeMode.PACKED);
+            return new DriverPlan(separate.withOrder(packed, log::partitionCount), ExchangeMode.PACKED, true);
+        }
+        boolean hasHolds = !new Upstream(topology).delaysBeforeWindows(sink -> false).isEmpty()
+                || (local.hasHoldsBeforeJoins() && isByTime);
+        return new DriverPlan(
+                hasHolds || observesPaths ? tasks.withOrder(local, log::partitionCount) : tasks,
+                exchange,
+                observesPaths && !local.mergedTopics().stream().allMatch(topology::isRepartition));
+    }
+
+    /** Returns the groups of sub-topologies in the order in which they run. */
+    public List<List<SubTopology>> groups() {
+        return isMerging ? WritersFirst.order(tasks.groups(), DriverPlan::feeds, DriverPlan::feeds) : tasks.groups();
+    }
+
+    private static boolean feeds(List<SubTopology> writers, List<SubTopology> readers) {
+        return writers.stream().flatMap(part -> part.sinks().stream()).anyMatch(sink -> readers.stream()
+                .flatMap(part -> part.sources().stream())
+                .anyMatch(source -> source.topics().contains(sink.topic())));
+    }
+}
