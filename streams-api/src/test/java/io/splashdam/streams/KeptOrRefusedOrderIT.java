@@ -88,13 +88,13 @@ class KeptOrRefusedOrderIT {
     }
 
     @Test
-    void ownTopicMustNotLeadBackToItsTasks() throws Exception {
+    void ownTopicMustNotLeadBackToTasksThatCannotBeSplit() throws Exception {
         expectRefusal(
                 builder -> {
                     KStream<String, String> in = builder.stream("in");
-                    in.to("own");
-                    in.join(builder.<String, String>table("own"), String::concat)
-                            .to("out");
+                    KStream<String, String> withoutSerde = in.mapValues(String::trim);
+                    withoutSerde.mapValues(String::strip).to("own");
+                    withoutSerde.join(builder.<String, String>table("own"), String::concat).to("out");
                 },
                 "exchange",
                 "packed",
@@ -172,20 +172,16 @@ class KeptOrRefusedOrderIT {
     }
 
     @Test
-    void chosenTopicIsRefusedBeforeItsFirstRecordIfItsReaderNeedsOrder() throws Exception {
+    void chosenTopicIsNewInputForItsReader() throws Exception {
         rig.lines.writeByKey("in", "k", "own", 1);
+        rig.lines.writeByKey("in", "k", "own", 2);
 
-        KafkaStreams app = rig.start(
-                Mode.EMBEDDED,
-                builder -> {
-                    builder.<String, String>stream("in").mapValues(String::trim).to((key, value, context) -> value);
-                    builder.<String, String>stream("own").groupByKey().reduce(String::concat);
-                },
-                "processing.exception.handler",
-                LogAndContinueProcessingExceptionHandler.class);
+        rig.start(Mode.EMBEDDED, builder -> {
+            builder.<String, String>stream("in").to((key, value, context) -> value);
+            builder.<String, String>stream("own").groupByKey().reduce(String::concat).toStream().to("out");
+        });
 
-        assertThat(Rig.failureOf(app)).hasMessageContainingAll("chosen topic own", "split()");
-        assertThat(rig.lines.values("own")).isEmpty();
+        Rig.eventually(() -> assertThat(rig.lines.values("out")).endsWith("ownown"));
     }
 
     @Test

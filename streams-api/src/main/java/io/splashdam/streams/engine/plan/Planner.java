@@ -67,9 +67,12 @@ public final class Planner {
                             : " Set exchange=packed, whose clients see blocks of records")
                     + ", or set processing.order=arrival");
         }
+        if (last != null && (!semantics.isByTime() || order(draft, last, others).gaps().isEmpty())) {
+            return last;
+        }
         // If neither keeps it, the refusal of the local exchange names a topic that the user can replace.
         return Stream.of(draft.likelyExchange(), ExchangeMode.PACKED)
-                .filter(each -> (each == last && !semantics.isByTime()) || order(draft, each, others).gaps().isEmpty())
+                .filter(each -> order(draft, each, others).isExact())
                 .findFirst()
                 .orElse(ExchangeMode.LOCAL);
     }
