@@ -242,7 +242,7 @@ final class TaskRegistry {
         if (topology.isRepartition(topic)) {
             return config.exchange() == ExchangeMode.PACKED ? InputOrder.Kind.PACKED : InputOrder.Kind.REPARTITION;
         }
-        return part.isReadAsTable(source) ? InputOrder.Kind.TABLE : InputOrder.Kind.STREAM;
+        return topology.isReadAsTable(part, source) ? InputOrder.Kind.TABLE : InputOrder.Kind.STREAM;
     }
 
     /** New partitions lead to a new plan, and so to a new engine. */

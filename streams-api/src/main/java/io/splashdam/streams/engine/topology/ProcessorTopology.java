@@ -151,6 +151,15 @@ public final class ProcessorTopology {
         return found != null && found.isInserted();
     }
 
+    /** Returns true if the records of a source become the rows of a table, also behind inserted exchanges. */
+    public boolean isReadAsTable(SubTopology part, SourceNode source) {
+        return part.isReadAsTable(source)
+                || part.sinks().stream()
+                        .filter(sink -> isInserted(sink.topic()) && sink.parents().contains(source.name()))
+                        .anyMatch(sink -> subTopologies().stream().anyMatch(later -> later.sources().stream()
+                                .anyMatch(next -> next.topics().contains(sink.topic()) && isReadAsTable(later, next))));
+    }
+
     /** Returns true if the values of a repartition topic contain the old and the new value of a table's row. */
     public boolean hasChangeValues(String topic) {
         Repartition found = graph().repartitions().get(topic);

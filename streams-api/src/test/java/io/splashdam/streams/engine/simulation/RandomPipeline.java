@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.simulation;
 
+import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -40,6 +41,8 @@ final class RandomPipeline {
 
     /** Returns false also for pipelines in which time waits for held records, which are left to {@link RandomHolds}. */
     static boolean canStart(Pipeline pipeline) {
+        // The reference runs the graph without inserted exchanges.
+        pipeline.applications().values().forEach(topology -> TaskPlan.of(topology, pipeline::partitionCount).expectKeysInOneTask(topology, pipeline::partitionCount));
         return pipeline.canStart() && pipeline.applications().keySet().stream().noneMatch(pipeline::hasHolds);
     }
 
