@@ -102,15 +102,6 @@ class KeptOrRefusedOrderIT {
     }
 
     @Test
-    void partitionerOfTheProducerDoesNotSilentlyEndTheOrder() throws Exception {
-        expectRefusal(
-                builder -> builder.stream("in").repartition().toTable(),
-                "partitioner.ignore.keys",
-                "true",
-                "exchange=topic");
-    }
-
-    @Test
     void mergedTopicsNeedTheSameNumberOfPartitionsBeforeAStore() throws Exception {
         rig.grow("rows", 2);
         expectRefusal(

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.exchange;
 
+import io.splashdam.streams.engine.time.PositionHeader;
 import io.splashdam.streams.engine.task.Outputs;
 import io.splashdam.streams.engine.time.Stamp;
 import java.util.HashMap;
@@ -9,15 +10,20 @@ import java.util.Map;
 public final class PackedOutputs implements Outputs {
     private final Outputs outputs;
     private final Map<String, Boolean> hasValues;
+    private final boolean isIntercepted;
     private final Map<String, PackedTopic> topics = new HashMap<>();
     private final Map<Writer, PackedTopic> ofWriters = new HashMap<>();
 
     private record Writer(String topic, long number) {}
 
-    /** @param hasValues for each packed topic, by its name in the log: false if no operator reads its values */
-    public PackedOutputs(Outputs outputs, Map<String, Boolean> hasValues) {
+    /**
+     * @param hasValues for each packed topic, by its name in the log: false if no operator reads its values
+     * @param isIntercepted true if each row has to be a record, because the application's code sees the records
+     */
+    public PackedOutputs(Outputs outputs, Map<String, Boolean> hasValues, boolean isIntercepted) {
         this.outputs = outputs;
         this.hasValues = hasValues;
+        this.isIntercepted = isIntercepted;
     }
 
     @Override
@@ -25,7 +31,10 @@ public final class PackedOutputs implements Outputs {
         return hasValues.containsKey(topic) ? packed(topic) : outputs.topic(topic);
     }
 
-    private PackedTopic packed(String topic) {
+    private Outputs.TopicOutput packed(String topic) {
+        if (isIntercepted) {
+            return new UnpackedTopic(outputs.topic(topic), PositionHeader.NO_WRITER, null);
+        }
         return topics.computeIfAbsent(
                 topic,
                 any -> new PackedTopic(
@@ -34,6 +43,9 @@ public final class PackedOutputs implements Outputs {
 
     @Override
     public Outputs.TopicOutput topic(String topic, long writer, Stamp stamp) {
+        if (isIntercepted) {
+            return new UnpackedTopic(outputs.topic(topic), writer, stamp);
+        }
         boolean withValues = hasValues.getOrDefault(topic, true);
         PackedTopic packed = new PackedTopic(outputs.topic(topic), () -> new BlockBuilder(withValues, writer, stamp));
         ofWriters.put(new Writer(topic, writer), packed);

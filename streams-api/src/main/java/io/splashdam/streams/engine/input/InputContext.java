@@ -115,6 +115,15 @@ public final class InputContext implements PartitionClock.WallClock {
         }
     }
 
+    void reportMissingPositions(String repartitionTopic) {
+        if (reportedTopics.add(repartitionTopic)) {
+            log.warn(
+                    "Topic {} has records without positions, which can become late. Either an earlier topology has"
+                            + " written them, or an interceptor removes the header splashdam.position",
+                    repartitionTopic);
+        }
+    }
+
     /** Returns true if a partition has no records left in the log. This may take a while. */
     boolean isAtEnd(TopicPartition partition) {
         return source == null || source.isAtEnd(partition);

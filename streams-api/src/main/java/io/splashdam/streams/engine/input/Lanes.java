@@ -124,11 +124,8 @@ final class Lanes {
     }
 
     private long writerOf(RecordBatch records, int index) {
-        if (!isPacked) {
-            return PositionHeader.read(records.headers(index), ignored);
-        }
-        RowBlock block = PackedInput.blockOf(records, index);
-        return block == null ? PositionHeader.NO_WRITER : block.writer();
+        RowBlock block = isPacked ? PackedInput.blockOf(records, index) : null;
+        return block == null ? PositionHeader.read(records.headers(index), ignored) : block.writer();
     }
 
     /**

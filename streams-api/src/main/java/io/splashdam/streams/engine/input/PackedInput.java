@@ -30,6 +30,9 @@ final class PackedInput implements Lane.Part {
     private int firstRow;
     private long skippedRow;
 
+    /** False if the only row was an ordinary record, which has its stamp in a header. */
+    private boolean isBlock;
+
     // The stamps are decoded one after the other, when their rows are next.
     private ByteBuffer stamps = ByteBuffer.allocate(0);
     private int[] stampsAt = new int[1];
@@ -108,6 +111,7 @@ final class PackedInput implements Lane.Part {
     private void unpack(RecordBatch records, int index) {
         RecordBatch into = rows.records();
         RowBlock block = blockOf(records, index);
+        isBlock = block != null;
         if (block == null) {
             into.add(records, index);
 
@@ -165,6 +169,9 @@ final class PackedInput implements Lane.Part {
 
     @Override
     public boolean readStamp(int index, Stamp into) {
+        if (!isBlock) {
+            return Lane.Part.super.readStamp(index, into);
+        }
         if (decodedStamps == 0 || !into.equals(decodedInto)) {
             decodedStamps = 0;
             decodedInto = into;

@@ -108,6 +108,9 @@ public final class RecordQueue {
                     + " unknown writers near offset " + lanes.seenOffset()
                     + "; remove the header splashdam.position from copied records, or set processing.order=arrival");
         }
+        if (isSplit && writer == PositionHeader.NO_WRITER && order.kind() == InputOrder.Kind.PACKED) {
+            context.reportMissingPositions(partition().topic());
+        }
         PositionRule rule = order.rule(writer, context::isFuture);
         TaskInput input = lanes.all().isEmpty() || rule instanceof PositionRule.OfWriter
                 ? task.source(order.topic())
@@ -255,6 +258,7 @@ public final class RecordQueue {
             knownOffset = 0;
         }
         if (order.isOrdered()
+                && order.kind() != InputOrder.Kind.PACKED
                 && order.writers().isEmpty()
                 && batch.records().count() > 0
                 && PositionHeader.isAmong(batch.records().headers(0))) {

@@ -312,10 +312,12 @@ public final class KafkaCluster implements LogClient {
 
     @Override
     public ExchangeMode defaultExchange() {
-        // Plug-ins of the clients expect to see each record.
-        boolean hasPlugIns =
-                hasOwnPartitioner() || settings.isProducerIntercepted() || settings.isIntercepted(ConsumerRole.MAIN);
-        return Profile.isKafkaStreams() || hasPlugIns ? ExchangeMode.TOPIC : ExchangeMode.PACKED;
+        return Profile.isKafkaStreams() ? ExchangeMode.TOPIC : ExchangeMode.PACKED;
+    }
+
+    @Override
+    public boolean isIntercepted() {
+        return settings.isProducerIntercepted() || settings.isIntercepted(ConsumerRole.MAIN);
     }
 
     @Override

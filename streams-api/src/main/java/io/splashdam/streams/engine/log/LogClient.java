@@ -35,6 +35,11 @@ public interface LogClient extends LogConnection {
         return ExchangeMode.LOCAL;
     }
 
+    /** Returns true if interceptors or supplied clients see the records that tasks read or write. */
+    default boolean isIntercepted() {
+        return false;
+    }
+
     /** Returns true if the application has changed how the producer chooses the partition of a key. */
     default boolean hasOwnPartitioner() {
         return false;

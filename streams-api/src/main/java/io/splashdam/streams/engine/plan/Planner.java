@@ -45,6 +45,7 @@ public final class Planner {
                 .withOrder(order, partitionCount);
         ExecutionPlan plan = new ExecutionPlan(
                 semantics, draft.topology(), draft.layout(), exchange, tasks, List.copyOf(order.warnings()));
+        Validation.checkPartitioner(draft, exchange);
         Validation.check(plan, draft.catalog());
         return plan;
     }
@@ -61,11 +62,8 @@ public final class Planner {
                 && order(draft, ExchangeMode.PACKED, others).isOrdered()) {
             throw new StartFailure("Application " + semantics.applicationId()
                     + " has processing.order=time, but would get exchange=topic, with which a backlog can make"
-                    + " records late. That is the default with interceptors, a client supplier or partitioner.class, and in the jar that replaces Kafka Streams."
-                    + (semantics.hasOwnPartitioner()
-                            ? " Replace partitioner.class and partitioner.ignore.keys by a StreamPartitioner"
-                            : " Set exchange=packed, whose clients see blocks of records")
-                    + ", or set processing.order=arrival");
+                    + " records late. That is the default in the jar that replaces Kafka Streams. Set exchange=packed,"
+                    + " or set processing.order=arrival");
         }
         if (last != null && (!semantics.isByTime() || order(draft, last, others).gaps().isEmpty())) {
             return last;

@@ -1,5 +1,10 @@
 package io.splashdam.streams.engine.plan;
 
+import io.splashdam.streams.engine.topology.OperatorKind;
+import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.SubTopology;
+import java.util.stream.Collectors;
+import java.util.Set;
 import java.util.List;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -34,11 +39,34 @@ final class Validation {
             throw new StartFailure("backfill=true requires processing.order=time, but application "
                     + semantics.applicationId() + " has arrival; change one of these settings");
         }
-        if (plan.exchange() == ExchangeMode.PACKED && semantics.hasOwnPartitioner() && !plan.topology().repartitions().isEmpty()) {
-            throw new StartFailure(
-                    "With exchange=packed, the producer's partitioner does not see repartitioned records; set"
-                            + " exchange=topic, or replace partitioner.class and partitioner.ignore.keys by a StreamPartitioner");
+    }
+
+    /** A packed exchange ignores the producer's partitioner. The operators of the DSL cannot tell (ADR 144). */
+    static void checkPartitioner(Draft draft, ExchangeMode exchange) {
+        if (exchange != ExchangeMode.PACKED || !draft.semantics().hasOwnPartitioner()) {
+            return;
         }
+        ProcessorTopology topology = draft.topology();
+        boolean placesKeys = draft.mayRewrite() && draft.catalog().exchange() != ExchangeMode.TOPIC;
+        Set<String> affected = topology.subTopologies().stream()
+                .filter(part -> !placesKeys || part.nodes().stream().anyMatch(Validation::isProcessorWithStore))
+                .flatMap(part -> part.sources().stream())
+                .flatMap(source -> source.topics().stream())
+                .filter(topic -> topology.isRepartition(topic) && !topology.isInserted(topic))
+                .collect(Collectors.toSet());
+        for (SubTopology part : topology.subTopologies()) {
+            for (TopologyNode node : part.nodes()) {
+                if (node instanceof SinkNode sink && sink.partitioner() == null && affected.contains(sink.topic())) {
+                    throw new StartFailure("The stores behind " + sink.topic() + " may rely on partitioner.class or"
+                            + " partitioner.ignore.keys, which would not apply to that topic. Repartition with"
+                            + " Repartitioned.streamPartitioner, or set exchange=topic and processing.order=arrival");
+                }
+            }
+        }
+    }
+
+    private static boolean isProcessorWithStore(TopologyNode node) {
+        return OperatorKind.PROCESSOR.is(node) && !((ProcessorNode) node).stores().isEmpty();
     }
 
     private static void checkWatermarks(ExecutionPlan plan) {

@@ -92,7 +92,7 @@ final class TaskRegistry {
                     .forEach(each ->
                             hasValues.put(logTopic(each.topic()), !RequiredSerdes.isValueless(topology, each.topic())));
         }
-        this.outputs = new PackedOutputs(outputs, hasValues);
+        this.outputs = new PackedOutputs(outputs, hasValues, logClient.isIntercepted());
         this.stores = stores;
         this.metrics = new TaskMetricsRecorder(config.metrics());
         this.context = new InputContext(config);
@@ -168,7 +168,7 @@ final class TaskRegistry {
 
     private int hashedPartitions(String topic) {
         int partitions = taskPlan.repartitionPartitionCounts().getOrDefault(topic, 0);
-        return partitions > 0 && logClient.hasOwnPartitioner() ? 0 : partitions;
+        return config.exchange() == ExchangeMode.TOPIC && logClient.hasOwnPartitioner() ? 0 : partitions;
     }
 
     /** Tasks that exchange records in memory share their waiting records. */

@@ -233,7 +233,13 @@ public final class AppSettings {
 
     /** Returns the exchange as far as it is known without reading the log. */
     public ExchangeMode exchange(LogClient logClient) {
-        return exchange().orElseGet(logClient::defaultExchange);
+        return exchange().orElseGet(() -> defaultExchange(logClient));
+    }
+
+    /** Without the order of time, the planner does not place keys, so the producer's partitioner has to. */
+    private ExchangeMode defaultExchange(LogClient logClient) {
+        boolean isByTime = text("processing.order").equals("time") && number("max.task.idle.ms") >= 0;
+        return logClient.hasOwnPartitioner() && !isByTime ? ExchangeMode.TOPIC : logClient.defaultExchange();
     }
 
     /**
@@ -249,7 +255,7 @@ public final class AppSettings {
                 guarantee(),
                 isOn("backfill"),
                 exchange().orElse(chosen),
-                logClient.defaultExchange(),
+                defaultExchange(logClient),
                 logClient.hasOwnPartitioner(),
                 serdes());
     }

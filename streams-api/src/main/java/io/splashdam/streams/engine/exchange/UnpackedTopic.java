@@ -1,0 +1,55 @@
+package io.splashdam.streams.engine.exchange;
+
+import io.splashdam.state.ByteSink;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.task.Outputs;
+import io.splashdam.streams.engine.time.PositionHeader;
+import io.splashdam.streams.engine.time.Stamp;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes each row of a repartition topic as a record of its own, for clients that the application intercepts (ADR 144).
+ * As for blocks, the task chooses the partition, and the producer does not.
+ */
+final class UnpackedTopic implements Outputs.TopicOutput {
+    private final Outputs.TopicOutput topic;
+    private final long writer;
+    private final @Nullable Stamp stamp;
+    private final ByteSink buffer = new ByteSink(0);
+
+    /** @param stamp is read for each row; null if rows have no positions */
+    UnpackedTopic(Outputs.TopicOutput topic, long writer, @Nullable Stamp stamp) {
+        this.topic = topic;
+        this.writer = writer;
+        this.stamp = stamp;
+    }
+
+    @Override
+    public int partitionCount() {
+        return topic.partitionCount();
+    }
+
+    @Override
+    public boolean mayRefuseLater() {
+        return topic.mayRefuseLater();
+    }
+
+    @Override
+    public @Nullable RuntimeException refusal(Row serialized) {
+        return topic.refusal(stamped(serialized));
+    }
+
+    @Override
+    public void append(int partition, Row serialized) {
+        topic.append(partition, stamped(serialized));
+    }
+
+    @Override
+    public void append(int partition, Row serialized, RefusalHandler handler) {
+        topic.append(partition, stamped(serialized), handler);
+    }
+
+    private Row stamped(Row row) {
+        return stamp == null ? row : row.withHeaders(PositionHeader.add(row.headers(), writer, stamp, buffer));
+    }
+}
