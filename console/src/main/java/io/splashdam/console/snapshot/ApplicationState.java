@@ -96,9 +96,9 @@ public record ApplicationState(
         return inputs.stream().mapToLong(Input::lagMs).max().orElse(0);
     }
 
-    /** Returns the lag in a topic, or 0 for another step. */
+    /** Returns the greatest lag in the topics of a step, or 0 if it has none. */
     public long lagMs(Step step) {
-        return lagMsByTopic.getOrDefault(step.topic(), 0L);
+        return step.topics().mapToLong(topic -> lagMsByTopic.getOrDefault(topic, 0L)).reduce(0, Math::max);
     }
 
     /** Returns the step that is stuck, that takes most of the time while records are waiting, or for whose calls they wait. */

@@ -73,7 +73,7 @@ final class Applications {
         List<Instance> instances = reporters.stream()
                 .filter(each -> !each.report().countsOneThread())
                 .toList();
-        Set<String> topics = steps.all().stream().map(Step::topic).collect(Collectors.toSet());
+        Set<String> topics = steps.all().stream().flatMap(Step::topics).collect(Collectors.toSet());
         List<Input> inputs = new ArrayList<>();
         double growth = 0;
         for (Instance instance : instances) {

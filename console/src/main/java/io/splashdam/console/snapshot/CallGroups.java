@@ -40,11 +40,24 @@ final class CallGroups {
             for (Node parent : parents(child)) {
                 if (servesSink(parent, child)) {
                     merge(parent, child);
-                } else if (servesParent(child) || isSameCall(parent, child)) {
+                } else if (servesParent(child) || isSameJoin(parent, child)) {
                     merge(child, parent);
                 }
             }
         }
+        topology.stream()
+                .filter(node -> node.call() > 0 && !leaders.containsKey(node.name()))
+                .collect(Collectors.groupingBy(Node::call))
+                .values()
+                .forEach(this::mergeCall);
+    }
+
+    /** If a call has no operator, its inner topics belong to the node whose records they carry. */
+    private void mergeCall(List<Node> nodes) {
+        Stream.concat(nodes.stream(), nodes.stream().flatMap(node -> parents(node).stream()))
+                .filter(node -> !node.hasInnerTopic())
+                .findFirst()
+                .ifPresent(leader -> nodes.forEach(node -> merge(node, leader)));
     }
 
     List<Node> parents(Node node) {
@@ -62,7 +75,7 @@ final class CallGroups {
 
     private void merge(Node node, Node into) {
         Node former = leader(node);
-        if (former.kind() == Kind.PROCESSOR
+        if ((former.kind() == Kind.PROCESSOR || former.hasInnerTopic())
                 && !former.name().equals(leader(into).name())) {
             leaders.put(former.name(), leader(into));
         }
@@ -73,27 +86,17 @@ final class CallGroups {
         boolean isFilterOfSink = methodOf(parent).equals("filter")
                 && !child.method().isEmpty()
                 && parent.method().equals(child.method());
-        return child.kind() == Kind.SINK && (isFilterOfSink || parent.name().endsWith("-repartition-filter"));
+        return child.kind() == Kind.SINK && !child.hasInnerTopic() && (isFilterOfSink || parent.name().endsWith("-repartition-filter"));
     }
 
     /** These nodes have no function of the application. */
     private static boolean servesParent(Node node) {
-        return node.method().equals("stream") || methodOf(node).equals("toStream");
+        return node.kind() == Kind.PROCESSOR && (node.method().equals("stream") || methodOf(node).equals("toStream"));
     }
 
-    private static boolean isSameCall(Node parent, Node child) {
-        if (parent.kind() != Kind.PROCESSOR || servesParent(parent)) {
-            return false;
-        }
-        if (parent.line().isEmpty()) {
-            return isJoinSide(parent)
-                    || (isJoinSide(child)
-                            && parent.name().toLowerCase(Locale.ROOT).contains("-windowed"));
-        }
-        // A loop or a long line has several calls with the same method and line. Their nodes are of the same kind.
-        boolean areParts = parent.method().toLowerCase(Locale.ROOT).contains("join")
-                || !methodOf(parent).equals(methodOf(child));
-        return areParts && parent.line().equals(child.line()) && parent.method().equals(child.method());
+    private static boolean isSameJoin(Node parent, Node child) {
+        boolean isWindow = parent.name().toLowerCase(Locale.ROOT).contains("-windowed");
+        return parent.kind() == Kind.PROCESSOR && parent.call() == 0 && (isJoinSide(parent) || (isJoinSide(child) && isWindow));
     }
 
     static boolean isJoinSide(Node node) {

@@ -1,5 +1,6 @@
 package io.splashdam.console.snapshot;
 
+import java.util.stream.Stream;
 import io.splashdam.broker.console.InstanceReport;
 import io.splashdam.broker.console.InstanceReport.Node;
 import java.util.List;
@@ -44,7 +45,13 @@ public record Step(String id, String name, String method, String topic, List<Nod
     }
 
     private boolean has(InstanceReport.Kind kind) {
-        return nodes.stream().anyMatch(node -> node.kind() == kind);
+        return nodes.stream().anyMatch(node -> node.kind() == kind && !node.hasInnerTopic());
+    }
+
+    /** Returns the topics whose lag is that of this step: its own one, and those inside its call. */
+    public Stream<String> topics() {
+        Stream<String> inner = nodes.stream().filter(Node::hasInnerTopic).flatMap(node -> node.topics().stream());
+        return Stream.concat(Stream.of(topic), inner).distinct();
     }
 
     /** Returns the file and line of the call, or an empty text. */

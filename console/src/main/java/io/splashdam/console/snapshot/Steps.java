@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 public record Steps(List<Node> topology, List<Step> all, Set<Edge> edges) {
     private static final int MAX_EDGES = 10_000;
     private static final Pattern NUMBERED = Pattern.compile("\\d{10}");
+    private static final Pattern PART_OF_JOIN = Pattern.compile("-subscription-receive$");
     private static final Pattern SUBSCRIPTIONS =
             Pattern.compile("(?i)-subscription-(registration|response)(-\\d+)?-topic$");
 
@@ -65,7 +66,8 @@ public record Steps(List<Node> topology, List<Step> all, Set<Edge> edges) {
     private static void connectTables(List<Step> all, Set<Edge> edges) {
         Map<String, Step> writers = new HashMap<>();
         all.stream()
-                .filter(step -> !step.isJoin())
+                .filter(step -> !step.isJoin() || step.entries().size() > 1)
+                .sorted(Comparator.comparing(Step::isJoin))
                 .forEach(step -> step.stores().forEach(store -> writers.putIfAbsent(store, step)));
         all.stream()
                 .filter(step -> step.isJoin() && step.entries().size() == 1)
@@ -78,14 +80,17 @@ public record Steps(List<Node> topology, List<Step> all, Set<Edge> edges) {
     private static Step operator(String id, List<Node> nodes) {
         Set<String> names = nodes.stream().map(Node::name).collect(Collectors.toSet());
         List<Node> entries = nodes.stream()
-                .filter(node -> Collections.disjoint(node.parents(), names))
+                .filter(node -> !node.hasInnerTopic() && Collections.disjoint(node.parents(), names))
                 .toList();
         Node first = (entries.isEmpty() ? nodes : entries).get(0);
         String guessed = nodes.stream().anyMatch(CallGroups::isJoinSide) ? "join" : CallGroups.methodOf(first);
         String method = first.method().isEmpty() ? guessed : first.method();
         Stream<String> ownStores = Step.isJoin(method) ? Stream.empty() : first.stores().stream();
         String name = Stream.concat(
-                        nodes.stream().map(Node::name).sorted(Comparator.comparingInt(String::length)), ownStores)
+                        nodes.stream()
+                                .filter(node -> node.topics().isEmpty())
+                                .map(node -> PART_OF_JOIN.matcher(node.name()).replaceFirst(""))
+                                .sorted(Comparator.comparingInt(String::length)), ownStores)
                 .filter(each -> !NUMBERED.matcher(each).find())
                 .findFirst()
                 .orElse(method);
@@ -96,10 +101,10 @@ public record Steps(List<Node> topology, List<Step> all, Set<Edge> edges) {
     private static Step topic(String application, String id, List<Node> nodes) {
         String topic = id.substring(id.indexOf(':') + 1);
         List<Node> sources =
-                nodes.stream().filter(node -> node.kind() == Kind.SOURCE).toList();
+                nodes.stream().filter(node -> node.kind() == Kind.SOURCE && !node.hasInnerTopic()).toList();
         List<String> entries = (sources.isEmpty() ? nodes : sources)
                 .stream()
-                        .filter(node -> node.topics().size() == 1)
+                        .filter(node -> node.topics().size() == 1 && !node.hasInnerTopic())
                         .map(Node::name)
                         .toList();
         if (!topic.endsWith(TopicState.REPARTITION)

@@ -1,5 +1,6 @@
 package io.splashdam.console.streams;
 
+import java.util.HashMap;
 import io.splashdam.broker.console.InstanceReport;
 import io.splashdam.broker.console.InstanceReport.Input;
 import io.splashdam.broker.console.InstanceReport.Operator;
@@ -123,13 +124,16 @@ record StepDetails(
 
     /** Goes upstream to the nearest topics with a lag of their own. A repartitioning in memory has none. */
     private static List<Input> inputs(ApplicationState application, Step step) {
+        Map<String, String> stepOfTopic = new HashMap<>();
+        application.steps().all().forEach(each -> each.topics().forEach(topic -> stepOfTopic.put(topic, each.id())));
         Map<String, List<Input>> byStep =
-                application.inputs().stream().collect(Collectors.groupingBy(input -> Step.idOfTopic(input.topic())));
+                application.inputs().stream().collect(Collectors.groupingBy(input -> stepOfTopic.getOrDefault(input.topic(), "")));
         List<Input> found = new ArrayList<>();
         Set<String> seen = new HashSet<>(Set.of(step.id()));
         for (Deque<String> open = new ArrayDeque<>(seen); !open.isEmpty(); ) {
             String id = open.pop();
-            if (!found.addAll(byStep.getOrDefault(id, List.of())) && !step.isOutput()) {
+            boolean hasLag = found.addAll(byStep.getOrDefault(id, List.of()));
+            if (!(hasLag && id.startsWith(Step.idOfTopic(""))) && !step.isOutput()) {
                 application.steps().edges().stream()
                         .filter(edge -> edge.to().equals(id) && seen.add(edge.from()))
                         .forEach(edge -> open.add(edge.from()));

@@ -137,7 +137,7 @@ final class TopologyMap {
                 first.isOperator() ? first.subTopology() : -1,
                 value(Metric.STEP_RATE, first, application.load(first).rate()),
                 Math.min(1, busy),
-                first.isOperator() ? 0 : value(Metric.STEP_LAG_MS, first, (double) application.lagMs(first)),
+                isPart ? 0 : value(Metric.STEP_LAG_MS, first, (double) application.lagMs(first)),
                 stores.stream()
                         .mapToLong(store -> storeBytes.getOrDefault(store, 0L))
                         .sum(),

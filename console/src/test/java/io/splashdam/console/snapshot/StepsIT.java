@@ -1,5 +1,7 @@
 package io.splashdam.console.snapshot;
 
+import io.splashdam.streams.kstream.TableJoined;
+import io.splashdam.streams.kstream.KTable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -55,6 +57,47 @@ class StepsIT {
                         "groupBy > by key",
                         "by key > reduce",
                         "reduce > left");
+    }
+
+    @Test
+    void foreignKeyJoinsOfOneLineAreOneStepEach() {
+        KTable<String, String> right = builder.table("right");
+        KTable<String, String> rows = left.toTable();
+        for (String name : List.of("with-airport", "with-airline")) {
+            rows = rows.join(right, value -> value, String::concat, TableJoined.as(name));
+        }
+        rows.toStream().to("out");
+
+        assertThat(edges())
+                .containsExactlyInAnyOrder(
+                        "left > toTable",
+                        "right > table",
+                        "toTable > with-airport",
+                        "table > with-airport",
+                        "with-airport > with-airline",
+                        "table > with-airline",
+                        "with-airline > out");
+    }
+
+    @Test
+    void cogroupAndJoinOfTablesAreOneStepEach() {
+        KStream<String, String> right = builder.stream("right");
+        left.groupByKey()
+                .<String>cogroup((key, value, all) -> value)
+                .cogroup(right.groupByKey(), (key, value, all) -> value)
+                .aggregate(() -> "")
+                .join(right.toTable(), String::concat)
+                .toStream()
+                .to("out");
+
+        assertThat(edges())
+                .containsExactlyInAnyOrder(
+                        "left > aggregate",
+                        "right > aggregate",
+                        "right > toTable",
+                        "aggregate > join",
+                        "toTable > join",
+                        "join > out");
     }
 
     private List<String> edges() {

@@ -56,6 +56,7 @@ public record InstanceReport(
      *     if it happens in memory
      * @param method the method of the DSL that has added the node, such as {@code mapValues}
      * @param line the file and line of that call, such as {@code Pages.java:31}
+     * @param call the number of that call; 0 if it is unknown, or if the node belongs to a topic that is shown by itself
      * @param conversion says why its store or repartitioning holds bytes instead of objects, or is empty
      */
     public record Node(
@@ -67,7 +68,13 @@ public record InstanceReport(
             List<String> stores,
             String method,
             String line,
-            String conversion) {}
+            int call,
+            String conversion) {
+        /** Returns true for a source or sink whose topic is only a detail of a call, as in a foreign-key join. */
+        public boolean hasInnerTopic() {
+            return call > 0 && topics.size() == 1;
+        }
+    }
 
     /**
      * Holds the counters of a node.

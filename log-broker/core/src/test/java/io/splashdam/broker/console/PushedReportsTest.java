@@ -35,6 +35,7 @@ class PushedReportsTest {
                             List.of("store"),
                             "to",
                             "App.java:1",
+                            1,
                             "conversion")),
                     Map.of(
                             "out",
@@ -81,6 +82,6 @@ class PushedReportsTest {
 
     @Test
     void anotherEncodingRequiresAnotherTag() {
-        assertThat(PushedReports.TAG + " " + REPORTS.encode().hashCode()).isEqualTo("reports7 -1462008720");
+        assertThat(PushedReports.TAG + " " + REPORTS.encode().hashCode()).isEqualTo("reports8 -846607080");
     }
 }

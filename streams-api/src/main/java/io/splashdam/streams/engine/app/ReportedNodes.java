@@ -39,7 +39,13 @@ record ReportedNodes(ProcessorTopology topology, List<Node> nodes) {
                 node instanceof ProcessorNode processor ? processor.stores() : List.of(),
                 call.method(),
                 call.place(),
+                topics(node).stream().allMatch(topic -> isInner(topology, topic)) ? call.number() : 0,
                 conversion);
+    }
+
+    /** Returns true for the topics of the planner and of foreign-key joins. */
+    private static boolean isInner(ProcessorTopology topology, String topic) {
+        return topology.isInserted(topic) || (topology.isRepartition(topic) && !topic.endsWith("-repartition"));
     }
 
     private static List<String> topics(TopologyNode node) {

@@ -45,6 +45,7 @@ final class DescribedNodes {
                     node.stores(),
                     "",
                     "",
+                    0,
                     ""));
         }
     }
