@@ -304,12 +304,12 @@ class SchemaTopologiesIT {
         assertThat(TopicReader.latest(splashdam, "totals", TEXT, TEXT)).isEqualTo(Map.of("row", "new"));
     }
 
-    private static StreamsBuilder counts(boolean repartitions) {
+    private static StreamsBuilder counts() {
         StreamsBuilder builder = new StreamsBuilder();
         Serde<V2.Total> keys = SchemaSerdes.avro(V2.Total.class);
         KStream<V2.Total, String> input = builder.stream("names", Consumed.with(keys, TEXT));
         input.to("orders", Produced.with(keys, TEXT));
-        (repartitions ? input.repartition(Repartitioned.with(keys, TEXT)) : input)
+        input
                 .groupByKey()
                 .count()
                 .toStream()
@@ -318,7 +318,7 @@ class SchemaTopologiesIT {
     }
 
     @Test
-    void keysOfAnotherSchemaReachAStoreOnlyThroughARepartitioning() throws Exception {
+    void keysOfAnotherSchemaReachTheSameEntries() throws Exception {
         Serde<V2.Total> keys = SchemaSerdes.avro(V2.Total.class);
         try (var earlier = TopicWriter.of(splashdam, "names", SchemaSerdes.avro(V1.Total.class), TEXT);
                 var later = TopicWriter.of(splashdam, "names", keys, TEXT)) {
@@ -328,12 +328,7 @@ class SchemaTopologiesIT {
             }
         }
 
-        try (KafkaStreams app = app(counts(false), Map.of())) {
-            app.start();
-            assertThat(app.await(KafkaStreams.State.ERROR, LIMIT)).isTrue();
-            assertThat(app.failure()).hasMessageContainingAll("names", "repartition()");
-        }
-        run(counts(true), Map.of("application.id", "repartitions"));
+        run(counts(), Map.of());
 
         assertThat(TopicReader.latest(splashdam, "totals", keys, Serdes.Long()).values())
                 .hasSize(20)
@@ -422,7 +417,7 @@ class SchemaTopologiesIT {
     @Test
     void aTableWithSchemasInItsKeysDoesNotReuseItsInput() {
         StreamsBuilder builder = new StreamsBuilder();
-        builder.table("names", Materialized.as("rows", SchemaSerdes.avro(V1.Total.class), TEXT));
+        builder.table("names", Consumed.with(SchemaSerdes.avro(V1.Total.class), TEXT).withProducerPartitioning(), Materialized.as("rows"));
         var settings = new Properties();
         settings.putAll(
                 Map.of("application.id", "shop", "state.dir", state.toString(), "topology.optimization", "all"));

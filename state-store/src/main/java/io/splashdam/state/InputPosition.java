@@ -7,6 +7,14 @@ public interface InputPosition {
     /** Returns the partition of the store. */
     int partition();
 
+    /** Returns true if the store gets the records with its keys from all partitions of a topic. */
+    default boolean readsAllPartitions(String topic) {
+        return false;
+    }
+
+    /** Asks the log how far these topics have been processed. May be called by any thread. */
+    default void refresh() {}
+
     /**
      * Returns the offsets of the last records by topic and partition. The store may also reflect later records. A
      * partition is missing if nothing is known about it.

@@ -71,8 +71,8 @@ public record StoreSpec(
         this(name, layout, isLogged, shape, changelogConfig, type, null, name);
     }
 
-    /** Returns a copy that is restored from an input topic. */
-    public StoreSpec withSourceTopic(String topic) {
+    /** Returns a copy that is restored from an input topic, or from its own changelog if that is null. */
+    public StoreSpec withSourceTopic(@Nullable String topic) {
         return new StoreSpec(name, layout, true, shape, Map.of(), type, topic, storedName);
     }
 

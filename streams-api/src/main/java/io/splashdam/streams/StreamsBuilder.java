@@ -16,6 +16,7 @@ import io.splashdam.streams.engine.operator.table.TableRequirements;
 import io.splashdam.streams.engine.operator.table.TableSource;
 import io.splashdam.streams.engine.processor.ProcessorOperator;
 import io.splashdam.streams.engine.stores.AddedStore;
+import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.Profile;
@@ -184,7 +185,7 @@ public class StreamsBuilder {
                 keys,
                 values,
                 OffsetReset.of(consumed.resetPolicy()),
-                UserChoices.times(consumed.timestampExtractor())));
+                UserChoices.times(consumed.timestampExtractor())).withRoute(KeyRoute.Direct.of(consumed)));
         // The input has neither the deletions of expired rows, nor the extracted times and the clock of a history.
         StoreShape shape = materialized.unwrap(StoreShape.class);
         boolean hasClock = shape.kind() == StoreShape.Kind.VERSIONED && !Profile.isKafkaStreams();

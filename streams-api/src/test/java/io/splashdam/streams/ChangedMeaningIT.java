@@ -57,8 +57,16 @@ class ChangedMeaningIT {
     }
 
     private static Consumer<StreamsBuilder> counts(boolean hasMap) {
+        return counts(hasMap, Consumed.with(null, null));
+    }
+
+    private static Consumed<String, String> ofProducers() {
+        return Consumed.<String, String>with(null, null).withProducerPartitioning();
+    }
+
+    private static Consumer<StreamsBuilder> counts(boolean hasMap, Consumed<String, String> consumed) {
         return builder -> {
-            KStream<String, String> in = builder.stream("wide");
+            KStream<String, String> in = builder.stream("wide", consumed);
             (hasMap ? in.map(KeyValue::pair) : in)
                     .groupByKey()
                     .count(Materialized.as("counts"))
@@ -73,10 +81,22 @@ class ChangedMeaningIT {
     void repartitioningMustNotMoveTheKeysOfAnotherProducer(Mode mode, boolean isAdded) throws Exception {
         rig.client.createTopic("wide", 4, Map.of());
         IntStream.range(0, 100).forEach(key -> writeByCrc(rig, "wide", 4, "k" + key, "v", 1));
-        run(mode, counts(!isAdded));
+        run(mode, counts(!isAdded, ofProducers()));
 
-        assertThatThrownBy(() -> run(mode, counts(isAdded)))
+        assertThatThrownBy(() -> run(mode, counts(isAdded, ofProducers())))
                 .hasMessageContainingAll("counts", "producers of wide", "mapValues");
+    }
+
+    @Test
+    void repartitioningMayComeAndGoBeforeAStoreWithItsOwnPartitioning() throws Exception {
+        rig.client.createTopic("wide", 4, Map.of());
+
+        for (boolean hasMap : List.of(false, true, false)) {
+            IntStream.range(0, 100).forEach(key -> writeByCrc(rig, "wide", 4, "k" + key, "v", 1));
+            run(Mode.EMBEDDED, counts(hasMap));
+        }
+
+        assertThat(rig.lines.values("out")).filteredOn("3"::equals).hasSize(100);
     }
 
     @ParameterizedTest
@@ -90,7 +110,7 @@ class ChangedMeaningIT {
         Function<Set<String>, Consumer<StreamsBuilder>> withMaps = mapped -> builder -> {
             for (String topic : List.of("hashed", "other")) {
                 KStream<String, String> in =
-                        isPattern ? builder.stream(Pattern.compile(topic + "[0-9]*")) : builder.stream(topic);
+                        isPattern ? builder.stream(Pattern.compile(topic + "[0-9]*"), ofProducers()) : builder.stream(topic, ofProducers());
                 (mapped.contains(topic) ? in.map(KeyValue::pair) : in)
                         .groupByKey()
                         .count(Materialized.as(topic));

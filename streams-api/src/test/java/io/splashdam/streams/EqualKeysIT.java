@@ -2,7 +2,6 @@ package io.splashdam.streams;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.kstream.Consumed;
@@ -25,10 +24,15 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.Serializer;
@@ -135,21 +139,22 @@ class EqualKeysIT {
     }
 
     @Test
-    void keysThatWerePlacedByOtherBytesAreNotJoinedWithARepartitioning() throws Exception {
+    void keysThatWerePlacedByOtherBytesAreJoinedWithARepartitioning() throws Exception {
         KafkaStreams app = rig.start(
                 Mode.EMBEDDED,
                 builder -> write(builder.stream("orders", byShop)
                         .selectKey((shop, order) -> shop)
                         .join(builder.table("plans", byShop), String::concat, Joined.with(shops, TEXT, TEXT))));
 
-        assertThat(Rig.failureOf(app)).hasStackTraceContaining("Put repartition()");
+        Rig.catchUp(app);
+        assertThat(rig.lines.values("out")).hasSize(SHOPS);
         assertThat(serializedTopics)
                 .as("subjects that a check may have registered")
                 .doesNotContain("plans", "orders");
     }
 
     @Test
-    void repartitioningWithAnotherSerdeIsNotJoined() throws Exception {
+    void repartitioningWithAnotherSerdeIsJoined() throws Exception {
         rig.client.createTopic("compact", 3, Map.of());
         for (int i = 0; i < SHOPS; i++) {
             rig.lines.writeByKey("compact", "{\"town\":\"Ulm\",\"number\":" + i + "}", "plan", 500);
@@ -157,7 +162,8 @@ class EqualKeysIT {
 
         KafkaStreams app = rig.start(Mode.EMBEDDED, builder -> joinWithKeysLikePython(builder, "compact"));
 
-        assertThat(Rig.failureOf(app)).hasStackTraceContaining("of topic compact");
+        Rig.catchUp(app);
+        assertThat(rig.lines.values("out")).hasSize(SHOPS);
     }
 
     @Test
@@ -184,22 +190,31 @@ class EqualKeysIT {
         assertThat(rig.lines.values("out")).hasSize(SHOPS);
     }
 
-    /** A second call would lack the headers, which a deserializer may need. */
     @Test
-    void checksDoNotDeserializeKeysAgain() throws Exception {
-        var calls = new AtomicInteger();
-        Serde<Shop> counting = Serdes.serdeFrom(shops.serializer(), (topic, bytes) -> {
-            calls.addAndGet(topic.equals("orders") ? 1 : 0);
-            return shops.deserializer().deserialize(topic, bytes);
+    void deserializerOfKeysMayConsumeAHeader() throws Exception {
+        Serde<Shop> consuming = Serdes.serdeFrom(shops.serializer(), new Deserializer<Shop>() {
+            @Override
+            public Shop deserialize(String topic, byte[] bytes) {
+                return shops.deserializer().deserialize(topic, bytes);
+            }
+
+            @Override
+            public Shop deserialize(String topic, Headers headers, byte[] bytes) {
+                Objects.requireNonNull(headers.lastHeader("type"));
+                headers.remove("type");
+                return deserialize(topic, bytes);
+            }
         });
+        rig.client.createTopic("typed", 3, Map.of());
+        try (var producer = new KafkaProducer<>(Map.<String, Object>of("bootstrap.servers", rig.bootstrap()), TEXT.serializer(), TEXT.serializer())) {
+            for (int i = 0; i < 3; i++) {
+                var unused = producer.send(new ProducerRecord<>("typed", i, likePython(1), "v", List.of(new RecordHeader("type", new byte[1]))));
+            }
+        }
 
-        Rig.catchUp(rig.start(
-                Mode.EMBEDDED,
-                builder -> builder.stream("orders", Consumed.with(counting, TEXT))
-                        .groupByKey()
-                        .count()));
+        Rig.catchUp(rig.start(Mode.EMBEDDED, builder -> write(builder.stream("typed", Consumed.with(consuming, TEXT)).groupByKey().count().toStream())));
 
-        assertThat(calls).hasValue(SHOPS);
+        assertThat(rig.lines.values("out")).endsWith("3");
     }
 
     private Serde<Shop> likePython() {
@@ -212,10 +227,10 @@ class EqualKeysIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"stream and table", "tables", "streams"})
-    void topicsThatWerePlacedByDifferentBytesAreNotJoined(String inputs) throws Exception {
+    void topicsThatWerePlacedByDifferentBytesAreJoined(String inputs) throws Exception {
         rig.client.createTopic("compact", 3, Map.of());
         for (int i = 0; i < SHOPS; i++) {
-            rig.lines.writeByKey("compact", "{\"town\":\"Ulm\",\"number\":" + (SHOPS + i) + "}", "order", 2_000);
+            rig.lines.writeByKey("compact", "{\"town\":\"Ulm\",\"number\":" + i + "}", "order", 2_000);
         }
 
         KafkaStreams app = rig.start(
@@ -237,11 +252,12 @@ class EqualKeysIT {
                                 builder.stream("compact", byShop).join(builder.table("plans", byShop), String::concat);
                         }));
 
-        assertThat(Rig.failureOf(app)).hasStackTraceContaining("on other bytes than the application writes");
+        Rig.catchUp(app);
+        assertThat(rig.lines.values("out")).hasSize(SHOPS);
     }
 
     @Test
-    void repartitioningOfRewrittenKeysCannotBeRemoved() throws Exception {
+    void repartitioningOfRewrittenKeysCanBeRemoved() throws Exception {
         try (KafkaStreams app = rig.start(
                 Mode.EMBEDDED,
                 builder -> builder.stream("orders", byShop)
@@ -251,7 +267,15 @@ class EqualKeysIT {
             Rig.catchUp(app);
         }
 
-        assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, this::count)).hasMessageContaining("store counts");
+        for (int i = 0; i < SHOPS; i++) {
+            rig.lines.writeByKey("orders", likePython(i), "again", 2_000);
+        }
+        KafkaStreams app = rig.start(Mode.EMBEDDED, this::count);
+        Rig.catchUp(app);
+
+        for (int i = 0; i < SHOPS; i++) {
+            assertThat(app.<Shop, Long>store("counts").get(new Shop("Ulm", i))).isEqualTo(2);
+        }
     }
 
     @Test
@@ -269,12 +293,13 @@ class EqualKeysIT {
     }
 
     @Test
-    void keyInTwoFormsIsNotCounted() throws Exception {
+    void keyInTwoFormsHasOneCount() throws Exception {
         rig.lines.writeByKey("orders", "{\"town\": \"Ulm\", \"number\": 1}", "order", 2_000);
 
         KafkaStreams app = rig.start(Mode.EMBEDDED, this::count);
 
-        assertThat(Rig.failureOf(app)).hasStackTraceContaining("One key has two forms");
+        Rig.catchUp(app);
+        assertThat(app.<Shop, Long>store("counts").get(new Shop("Ulm", 1))).isEqualTo(2);
     }
 
     @Test
@@ -304,7 +329,7 @@ class EqualKeysIT {
     @Test
     void topicWithOtherBytesForItsKeysIsNoChangelog() throws Exception {
         var builder = new StreamsBuilder();
-        write(builder.stream("orders", byShop).join(builder.table("plans", byShop), String::concat));
+        write(builder.stream("orders", byShop).join(builder.table("plans", byShop.withProducerPartitioning()), String::concat));
         Properties settings = rig.settings("topology.optimization", "all");
 
         KafkaStreams app = rig.start(Mode.EMBEDDED, builder.build(settings), settings);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.embedded.TopicReader;
 import io.splashdam.streams.embedded.TopicWriter;
+import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.KGroupedTable;
 import io.splashdam.streams.kstream.KTable;
@@ -317,8 +318,8 @@ class FilledStoresIT {
 
     private void runIn(String directory, String optimization, String accepted) throws InterruptedException {
         run(
-                builder -> countValues(table(builder, "people"), "cities"),
-                "default.dsl.store",
+                builder -> countValues(builder.table("people", Consumed.<String, String>with(null, null).withProducerPartitioning(), Materialized.as("people")), "cities"),
+"default.dsl.store",
                 "rocksDB",
                 "state.dir",
                 temp.resolve(directory).toString(),

@@ -299,7 +299,7 @@ class GrowingTopicsIT {
         "true, local, in, the keys of store counts would be spread over 2 tasks instead of 1",
         "true, topic, app-counts-repartition, Repartition topic app-counts-repartition has 2 partitions"
     })
-    void anApplicationStopsIfKeysWouldLeaveTheirState(boolean isRekeyed, String exchange, String grown, String message)
+    void orderOfArrivalStopsIfKeysWouldLeaveTheirState(boolean isRekeyed, String exchange, String grown, String message)
             throws Exception {
         rig.lines.writeByKey("in", "k", "v");
         KafkaStreams app = rig.start(
@@ -308,6 +308,8 @@ class GrowingTopicsIT {
                     KStream<String, String> in = builder.stream("in");
                     (isRekeyed ? in.groupBy((key, value) -> value) : in.groupByKey()).count(Materialized.as("counts"));
                 },
+                "processing.order",
+                "arrival",
                 "metadata.max.age.ms",
                 50,
                 "exchange",

@@ -76,43 +76,44 @@ class JoinPlacementIT {
 
     @ParameterizedTest
     @CsvSource({"EMBEDDED, table", "MEMBER, table", "EMBEDDED, lookup", "EMBEDDED, streams", "EMBEDDED, foreignKey"})
-    void topicWithAnotherPartitionerIsRefused(Mode mode, String join) throws Exception {
+    void topicWithAnotherPartitionerIsJoined(Mode mode, String join) throws Exception {
         KafkaStreams app = rig.start(mode, builder -> {
             if (join.equals("table")) {
                 joinWithPlans(builder);
             } else if (join.equals("lookup")) {
-                builder.<String, String>stream("plans")
-                        .mapValues(plan -> plan.trim())
-                        .join(regroupedOrders(builder).toTable(), BOTH);
+                builder.stream("plans", Consumed.<String, String>with((record, previous) -> 80_000L))
+.mapValues(plan -> plan.trim())
+                        .join(regroupedOrders(builder).toTable(), (plan, order) -> order + " " + plan).to("out");
             } else if (join.equals("streams")) {
                 regroupedOrders(builder)
                         .join(
                                 builder.<String, String>stream("plans"),
                                 BOTH,
-                                JoinWindows.ofTimeDifferenceWithNoGrace(MINUTE));
+                                JoinWindows.ofTimeDifferenceWithNoGrace(MINUTE)).to("out");
             } else {
                 builder.<String, String>table("orders")
                         .leftJoin(builder.<String, String>table("plans"), (shop, order) -> shop, BOTH)
                         .toStream()
+                        .filter((shop, both) -> both != null)
                         .to("out");
             }
         });
 
-        assertThat(Rig.failureOf(app))
-                .hasStackTraceContaining("of topic plans")
-                .hasStackTraceContaining("Put repartition()");
+        Rig.catchUp(app);
+        assertAllJoined("order plan");
     }
 
     @ParameterizedTest
-    @CsvSource({"orders, plans", "plans, orders"})
-    void twoTopicsWithDifferentPartitionersAreRefused(String stream, String table) throws Exception {
+    @CsvSource({"orders, plans, order plan", "plans, orders, plan order"})
+    void twoTopicsWithDifferentPartitionersAreJoined(String stream, String table, String result) throws Exception {
         KafkaStreams app = rig.start(
                 Mode.EMBEDDED,
                 builder -> builder.<String, String>stream(stream)
-                        .leftJoin(builder.<String, String>table(table), BOTH)
+                        .leftJoin(builder.table(table, Consumed.<String, String>with((record, previous) -> 0L)), BOTH)
                         .to("out"));
 
-        assertThat(Rig.failureOf(app)).hasStackTraceContaining("the producer of plans uses CRC32");
+        Rig.catchUp(app);
+        assertAllJoined(result);
     }
 
     @ParameterizedTest
@@ -126,7 +127,8 @@ class JoinPlacementIT {
                     .to("out");
         });
 
-        assertThat(Rig.failureOf(app)).hasStackTraceContaining(isRepartitioned ? "of topic plans" : "plans uses CRC32");
+        Rig.catchUp(app);
+        assertAllJoined("order plan payment");
     }
 
     @ParameterizedTest
@@ -225,10 +227,10 @@ class JoinPlacementIT {
     }
 
     @Test
-    void exceptionHandlersDoNotSkipMisplacedRecords() throws Exception {
+    void declaredPartitioningThatContradictsARepartitioningStopsDespiteHandlers() throws Exception {
         KafkaStreams app = rig.start(
                 Mode.EMBEDDED,
-                JoinPlacementIT::joinWithPlans,
+                builder -> regroupedOrders(builder).leftJoin(builder.table("plans", Consumed.with(TEXT, TEXT).withProducerPartitioning()), BOTH),
                 "deserialization.exception.handler",
                 "continue",
                 "processing.exception.handler",
@@ -289,19 +291,15 @@ class JoinPlacementIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void windowsFromATopicNeedARepartitioning(boolean isRepartitioned) throws Exception {
+    void windowsFromATopicAreJoined(boolean isRepartitioned) throws Exception {
         KafkaStreams app = rig.start(Mode.EMBEDDED, builder -> {
             paid(builder).toStream().to("keyed", Produced.with(KEYS, TEXT));
             KStream<Windowed<String>, String> read = builder.stream("keyed", Consumed.with(KEYS, TEXT));
             write(lookUp(builder, KEYS, (isRepartitioned ? read.repartition() : read).toTable()));
         });
 
-        if (isRepartitioned) {
-            Rig.catchUp(app);
-            assertAllJoined("order payment");
-        } else {
-            assertThat(Rig.failureOf(app)).hasStackTraceContaining("Put repartition()");
-        }
+        Rig.catchUp(app);
+        assertAllJoined("order payment");
     }
 
     @ParameterizedTest

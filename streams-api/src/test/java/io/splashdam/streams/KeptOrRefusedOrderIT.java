@@ -8,7 +8,6 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.errors.LogAndContinueProcessingExceptionHandler;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.Branched;
 import io.splashdam.streams.kstream.Consumed;
@@ -102,12 +101,12 @@ class KeptOrRefusedOrderIT {
     }
 
     @Test
-    void mergedTopicsNeedTheSameNumberOfPartitionsBeforeAStore() throws Exception {
+    void mergedTopicsWithProducerPartitioningNeedTheSameNumberOfPartitionsBeforeAStore() throws Exception {
         rig.grow("rows", 2);
         expectRefusal(
                 builder -> builder.stream("in")
-                        .merge(builder.stream("rows"))
-                        .groupByKey()
+                        .merge(builder.stream("rows", Consumed.as("rows").withProducerPartitioning()))
+.groupByKey()
                         .count(),
                 "exchange",
                 "packed",
@@ -116,21 +115,18 @@ class KeptOrRefusedOrderIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void topicsOfAListOrPatternNeedTheSameNumberOfPartitionsBeforeAStore(boolean isPattern) throws Exception {
+    void topicsOfAListOrPatternMayHaveDifferentPartitions(boolean isPattern) throws Exception {
         rig.grow("rows", 2);
-        expectRefusal(
-                builder -> (isPattern
-                                ? builder.stream(Pattern.compile("in|rows"))
-                                : builder.stream(List.of("in", "rows")))
-                        .groupByKey()
-                        .count(),
-                "exchange",
-                "packed",
-                "topic in with 1 and topic rows with 2 partitions");
+        rig.lines.writeByKey("in", "d", "a", 1);
+        rig.lines.writeByKey("rows", "d", "b", 2);
+
+        catchUp(rig.start(Mode.EMBEDDED, builder -> concatenate(isPattern ? builder.stream(Pattern.compile("in|rows")) : builder.stream(List.of("in", "rows")))));
+
+        assertThat(rig.lines.values("out")).endsWith("ab");
     }
 
     @Test
-    void newTopicOfAPatternWithOtherPartitionsNeedsARepartitioning() throws Exception {
+    void newTopicOfAPatternWithOtherPartitionsReachesTheState() throws Exception {
         rig.create("day-0");
         rig.lines.writeByKey("day-0", "d", "a", 1);
         KafkaStreams app = rig.start(Mode.EMBEDDED, builder -> concatenate(builder.stream(Pattern.compile("day-.*"))));
@@ -140,13 +136,7 @@ class KeptOrRefusedOrderIT {
         rig.lines.write(new TopicPartition("day-1", 1), "d", "b", 2);
         rig.lines.writeByKey("day-0", "d", "c", 3);
 
-        assertThat(Rig.failureOf(app)).hasMessageContainingAll("day-0 with 1 and topic day-1 with 2", "repartition()");
-        catchUp(rig.start(
-                Mode.EMBEDDED,
-                builder -> concatenate(builder.<String, String>stream(Pattern.compile("day-.*"))
-                        .repartition()),
-                "application.id",
-                "repaired"));
+        catchUp(app);
         assertThat(rig.lines.values("out")).endsWith("abc").doesNotContain("b", "ac");
     }
 

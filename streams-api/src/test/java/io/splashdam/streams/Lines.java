@@ -59,7 +59,7 @@ final class Lines {
         builder.append(
                 timestampMs,
                 ByteBuffer.wrap(bytes),
-                ByteBuffer.wrap(value.getBytes(StandardCharsets.UTF_8)),
+                value == null ? null : ByteBuffer.wrap(value.getBytes(StandardCharsets.UTF_8)),
                 List.of());
         client.append(to.topic(), to.partition(), builder.build());
     }

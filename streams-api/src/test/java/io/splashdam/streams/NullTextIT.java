@@ -56,7 +56,7 @@ class NullTextIT {
 
     private static StreamsBuilder joins(Serde<Integer> serde) {
         StreamsBuilder builder = new StreamsBuilder();
-        var table = builder.table("table", Consumed.with(Serdes.String(), serde));
+        var table = builder.table("table", Consumed.with(Serdes.String(), serde).withProducerPartitioning());
         KStream<String, String> in = builder.stream("in");
         var left = in.toTable();
         in.join(table, (any, row) -> "stream " + row)

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Counts 100 keys in two tasks, adds partitions, and follows the advice of the refusal. */
+/** Counts 100 keys in two tasks, adds partitions, and continues with the state. */
 class NumberOfTasksIT {
     private static final String CHANGELOG = "app-counts-changelog";
 
@@ -60,7 +60,7 @@ class NumberOfTasksIT {
         "MEMBER, fail, true, true, false",
         "MEMBER, fail, true, true, true"
     })
-    void stateContinuesOnlyWithItsNumberOfTasks(
+    void stateContinuesWithItsNumberOfTasks(
             Mode how, String changes, boolean growsAll, boolean hasDefinitions, boolean isRekeyed) throws Exception {
         mode = how;
         UnaryOperator<KStream<String, String>> keys = in -> isRekeyed ? in.map(KeyValue::pair) : in;
@@ -68,15 +68,14 @@ class NumberOfTasksIT {
         if (!hasDefinitions) {
             rig.client.deleteTopic("app-store-definitions");
         }
-        Stream.of("in", CHANGELOG, "app-counts-repartition")
+        Stream.of("in", CHANGELOG)
                 .filter(topic -> growsAll ? rig.client.partitionCount(topic) > 0 : topic.equals("in"))
                 .forEach(topic -> rig.client.growTopic(topic, 4));
         writeEachKey();
 
-        Repartitioned<String, String> advice = advice(refusal(counting(keys), "state.changes", changes));
-        run(counting(in -> keys.apply(in).repartition(advice)));
+        run(counting(keys), "state.changes", changes);
         writeEachKey();
-        run(counting(in -> keys.apply(in).repartition(advice)));
+        run(counting(keys));
 
         assertThat(counts.values()).hasSize(100).containsOnly(3L);
     }
@@ -116,7 +115,7 @@ class NumberOfTasksIT {
     @Test
     void firstStartRecordsTheNumberOfEarlierState() throws Exception {
         run(counting(in -> in));
-        String recorded = rig.lines.values("app-store-definitions").get(0);
+        String recorded = rig.lines.values("app-store-definitions").stream().filter(text -> text.contains("tasks=2\n")).findFirst().orElseThrow();
         rig.lines.writeByKey("app-store-definitions", "counts", recorded.replace("tasks=2\n", ""));
 
         run(counting(in -> in));
@@ -126,15 +125,14 @@ class NumberOfTasksIT {
 
     /** With three partitions, keys also move between the two that the application reads. */
     @Test
-    void runningApplicationStopsBeforeAKeyReachesAnotherTask() throws Exception {
+    void runningApplicationKeepsEachKeyInItsTask() throws Exception {
         KafkaStreams app = rig.start(mode, counting(in -> in));
         Rig.catchUp(app);
         rig.client.growTopic(CHANGELOG, 3);
         rig.client.growTopic("in", 3);
         writeEachKey();
 
-        Repartitioned<String, String> advice = advice(Rig.failureOf(app).getMessage());
-        run(counting(in -> in.repartition(advice)));
+        Rig.catchUp(app);
 
         assertThat(counts.values()).hasSize(100).containsOnly(2L);
     }
@@ -160,7 +158,7 @@ class NumberOfTasksIT {
     }
 
     @Test
-    void tableKeepsItsRowsBehindARepartitioning() throws Exception {
+    void tableKeepsItsRows() throws Exception {
         Consumer<KTable<String, String>> countRows = table -> table.groupBy((key, value) -> KeyValue.pair(value, key))
                 .count(Materialized.as("counts"))
                 .toStream()
@@ -170,16 +168,14 @@ class NumberOfTasksIT {
         rig.client.growTopic("in", 4);
         IntStream.range(0, 70).forEach(key -> rig.lines.writeByKey("in", "k" + key, "w"));
 
-        Repartitioned<String, String> advice = advice(refusal(direct));
-        run(builder -> countRows.accept(
-                builder.<String, String>stream("in").repartition(advice).toTable(Materialized.as("rows"))));
+        run(direct);
 
         assertThat(counts).isEqualTo(Map.of("v", 30L, "w", 70L));
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void storeWithoutItsOwnChangelogIsRefusedToo(boolean isRestoredFromInput) throws Exception {
+    void storeWithoutItsOwnChangelogKeepsItsRows(boolean isRestoredFromInput) throws Exception {
         Properties settings = rig.settings("topology.optimization", "all", "default.dsl.store", "rocksDB");
         Materialized<String, String, KeyValueStore<Bytes, byte[]>> rows = Materialized.as("rows");
         StreamsBuilder builder = new StreamsBuilder();
@@ -194,9 +190,11 @@ class NumberOfTasksIT {
         }
         rig.client.growTopic("in", 4);
 
-        assertThatThrownBy(() -> rig.start(mode, topology, settings))
-                .hasMessageContainingAll("4 tasks instead of 2", "repartition()", "splashdam reset")
-                .hasMessageNotContainingAny("state.changes.accept", "To keep the state");
+        IntStream.range(0, 70).forEach(key -> rig.lines.writeByKey("in", "k" + key, "w"));
+        KafkaStreams app = rig.start(mode, topology, settings);
+        Rig.catchUp(app);
+
+        assertThat(IntStream.range(0, 100)).allMatch(key -> app.store("rows").get("k" + key).equals(key < 70 ? "w" : "v"));
     }
 
     private Consumer<StreamsBuilder> counting(UnaryOperator<KStream<String, String>> before) {

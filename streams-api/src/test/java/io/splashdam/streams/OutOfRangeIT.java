@@ -196,7 +196,7 @@ class OutOfRangeIT {
         settings.put("default.dsl.store", "rocksDB");
         settings.put("topology.optimization", "all");
         StreamsBuilder builder = new StreamsBuilder();
-        builder.table("in", Materialized.as("table"));
+        builder.table("in", Consumed.with(null, null).withProducerPartitioning(), Materialized.as("table"));
         KafkaStreams app = rig.start(Mode.EMBEDDED, builder.build(settings), settings);
         Rig.catchUp(app);
         return app;

@@ -100,7 +100,7 @@ class SourceTopicAsChangelogIT {
     private void run(LogConnection log, String stateDirectory, String optimization, String... accepted)
             throws InterruptedException {
         StreamsBuilder builder = new StreamsBuilder();
-        builder.table("people", Consumed.with(STRING, STRING), Materialized.as("cities"))
+        builder.table("people", Consumed.with(STRING, STRING).withProducerPartitioning(), Materialized.as("cities"))
                 .groupBy((name, city) -> KeyValue.pair(city, name), Grouped.with(STRING, STRING))
                 .count(Materialized.as("counts"))
                 .toStream()

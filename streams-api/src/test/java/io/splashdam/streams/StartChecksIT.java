@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What cannot work is refused when the topology is built or started, with the operator and the remedy. */
 class StartChecksIT {
     private static final Serde<String> STRING = Serdes.String();
+    private static final Consumed<String, String> OF_PRODUCERS = Consumed.with(STRING, STRING).withProducerPartitioning();
 
     @TempDir
     Path temp;
@@ -60,8 +61,8 @@ class StartChecksIT {
     }
 
     @Test
-    void topicsThatMeetNeedAsManyPartitions() {
-        KTable<String, String> right = builder.table("right", Consumed.with(STRING, STRING));
+    void topicsWithProducerPartitioningNeedAsManyPartitions() {
+        KTable<String, String> right = builder.table("right", OF_PRODUCERS);
         stream("left").join(right, (l, r) -> l + r).to("out", Produced.with(STRING, STRING));
         try (Splashdam splashdam = Splashdam.inMemory()) {
             topic(splashdam, "left", 2);
@@ -80,14 +81,14 @@ class StartChecksIT {
         JoinWindows windows = JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofSeconds(1));
         stream("left")
                 .mapValues(value -> value)
-                .join(stream("right"), (l, r) -> l + r, windows, StreamJoined.with(STRING, STRING, STRING));
+                .join(builder.stream("right", OF_PRODUCERS), (l, r) -> l + r, windows, StreamJoined.with(STRING, STRING, STRING));
         refused("joins topic left with 2 partitions and topic right with 3");
     }
 
     @Test
     void soDoTables() {
         builder.table("left", Consumed.with(STRING, STRING))
-                .leftJoin(builder.table("right", Consumed.with(STRING, STRING)), (l, r) -> l + r);
+                .leftJoin(builder.table("right", OF_PRODUCERS), (l, r) -> l + r);
         refused("KTABLE-MERGE");
     }
 
@@ -97,7 +98,7 @@ class StartChecksIT {
         stream("left")
                 .groupByKey()
                 .<String>cogroup((k, v, a) -> a + v)
-                .cogroup(stream("right").groupByKey(), (k, v, a) -> a + v)
+                .cogroup(builder.stream("right", OF_PRODUCERS).groupByKey(), (k, v, a) -> a + v)
                 .aggregate(() -> "", materialized);
         refused("COGROUPKSTREAM-MERGE");
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.Materialized;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -21,10 +22,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A serde of the application that gives one key several forms is refused (ADR 127). */
+/** A serde of the application that writes one form unites the forms of its producers (ADR 141). */
 class UnstableKeysIT {
     private Rig rig;
 
@@ -38,41 +38,6 @@ class UnstableKeysIT {
     @AfterEach
     void close() {
         rig.close();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"EMBEDDED, local", "MEMBER, packed"})
-    void equalKeysInTwoOrdersAreNotRepartitioned(Mode mode, String exchange) throws Exception {
-        write("eu web");
-
-        KafkaStreams app = rig.start(
-                mode, builder -> count(builder, sets(LinkedHashSet::new, LinkedHashSet::new)), "exchange", exchange);
-
-        assertThat(Rig.failureOf(app)).hasStackTraceContaining("must write equal keys alike");
-    }
-
-    /** With {@code Set.of}, the second form would come only from another JVM. */
-    @Test
-    void keyThatReadingChangesIsRefusedAtOnce() throws Exception {
-        KafkaStreams app = rig.start(Mode.EMBEDDED, builder -> count(builder, sets(LinkedHashSet::new, TreeSet::new)));
-
-        assertThat(Rig.failureOf(app)).hasStackTraceContaining("web eu before the repartitioning, and eu web after it");
-    }
-
-    @Test
-    void taskWarnsOnceAndContinuesInTheOrderOfArrival() throws Exception {
-        write("web eu");
-
-        try (var log = new LogCapture()) {
-            Rig.catchUp(rig.start(
-                    Mode.EMBEDDED,
-                    builder -> count(builder, sets(LinkedHashSet::new, TreeSet::new)),
-                    "processing.order",
-                    "arrival"));
-
-            assertThat(log.text()).containsOnlyOnce("One key has two forms");
-        }
-        assertThat(rig.lines.values("out")).endsWith("2");
     }
 
     @Test
@@ -100,17 +65,18 @@ class UnstableKeysIT {
     }
 
     @Test
-    void equalKeysInTwoOrdersAreFoundInAnInput() throws Exception {
+    void equalKeysInTwoOrdersOfAnInputHaveOneCount() throws Exception {
         write("eu web");
 
         KafkaStreams app = rig.start(
                 Mode.EMBEDDED,
                 builder -> builder.stream(
-                                "tags", Consumed.with(sets(LinkedHashSet::new, LinkedHashSet::new), Serdes.String()))
+                                "tags", Consumed.with(sets(TreeSet::new, LinkedHashSet::new), Serdes.String()))
                         .groupByKey()
-                        .count());
+                        .count(Materialized.as("counts")));
 
-        assertThat(Rig.failureOf(app)).hasStackTraceContaining("One key has two forms");
+        Rig.catchUp(app);
+        assertThat(app.<Set<String>, Long>store("counts").get(Set.of("eu", "web"))).isEqualTo(2);
     }
 
     @Test
@@ -124,10 +90,10 @@ class UnstableKeysIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void formsOfTwoTopicsMatterOnlyIfTheirKeysMeet(boolean isJoined) throws Exception {
+    void formsOfTwoTopicsMeetOnlyInAJoin(boolean isJoined) throws Exception {
         rig.client.createTopic("others", 3, Map.of());
         rig.lines.writeByKey("others", "eu web", "", 1_000);
-        var bySet = Consumed.with(sets(LinkedHashSet::new, LinkedHashSet::new), Serdes.String());
+        var bySet = Consumed.with(sets(TreeSet::new, LinkedHashSet::new), Serdes.String());
 
         KafkaStreams app = rig.start(Mode.EMBEDDED, builder -> {
             var tags = builder.stream("tags", bySet).groupByKey().count();
@@ -138,12 +104,8 @@ class UnstableKeysIT {
             both.map((key, count) -> KeyValue.pair("all", count.toString())).to("out");
         });
 
-        if (isJoined) {
-            assertThat(Rig.failureOf(app)).hasStackTraceContaining("One key has two forms");
-        } else {
-            Rig.catchUp(app);
-            assertThat(rig.lines.values("out")).containsExactly("1", "1");
-        }
+        Rig.catchUp(app);
+        assertThat(rig.lines.values("out")).isEqualTo(isJoined ? List.of("2") : List.of("1", "1"));
     }
 
     private void write(String tags) {

@@ -245,7 +245,7 @@ class ResetIT {
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
             Broker.of(splashdam).client().growTopic("raw", 5);
         }
-        assertThat(command("run FILE --exit-at-end").err()).contains("5 tasks instead of", "splashdam reset");
+        assertThat(run()).isEqualTo(ONCE);
 
         ok("reset FILE --execute");
 

@@ -222,7 +222,7 @@ class PipelineFileIT {
         TestPipelines.appendMinutes(temp, 0, 1);
 
         CommandRun misspelled = run("a>copy:rav:out b>copy:else:out");
-        CommandRun unequal = run("a>copy:raw:result z>join:raw:t topic.raw.partitions=2 topic.t.partitions=3");
+        CommandRun unequal = run("a>copy:raw:result z>join:raw:t topic.raw.partitions=2 topic.t.partitions=3 processing.order=arrival");
 
         assertThat(misspelled.err())
                 .contains("Topic else, which app.b reads", "(did you mean raw?)", "Topic result, which sink.out reads")

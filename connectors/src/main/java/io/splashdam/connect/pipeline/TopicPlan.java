@@ -151,9 +151,7 @@ final class TopicPlan {
         if (!differences.isEmpty()) {
             throw new StartFailure("Existing topics differ from their declarations: " + String.join("; ", differences)
                     + ". Declare the present values, or change the topics with `splashdam topics` and `configs`."
-                    + " `splashdam reset` creates the outputs of applications again with the declared partitions."
-                    + " If an input with records gets more partitions, its keys are in two places, also after a reset:"
-                    + " put repartition() before its joins, tables and aggregations");
+                    + " `splashdam reset` creates the outputs of applications again with the declared partitions");
         }
     }
 

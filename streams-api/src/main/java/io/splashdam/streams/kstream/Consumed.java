@@ -27,6 +27,7 @@ public class Consumed<K, V> {
     protected Topology.@Nullable AutoOffsetReset legacyResetPolicy;
 
     private @Nullable Watermarks watermarks;
+    private final boolean hasProducerPartitioning;
 
     private Consumed(
             @Nullable Serde<K> keySerde,
@@ -34,7 +35,9 @@ public class Consumed<K, V> {
             @Nullable TimestampExtractor timestampExtractor,
             @Nullable AutoOffsetReset resetPolicy,
             @Nullable String processorName,
-            @Nullable Watermarks watermarks) {
+            @Nullable Watermarks watermarks,
+            boolean hasProducerPartitioning) {
+        this.hasProducerPartitioning = hasProducerPartitioning;
         this.keySerde = keySerde;
         this.valueSerde = valueSerde;
         this.timestampExtractor = timestampExtractor;
@@ -52,12 +55,13 @@ public class Consumed<K, V> {
                 other.timestampExtractor,
                 other.resetPolicy,
                 other.processorName,
-                other.watermarks);
+                other.watermarks,
+                other.hasProducerPartitioning);
     }
 
     /** Specifies the serdes. */
     public static <K, V> Consumed<K, V> with(@Nullable Serde<K> keySerde, @Nullable Serde<V> valueSerde) {
-        return new Consumed<>(keySerde, valueSerde, null, null, null, null);
+        return new Consumed<>(keySerde, valueSerde, null, null, null, null, false);
     }
 
     /** Specifies the serdes, the timestamp extractor and the offset reset policy. */
@@ -66,7 +70,7 @@ public class Consumed<K, V> {
             @Nullable Serde<V> valueSerde,
             @Nullable TimestampExtractor extractor,
             @Nullable AutoOffsetReset policy) {
-        return new Consumed<>(keySerde, valueSerde, extractor, policy, null, null);
+        return new Consumed<>(keySerde, valueSerde, extractor, policy, null, null, false);
     }
 
     /**
@@ -80,17 +84,17 @@ public class Consumed<K, V> {
             @Nullable Serde<V> valueSerde,
             @Nullable TimestampExtractor extractor,
             Topology.@Nullable AutoOffsetReset policy) {
-        return new Consumed<>(keySerde, valueSerde, extractor, AutoOffsetReset.of(policy), null, null);
+        return new Consumed<>(keySerde, valueSerde, extractor, AutoOffsetReset.of(policy), null, null, false);
     }
 
     /** Specifies the timestamp extractor. */
     public static <K, V> Consumed<K, V> with(@Nullable TimestampExtractor extractor) {
-        return new Consumed<>(null, null, extractor, null, null, null);
+        return new Consumed<>(null, null, extractor, null, null, null, false);
     }
 
     /** Specifies where to start if no offset has been committed. */
     public static <K, V> Consumed<K, V> with(@Nullable AutoOffsetReset policy) {
-        return new Consumed<>(null, null, null, policy, null, null);
+        return new Consumed<>(null, null, null, policy, null, null, false);
     }
 
     /**
@@ -100,37 +104,37 @@ public class Consumed<K, V> {
      */
     @Deprecated
     public static <K, V> Consumed<K, V> with(Topology.@Nullable AutoOffsetReset policy) {
-        return new Consumed<>(null, null, null, AutoOffsetReset.of(policy), null, null);
+        return new Consumed<>(null, null, null, AutoOffsetReset.of(policy), null, null, false);
     }
 
     /** Specifies the name of the source. */
     public static <K, V> Consumed<K, V> as(@Nullable String name) {
-        return new Consumed<>(null, null, null, null, name, null);
+        return new Consumed<>(null, null, null, null, name, null, false);
     }
 
     /** Sets the name of the source. */
     public Consumed<K, V> withName(@Nullable String name) {
-        return new Consumed<>(keySerde, valueSerde, timestampExtractor, resetPolicy, name, watermarks);
+        return new Consumed<>(keySerde, valueSerde, timestampExtractor, resetPolicy, name, watermarks, hasProducerPartitioning);
     }
 
     /** Sets the serde of the keys. */
     public Consumed<K, V> withKeySerde(@Nullable Serde<K> keySerde) {
-        return new Consumed<>(keySerde, valueSerde, timestampExtractor, resetPolicy, processorName, watermarks);
+        return new Consumed<>(keySerde, valueSerde, timestampExtractor, resetPolicy, processorName, watermarks, hasProducerPartitioning);
     }
 
     /** Sets the serde of the values. */
     public Consumed<K, V> withValueSerde(@Nullable Serde<V> valueSerde) {
-        return new Consumed<>(keySerde, valueSerde, timestampExtractor, resetPolicy, processorName, watermarks);
+        return new Consumed<>(keySerde, valueSerde, timestampExtractor, resetPolicy, processorName, watermarks, hasProducerPartitioning);
     }
 
     /** Sets the timestamp extractor. Without one, records keep their own timestamps, which must not be negative. */
     public Consumed<K, V> withTimestampExtractor(@Nullable TimestampExtractor extractor) {
-        return new Consumed<>(keySerde, valueSerde, extractor, resetPolicy, processorName, watermarks);
+        return new Consumed<>(keySerde, valueSerde, extractor, resetPolicy, processorName, watermarks, hasProducerPartitioning);
     }
 
     /** Sets where to start if no offset has been committed. */
     public Consumed<K, V> withOffsetResetPolicy(@Nullable AutoOffsetReset policy) {
-        return new Consumed<>(keySerde, valueSerde, timestampExtractor, policy, processorName, watermarks);
+        return new Consumed<>(keySerde, valueSerde, timestampExtractor, policy, processorName, watermarks, hasProducerPartitioning);
     }
 
     /**
@@ -141,7 +145,7 @@ public class Consumed<K, V> {
     @Deprecated
     public Consumed<K, V> withOffsetResetPolicy(Topology.@Nullable AutoOffsetReset policy) {
         return new Consumed<>(
-                keySerde, valueSerde, timestampExtractor, AutoOffsetReset.of(policy), processorName, watermarks);
+                keySerde, valueSerde, timestampExtractor, AutoOffsetReset.of(policy), processorName, watermarks, hasProducerPartitioning);
     }
 
     /**
@@ -149,7 +153,22 @@ public class Consumed<K, V> {
      * forwards each update. Kafka Streams does not have this method.
      */
     public Consumed<K, V> withWatermarks(Watermarks chosen) {
-        return new Consumed<>(keySerde, valueSerde, timestampExtractor, resetPolicy, processorName, chosen);
+        return new Consumed<>(keySerde, valueSerde, timestampExtractor, resetPolicy, processorName, chosen, hasProducerPartitioning);
+    }
+
+    /**
+     * Processes each record in the task of its partition, instead of the task that Kafka's default partitioner gives
+     * for its key. Use it if the producers place related keys together, or send one key to all partitions. It also applies to
+     * the topics that are joined or merged with this one, which must all be partitioned alike. Kafka Streams always
+     * works this way, and does not have this method.
+     */
+    public Consumed<K, V> withProducerPartitioning() {
+        return new Consumed<>(keySerde, valueSerde, timestampExtractor, resetPolicy, processorName, watermarks, true);
+    }
+
+    /** Returns true after {@link #withProducerPartitioning}. */
+    public boolean hasProducerPartitioning() {
+        return hasProducerPartitioning;
     }
 
     /** Returns the serde of the keys, or null. */
@@ -189,11 +208,12 @@ public class Consumed<K, V> {
                 && Objects.equals(valueSerde, that.valueSerde)
                 && Objects.equals(timestampExtractor, that.timestampExtractor)
                 && Objects.equals(resetPolicy, that.resetPolicy)
-                && Objects.equals(watermarks, that.watermarks);
+                && Objects.equals(watermarks, that.watermarks)
+                && hasProducerPartitioning == that.hasProducerPartitioning;
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(keySerde, valueSerde, timestampExtractor, resetPolicy, watermarks);
+        return Objects.hash(keySerde, valueSerde, timestampExtractor, resetPolicy, watermarks, hasProducerPartitioning);
     }
 }

@@ -368,6 +368,11 @@ public final class AppThreads {
         return Objects.requireNonNull(topicWatch).knowsAllPartitions();
     }
 
+    /** See {@link TopicWatch#onMisplaced}. Thread-safe. */
+    void onMisplaced(String source) {
+        Objects.requireNonNull(topicWatch).onMisplaced(source);
+    }
+
     /** Looks for new partitions and topics now, and returns the topology that reads them. Thread-safe. */
     ProcessorTopology checkTopics() {
         TopicWatch watch = topicWatch;

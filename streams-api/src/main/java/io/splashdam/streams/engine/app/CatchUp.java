@@ -38,6 +38,18 @@ public record CatchUp(Lifecycle app) {
             return false;
         }
         ProcessorTopology resolved = app.started().checkTopics();
+        while (await(resolved, deadlineNs)) {
+            // Any instance may have inserted an exchange meanwhile.
+            ProcessorTopology later = resolved.storeNames().isEmpty() ? resolved : app.started().checkTopics();
+            if (later.repartitions().size() == resolved.repartitions().size()) {
+                return true;
+            }
+            resolved = later;
+        }
+        return false;
+    }
+
+    private boolean await(ProcessorTopology resolved, long deadlineNs) throws InterruptedException {
         EndOffsetCheck inputs = check(topicsOfTasks(resolved));
         if (!awaitCommitted(inputs, deadlineNs)
                 || (mayTakeReplays(resolved) && !(awaitReplays(deadlineNs) && awaitCommitted(inputs, deadlineNs)))) {

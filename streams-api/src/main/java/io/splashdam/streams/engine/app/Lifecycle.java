@@ -5,7 +5,6 @@ import io.splashdam.state.StateException;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.engine.changes.StateNames;
-import io.splashdam.streams.engine.changes.StatePlan;
 import io.splashdam.streams.engine.localstate.StateDirectory;
 import io.splashdam.streams.engine.log.HostBroker;
 import io.splashdam.streams.engine.log.LogAccessFailure;
@@ -16,6 +15,7 @@ import io.splashdam.streams.engine.runtime.ProcessingFailure;
 import io.splashdam.streams.engine.runtime.ShutdownRequest;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.stores.TableFormats;
+import io.splashdam.streams.engine.task.MisplacedKey;
 import io.splashdam.streams.engine.task.RequiredSerdes;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.errors.MissingSourceTopicException;
@@ -292,6 +292,11 @@ public final class Lifecycle {
         @Override
         public boolean knowsAllPartitions() {
             return started().knowsAllPartitions();
+        }
+
+        @Override
+        public void onMisplaced(MisplacedKey found) {
+            started().onMisplaced(found.source());
         }
 
         @Override

@@ -1,5 +1,10 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.changes.SampledKeys;
+import io.splashdam.streams.engine.changes.StoreDefinitions;
+import io.splashdam.streams.engine.plan.Layout;
+import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.Objects;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.settings.AppSettings;
@@ -10,6 +15,7 @@ import io.splashdam.streams.engine.changes.SeparateApplications;
 import java.util.LinkedHashMap;
 import java.util.List;
 import io.splashdam.streams.engine.plan.Planner;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import io.splashdam.streams.engine.changes.EarlierRuns;
@@ -30,10 +36,18 @@ final class Planning {
     private final InstanceContext context;
     private final AppSettings settings;
     private final LogClient logClient;
-    private volatile @Nullable EarlierRuns earlier;
+    private volatile @Nullable Known known;
 
-    /** The plan that the instance runs. Null before the start. */
-    private volatile @Nullable ExecutionPlan running;
+    /** Counts the changes of the layouts of the other applications in the pipeline. */
+    private final AtomicInteger changesOfOthers = new AtomicInteger();
+
+    /** The end of the topic with the layout when {@link #followOtherInstances} has read it. */
+    private volatile long followedOffset;
+
+    /** The layout that the next plan begins with. Null before the start. */
+    private volatile @Nullable Layout running;
+
+    private record Known(EarlierRuns runs, SampledKeys keys) {}
 
     /** Holds what a start would do. */
     record Start(ExecutionPlan plan, ChangeCheck changes, SeparateApplications separate) {}
@@ -60,7 +74,7 @@ final class Planning {
      */
     Start examine(Map<String, Integer> planned) {
         StartChecks.checkPatterns(declared, context, topics(logClient, planned));
-        EarlierRuns read = readEarlierRuns();
+        EarlierRuns read = readEarlierRuns().runs;
         SeparateApplications separate = new SeparateApplications(settings, logClient, read);
         ExecutionPlan plan = input(separate, planned).plan();
         StartChecks.checkOutputs(plan.topology(), settings, logClient, planned.keySet());
@@ -77,9 +91,36 @@ final class Planning {
 
     /** Makes later plans continue from this one, and chooses the exchanges of the other applications. */
     void adopt(ExecutionPlan plan) {
-        running = plan;
+        running = plan.layout();
+        Objects.requireNonNull(known).keys.adopt(plan);
+        if (plan.topology().subTopologies().stream().anyMatch(SubTopology::isSender)) {
+            context.others().forEach(other -> other.planning().changesOfOthers.incrementAndGet());
+        }
         context.chosenExchange().set(plan.exchange());
         context.others().forEach(other -> other.planning().chooseExchange());
+    }
+
+    int changesOfOthers() {
+        return changesOfOthers.get();
+    }
+
+    /** Makes the next plan route the records of a source by key. */
+    void onMisplaced(String source) {
+        Objects.requireNonNull(known).keys.onMisplaced(source);
+    }
+
+    /** Makes the next plan follow what other instances have recorded. Called by one thread at a time. */
+    void followOtherInstances() {
+        Layout present = Objects.requireNonNull(running);
+        String topic = StoreDefinitions.topic(settings.applicationId());
+        boolean mayChange = !present.entries().isEmpty() && !declared.storeNames().isEmpty();
+        long end = mayChange && logClient.topics().contains(topic) ? logClient.endOffset(new TopicPartition(topic, 0)) : 0;
+        if (end > followedOffset) {
+            Map<String, String> entries = new HashMap<>(present.entries());
+            entries.putAll(EarlierRuns.read(declared, settings, logClient).layout().entries());
+            running = new Layout(entries);
+            followedOffset = end;
+        }
     }
 
     /** Other applications need the exchange to understand the commits of this one, also before it starts. */
@@ -112,28 +153,37 @@ final class Planning {
 
     /** @param openLog the client of the application that is being planned; that of this one may be closed */
     private Draft layOut(LogClient openLog, Map<String, Integer> planned) {
-        EarlierRuns read = Objects.requireNonNullElseGet(earlier, this::readEarlierRuns);
-        ExecutionPlan last = running;
+        Known found = Objects.requireNonNullElseGet(known, this::readEarlierRuns);
+        EarlierRuns read = found.runs;
         ExchangeMode chosen = context.chosenExchange().get();
         Map<String, Integer> counts = new HashMap<>(planned);
         Catalog catalog = new Catalog(
                 topic -> counts.computeIfAbsent(topic, openLog::partitionCount),
                 read.stores(declared),
-                last == null ? read.layout() : last.layout(),
-                read.exchange(declared));
+                Objects.requireNonNullElseGet(running, read::layout),
+                read.exchange(declared),
+                found.keys);
         return Planner.layOut(
                 FoundSources.soFar(declared, settings, topics(openLog, planned)),
-                settings.semantics(logClient, chosen),
+                settings.semantics(logClient, chosen, declared),
                 catalog);
     }
 
-    private EarlierRuns readEarlierRuns() {
+    private Known readEarlierRuns() {
         logClient.retain();
         try (logClient) {
             EarlierRuns read = EarlierRuns.read(declared, settings, logClient);
-            earlier = read;
-            return read;
+            Known found = new Known(read, new SampledKeys(declared, read, settings.serdes(), logClient, this::hasPartitioner));
+            known = found;
+            return found;
         }
+    }
+
+    private boolean hasPartitioner(String topic) {
+        return context.others().stream()
+                .flatMap(other -> other.planning().declared.subTopologies().stream())
+                .flatMap(part -> part.sinks().stream())
+                .anyMatch(sink -> sink.topic().equals(topic) && sink.hasOwnPartitioner());
     }
 
     private static Supplier<Set<String>> topics(LogClient openLog, Map<String, Integer> planned) {

@@ -7,6 +7,8 @@ import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.GroupLayout;
+import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.restore.StateUpdater;
 import io.splashdam.streams.engine.runtime.StandaloneTasks;
 import io.splashdam.streams.engine.runtime.StreamThread;
@@ -28,6 +30,7 @@ final class StandaloneThreads {
     private final AppStores openStores;
     private final @Nullable Election election;
     private final List<ThreadShare> shares;
+    private final TaskPlan firstPlan;
 
     /** @param election decides which node of a cluster is active, or is null if there is only one instance */
     StandaloneThreads(TopicWatch watch, InstanceContext context, AppStores openStores, @Nullable Election election) {
@@ -40,6 +43,7 @@ final class StandaloneThreads {
         TopicWatch.Plan plan = watch.plan();
         boolean hasLocalExchange = context.exchange() == ExchangeMode.LOCAL
                 && !plan.topology().repartitions().isEmpty();
+        firstPlan = plan.tasks();
         shares = ThreadShare.distribute(plan.tasks(), config.threads(), !hasLocalExchange && !logClient.hasGroups());
     }
 
@@ -52,11 +56,15 @@ final class StandaloneThreads {
 
     private ThreadTasks threadTasks(int number, ThreadShare share) {
         TopicWatch.Plan plan = watch.plan();
+        if (share.of() > 1 && context.exchange() == ExchangeMode.LOCAL && !plan.topology().repartitions().isEmpty()) {
+            throw new StartFailure("An input has to be repartitioned, but with exchange=local the threads cannot pass records to"
+                    + " each other. Start the application again; it continues with its state");
+        }
         EngineConfig engineConfig = context.engineConfig(share.taskGroup(), shares.size());
         StandaloneTasks tasks = new StandaloneTasks(
                 new TaskEngine(plan.topology(), plan.tasks(), engineConfig, logClient, openStores),
                 logClient.source(config.guarantee()),
-                share.groupIn(plan.tasks()),
+                share.groupIn(plan.tasks(), firstPlan),
                 share::has,
                 ThreadShare.workers(shares, share, config.threads()),
                 () -> watch.isOutdated(plan));

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Describes the tasks that one stream thread of a standalone instance runs and commits.
@@ -71,11 +72,16 @@ record ThreadShare(List<SubTopology> group, int number, int of) {
         return index < 0 ? 0 : (spare + connected.size() - 1 - index) / connected.size();
     }
 
-    /** Returns the sub-topologies of this share as a later plan has them, whose patterns may match more topics. */
-    List<SubTopology> groupIn(TaskPlan later) {
+    /** Returns the sub-topologies of this share as a later plan has them, with those that it has inserted before them. */
+    List<SubTopology> groupIn(TaskPlan later, TaskPlan first) {
         Map<Integer, SubTopology> byId = new HashMap<>();
         later.groups().forEach(parts -> parts.forEach(part -> byId.put(part.id(), part)));
-        return group.stream().map(part -> byId.getOrDefault(part.id(), part)).toList();
+        List<SubTopology> own = group.stream().map(part -> byId.getOrDefault(part.id(), part)).toList();
+        Stream<SubTopology> newSenders = byId.values().stream()
+                .filter(part -> !first.partitions().containsKey(part.id()))
+                .filter(sender -> own.stream().flatMap(part -> part.sources().stream())
+                        .anyMatch(source -> source.topics().contains(sender.sinks().get(0).topic())));
+        return Stream.concat(newSenders, own.stream()).toList();
     }
 
     Set<TaskId> tasksAmong(Set<TaskId> all) {

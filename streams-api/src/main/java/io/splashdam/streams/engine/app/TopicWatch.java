@@ -1,10 +1,12 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.streams.engine.changes.EarlierRuns;
+import io.splashdam.streams.engine.log.LogAccessFailure;
+import io.splashdam.streams.engine.plan.Layout;
 import java.util.stream.Collectors;
 import io.splashdam.streams.engine.plan.ExecutionPlan;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StoreSpec;
-import io.splashdam.streams.engine.changes.ChangeCheck;
 import io.splashdam.streams.engine.changes.SeparateApplications;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.RepartitionTopics;
@@ -23,7 +25,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
@@ -33,7 +34,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Checks regularly whether the source topics have changed: a topic has new partitions, has been deleted, or is new and
- * matches a pattern, or has other writers. It then plans the tasks again.
+ * matches a pattern, or has other writers or misplaced keys. It then plans the tasks again.
  *
  * <p>Thread-safe. The checks run on a thread of their own, so that they do not delay records.
  */
@@ -58,6 +59,12 @@ final class TopicWatch implements AutoCloseable {
     private volatile Plan plan;
     private volatile Map<String, Integer> globalPartitions = Map.of();
     private volatile @Nullable StartFailure failure;
+    /** See {@link Planning#changesOfOthers}. */
+    private volatile int checkedChanges;
+
+    /** The routes of the other applications in the present plan. */
+    private Set<Long> plannedRoutes = Set.of();
+
     private volatile boolean isRequested;
     private volatile boolean isClosed;
 
@@ -88,6 +95,8 @@ final class TopicWatch implements AutoCloseable {
         this.clock = context.clock();
         this.intervalMs = config.topicCheckIntervalMs();
         this.onChange = onChange;
+        this.checkedChanges = planning.changesOfOthers();
+        planning.followOtherInstances();
         // Only now are the exchanges of all applications known.
         Planning.Input input = planning.input(separate, Map.of());
         this.firstPartitions = input.draft().sourcePartitions();
@@ -133,7 +142,25 @@ final class TopicWatch implements AutoCloseable {
 
     /** See {@link GrowthCheck#isUnchanged}. */
     boolean knowsAllPartitions() {
+        if (checkedChanges != planning.changesOfOthers()) {
+            // The commits of a writer with another layout would be misunderstood.
+            request();
+            return false;
+        }
         return growth.isUnchanged();
+    }
+
+    /** Plans again, so that a misplaced record reaches the task of its key. Throws the exception of the log if that fails. */
+    synchronized void onMisplaced(String source) {
+        planning.onMisplaced(source);
+        try {
+            replan();
+        } catch (LogAccessFailure e) {
+            // After a timeout, the thread finds the record again.
+            if (!LogAccessFailure.isTimeout(e)) {
+                throw e;
+            }
+        }
     }
 
     /** Requests a check soon, without waiting for it. */
@@ -165,27 +192,7 @@ final class TopicWatch implements AutoCloseable {
             return;
         }
         try {
-            Map<String, Integer> upstream = growth.read(plan.tasks().order());
-            globalPartitions = plan.topology().globals().stream()
-                    .map(part -> part.sources().get(0).topics().get(0))
-                    .collect(Collectors.toMap(topic -> topic, logClient::partitionCount));
-            Planning.Input input = planning.input(separate, Map.of());
-            Map<String, Integer> partitions = input.draft().sourcePartitions();
-            if (!partitions.equals(plan.sourcePartitions()) || hasOtherWriters()) {
-                Plan next = plan(input, plan.tasks());
-                separate.record(next.tasks(), clock.millis());
-                plan = next;
-                log.info(
-                        "Application {}: the source topics now have these partitions: {}",
-                        config.applicationId(),
-                        partitions);
-                onChange.accept(plan);
-            } else {
-                // Records in additional partitions of a repartition topic would never be read.
-                createRepartitionTopics(plan.tasks());
-            }
-            growth.setPlanned(plan, upstream);
-            failure = null;
+            replan();
         } catch (StartFailure e) {
             failure = e;
         } catch (RuntimeException e) {
@@ -193,6 +200,42 @@ final class TopicWatch implements AutoCloseable {
                 log.warn("Application {}: cannot check the source topics: {}", config.applicationId(), e.getMessage());
             }
         }
+    }
+
+    private void replan() {
+        int changes = planning.changesOfOthers();
+        planning.followOtherInstances();
+        Map<String, Integer> upstream = growth.read(plan.tasks().order());
+        globalPartitions = plan.topology().globals().stream()
+                .map(part -> part.sources().get(0).topics().get(0))
+                .collect(Collectors.toMap(topic -> topic, logClient::partitionCount));
+        Planning.Input input = planning.input(separate, Map.of());
+        Map<String, Integer> partitions = input.draft().sourcePartitions();
+        if (!partitions.equals(plan.sourcePartitions()) || hasOtherWriters()
+                || !input.draft().layout().entries().equals(plan.execution().layout().entries()) || !routes(input).equals(plannedRoutes)) {
+            Plan next = plan(input, plan.tasks());
+            separate.record(next.tasks(), clock.millis());
+            next.topology().repartitions().stream()
+                    .filter(each -> !plan.topology().isRepartition(each.topic()))
+                    .forEach(each -> log.warn("Application {} now repartitions an input, because {}. The state is kept."
+                            + " Records that other tasks have overtaken can be late (docs/scaling.md)", config.applicationId(), each.reason()));
+            plan = next;
+            log.info(
+                    "Application {}: the source topics now have these partitions: {}",
+                    config.applicationId(),
+                    partitions);
+            onChange.accept(plan);
+        } else {
+            // Records in additional partitions of a repartition topic would never be read.
+            createRepartitionTopics(plan.tasks());
+        }
+        growth.setPlanned(plan, upstream);
+        checkedChanges = changes;
+        failure = null;
+    }
+
+    private static Set<Long> routes(Planning.Input input) {
+        return input.others().stream().map(OrderPlan.Application::routes).collect(Collectors.toSet());
     }
 
     private Plan plan(Planning.Input input, TaskPlan earlier) {
@@ -203,11 +246,16 @@ final class TopicWatch implements AutoCloseable {
         ToIntFunction<String> count = topic -> partitions.computeIfAbsent(topic, logClient::partitionCount);
         TaskPlan tasks = execution.tasks().withAddedPartitions(added(sourcePartitions));
         expectSameOwners(topology, earlier, tasks);
+        Layout recorded = input.draft().catalog().layout();
+        if (!recorded.entries().equals(execution.layout().entries())) {
+            EarlierRuns.record(recorded, execution, logClient, clock.millis());
+        }
         createRepartitionTopics(tasks);
         tasks.repartitionPartitionCounts()
                 .forEach((name, planned) ->
                         partitions.put(ExchangeMode.physical(config.applicationId(), name), planned));
         planning.adopt(execution);
+        plannedRoutes = routes(input);
         return new Plan(
                 execution, tasks, new GroupLayout(topology, tasks, config.applicationId(), count), sourcePartitions);
     }

@@ -11,19 +11,14 @@ import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.plan.TaskCountChange;
-import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.settings.AppSettings;
-import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.CallStore;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigException;
 import org.slf4j.Logger;
@@ -69,7 +64,8 @@ public final class ChangeCheck {
     private void compare(EarlierRuns earlier) {
         Set<String> topics = earlier.topics();
         Map<String, StoreDefinition> definitions = new TreeMap<>(earlier.entries());
-        definitions.keySet().removeAll(Set.of(StoreDefinitions.EXCHANGE, StoreDefinitions.OUTLINE, StoreDefinitions.LAYOUT));
+        definitions.keySet().removeAll(Set.of(StoreDefinitions.EXCHANGE, StoreDefinitions.OUTLINE));
+        definitions.keySet().removeIf(key -> key.startsWith(StoreDefinitions.LAYOUT));
         recordedLayout = earlier.layout();
         Map<String, StoreDefinition> schemas = new TreeMap<>(definitions);
         schemas.keySet().removeIf(key -> !key.startsWith(StoreDefinitions.SCHEMA));
@@ -175,10 +171,9 @@ public final class ChangeCheck {
         }
         // The layout and the steps come first, because an application or a store with a definition is no longer new.
         Map<String, StoreDefinition> changed = new LinkedHashMap<>();
-        Map<String, String> layout = execution.layout().entries();
         boolean hasState = !declared.stores().isEmpty() || !declared.repartitions().isEmpty();
-        if (hasState && !layout.equals(recordedLayout.entries())) {
-            changed.put(StoreDefinitions.LAYOUT, new StoreDefinition(layout));
+        if (hasState) {
+            changed.putAll(EarlierRuns.changes(recordedLayout, execution.layout()));
         }
         changed.putAll(fillPlan.added);
         fills = new Fills(StoreDefinitions.topic(applicationId), fillPlan.open);

@@ -39,6 +39,10 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
     List<String> movedKeys(DeclaredState.Store store) {
         String name = names.storedName(store.name());
         StoreDefinition before = stored.definition(name);
+        // The planner now hashes the bytes of the store, but a removed repartitioning may have hashed others.
+        if (store.isRoutedByKey() && !Placement.hasHashOfOtherBytes(before)) {
+            return List.of();
+        }
         String entries = store.definition().get(StoreDefinition.PLACEMENT);
         if (stored.keyMoves().movesKeys(name, before.get(StoreDefinition.PLACEMENT), entries)) {
             return List.of(StoreDefinition.PLACEMENT);

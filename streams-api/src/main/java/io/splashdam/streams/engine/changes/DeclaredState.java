@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.changes;
 
+import io.splashdam.streams.engine.topology.KeyRoute;
 import java.util.Optional;
 import io.splashdam.streams.engine.plan.ExecutionPlan;
 import io.splashdam.state.StoreSpec;
@@ -9,7 +10,6 @@ import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.stores.StoreTypes;
 import io.splashdam.streams.engine.task.DefaultSerdes;
-import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.CallSite;
 import io.splashdam.streams.engine.topology.ProcessorNode;
@@ -25,7 +25,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -50,6 +49,7 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
      * @param unordered if it has windows: the repartition topics before it that have no order, or have one only in memory
      * @param topicsOfTask the topics directly before it, by their names in the topology
      * @param schemas of its keys and its values, as far as their serdes have one
+     * @param isRoutedByKey true if the planner brings all records of its tasks to the entries with their keys
      */
     record Store(
             String name,
@@ -60,7 +60,8 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
             List<String> unordered,
             int subTopology,
             List<String> topicsOfTask,
-            List<StoreSchemas> schemas) {
+            List<StoreSchemas> schemas,
+            boolean isRoutedByKey) {
         String label() {
             return call.isEmpty() ? name : name + " of " + call;
         }
@@ -186,7 +187,10 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
                 schemas(
                         topology.storeSerdes(spec.name()),
                         part.storesByKey().contains(spec.name()),
-                        settings.serdes()));
+                        settings.serdes()),
+                part.storesByKey().contains(spec.name())
+                        && part.sources().stream().noneMatch(source -> source.route() instanceof KeyRoute.Direct)
+                        && writers.stream().noneMatch(node -> node.operator().isCustom()));
     }
 
     private static List<StoreSchemas> schemas(StoreSerdes serdes, boolean isByKey, DefaultSerdes defaults) {

@@ -2,10 +2,13 @@ package io.splashdam.streams.engine.changes;
 
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.plan.ExecutionPlan;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.topology.Repartition;
 import io.splashdam.streams.engine.plan.Layout;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -27,6 +30,8 @@ import org.slf4j.LoggerFactory;
  */
 public record EarlierRuns(String applicationId, Set<String> topics, Map<String, StoreDefinition> entries) {
     private static final Logger log = LoggerFactory.getLogger(ChangeCheck.class);
+
+    private static final String VALUE = "value";
 
     /** Reads them from the log, as far as the application is allowed to. */
     public static EarlierRuns read(ProcessorTopology topology, AppSettings settings, LogClient logClient) {
@@ -72,7 +77,29 @@ public record EarlierRuns(String applicationId, Set<String> topics, Map<String, 
 
     /** Returns the layout of the last run. */
     public Layout layout() {
-        return new Layout(entry(StoreDefinitions.LAYOUT).fields());
+        return new Layout(entries.keySet().stream()
+                .filter(key -> key.startsWith(StoreDefinitions.LAYOUT))
+                .collect(Collectors.toMap(key -> key.substring(StoreDefinitions.LAYOUT.length()), key -> entry(key).get(VALUE))));
+    }
+
+    /** Returns a record for each changed entry of a layout, so that instances do not overwrite each other's decisions. */
+    static Map<String, StoreDefinition> changes(Layout before, Layout now) {
+        Map<String, StoreDefinition> changed = new LinkedHashMap<>();
+        now.entries().keySet().stream()
+                .filter(key -> !now.get(key).equals(before.get(key)))
+                .sorted(Comparator.comparing(key -> !key.equals(Layout.ORIGIN)))
+                .forEach(key -> changed.put(StoreDefinitions.LAYOUT + key, StoreDefinition.UNKNOWN.with(VALUE, now.get(key))));
+        return changed;
+    }
+
+    /** Records what a running instance has added to its layout, and the exchange, which it may not have needed before. */
+    public static void record(Layout before, ExecutionPlan plan, LogClient logClient, long nowMs) {
+        Map<String, StoreDefinition> changed = new LinkedHashMap<>();
+        if (!plan.topology().repartitions().isEmpty()) {
+            changed.put(StoreDefinitions.EXCHANGE, ExchangeCheck.entry(plan));
+        }
+        changed.putAll(changes(before, plan.layout()));
+        StoreDefinitions.write(logClient, plan.semantics().applicationId(), changed, nowMs);
     }
 
     /** Returns the stored names of the stores that have a definition, and of those of a topology that have a changelog. */

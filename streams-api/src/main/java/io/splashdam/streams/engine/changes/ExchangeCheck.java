@@ -5,22 +5,14 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.ExchangeMode;
-import io.splashdam.streams.engine.plan.StartFailure;
-import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.task.RequiredSerdes;
-import io.splashdam.streams.engine.time.OrderPlan;
-import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Repartition;
-import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks and carries out a change of the exchange (ADR 90). Used by one thread. */
@@ -50,8 +42,12 @@ final class ExchangeCheck {
         this.problem = findProblem();
     }
 
-    private Stream<String> repartitions() {
-        return topology.repartitions().stream().map(Repartition::topic);
+    static StoreDefinition entry(ExecutionPlan plan) {
+        String withoutValues = plan.topology().repartitions().stream()
+                .map(Repartition::topic)
+                .filter(topic -> plan.exchange() == ExchangeMode.PACKED && RequiredSerdes.isValueless(plan.topology(), topic))
+                .collect(Collectors.joining(","));
+        return new StoreDefinition(Map.of(StoreDefinition.EXCHANGE, plan.exchange().toString(), WITHOUT_VALUES, withoutValues));
     }
 
     private String findProblem() {
@@ -123,11 +119,7 @@ final class ExchangeCheck {
 
     /** Returns what has to be recorded for the next run, if anything. */
     Map<String, StoreDefinition> unrecorded() {
-        String withoutValues = repartitions()
-                .filter(topic -> exchange == ExchangeMode.PACKED && RequiredSerdes.isValueless(topology, topic))
-                .collect(Collectors.joining(","));
-        Map<String, String> fields =
-                Map.of(StoreDefinition.EXCHANGE, exchange.toString(), WITHOUT_VALUES, withoutValues);
+        Map<String, String> fields = entry(plan).fields();
         boolean isImplied = recorded.fields().isEmpty()
                 && (exchange == ExchangeMode.TOPIC || topology.repartitions().isEmpty());
         return isImplied || fields.equals(recorded.fields())

@@ -87,7 +87,7 @@ final class KeySamples {
         return found.contains(Keys.OTHER) ? Keys.OTHER : found.isEmpty() ? Keys.UNKNOWN : Keys.HASHED;
     }
 
-    private Set<Keys> sample(String topic, int suffixBytes, IntSupplier partitions) {
+    Set<Keys> sample(String topic, int suffixBytes, IntSupplier partitions) {
         try {
             int count = topics.contains(topic) ? partitions.getAsInt() : 0;
             return samples.computeIfAbsent(topic + "/" + count, any -> read(topic, suffixBytes, count));

@@ -83,6 +83,14 @@ record Placement(String storeKeys, Supplier<Keys> ofEntries, Function<String, Ke
         return keys == null ? "default" : Objects.requireNonNullElse(Codecs.format(keys), Codecs.identity(keys));
     }
 
+    /** Returns true if a repartitioning before a store has another key serde than that store. */
+    static boolean hasHashOfOtherBytes(StoreDefinition store) {
+        String keys = store.fields().getOrDefault(StoreDefinition.KEY_FORMAT, store.get(StoreDefinition.KEYS));
+        return Stream.of(StoreDefinition.PLACEMENT, StoreDefinition.LOOKUPS)
+                .flatMap(field -> Stream.of(store.get(field).split(AND)))
+                .anyMatch(way -> way.startsWith(HASH) && !way.equals(HASH + WITH + keys + " keys"));
+    }
+
     /** Returns true if keys may go to other tasks than before. An empty placement is unknown, or does not matter. */
     boolean movesKeys(String before, String now) {
         if (before.isEmpty() || now.isEmpty() || before.equals(now) || now.startsWith(PASSING)) {

@@ -88,7 +88,7 @@ final class StateReader {
      * Returns the number of tasks that have written a changelog, or 0 if none has. Kafka Streams and version 0.1.0 record
      * no number. Their changelogs have a partition for each task, unless the keys show that partitions were added.
      */
-    private int tasks(String store, StoreDefinition stored, KeySamples samples) {
+    int tasks(String store, StoreDefinition stored, KeySamples samples) {
         String changelog = EngineConfig.changelogTopic(applicationId, store);
         Map<TopicPartition, Long> ends = ends(changelog);
         int used = ends.entrySet().stream()
@@ -159,7 +159,7 @@ final class StateReader {
     }
 
     /** An offset that a tool has set has no metadata. It says where to begin, and not that records were processed. */
-    private boolean isProcessed(String topic) {
+    boolean isProcessed(String topic) {
         if (processed == null) {
             processed = logClient.committedMetadata(applicationId, offsets().keySet()).entrySet().stream()
                     .filter(each -> !each.getValue().equals(ResetMarker.OFFSET_METADATA))

@@ -15,8 +15,8 @@ public final class StoreDefinitions {
     /** The key of the entry that describes the exchange. No store can have this name. */
     public static final String EXCHANGE = "@exchange";
 
-    /** The key of the entry with the decisions of the planner. */
-    public static final String LAYOUT = "@layout";
+    /** Begins the keys of the entries with the decisions of the planner. */
+    public static final String LAYOUT = "@layout/";
 
     /** The key of the {@link Outline} of an application with {@code ordered.topics}. */
     public static final String OUTLINE = "@outline";

@@ -4,10 +4,8 @@ import io.splashdam.streams.engine.topology.OperatorKind;
 import java.util.Comparator;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
-import io.splashdam.streams.engine.operator.table.Suppress;
 import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.CallSite;
-import io.splashdam.streams.engine.topology.OperatorSpec;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SourceNode;
@@ -17,7 +15,6 @@ import io.splashdam.streams.engine.topology.TopologyNode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serde;
@@ -55,7 +52,7 @@ record StoreMeaning(
         }
         if (!serdes.windows().isEmpty() || serdes.release() != StoreSerdes.Release.AT_ONCE) {
             String topics =
-                    topicsOfTask().filter(topology::isRepartition).sorted().collect(Collectors.joining(","));
+                    sources(writers).flatMap(source -> source.asDeclared().topics().stream()).filter(topology::isRepartition).sorted().collect(Collectors.joining(","));
             fields.put(StoreDefinition.REPARTITIONS, topics.isEmpty() ? StoreDefinition.NONE : topics);
         }
         return fields;
@@ -67,7 +64,7 @@ record StoreMeaning(
     }
 
     private String placement(List<ProcessorNode> nodes) {
-        return Placement.of(topology, sources(nodes), defaultKeys);
+        return Placement.of(topology, sources(nodes).map(SourceNode::asDeclared),  defaultKeys);
     }
 
     private Stream<SourceNode> sources(List<ProcessorNode> nodes) {

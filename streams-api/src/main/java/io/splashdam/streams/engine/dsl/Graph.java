@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.dsl;
 
+import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
@@ -146,7 +147,8 @@ public final class Graph {
                 consumed.valueSerde(),
                 OffsetReset.of(consumed.resetPolicy()),
                 UserChoices.times(consumed.timestampExtractor()),
-                consumed.watermarks());
+                consumed.watermarks(),
+                KeyRoute.Direct.of(consumed));
         SourceNode present = streamSources.get(sameSource);
         if (present == null) {
             builder.add(source);
@@ -162,6 +164,9 @@ public final class Graph {
             builder.reject("the topics " + source.topicsOrPattern()
                     + " are read twice, with the offset reset policies " + Objects.toString(present.reset(), "default")
                     + " and " + Objects.toString(source.reset(), "default") + "; name the same for both");
+        }
+        if (consumed.hasProducerPartitioning()) {
+            builder.edit().replace(present.withRoute(source.route()));
         }
         return present.name();
     }

@@ -64,10 +64,17 @@ public final class UserChoices {
             return null;
         }
         var choose = (StreamPartitioner<Object, Object>) partitioner;
-        return (topic, row, partitions) -> choose.partitions(
+        return (OwnPartitioner) (topic, row, partitions) -> choose.partitions(
                         topic, row.key().get(), row.value().get(), new RecordHeaders(row.headers()), partitions)
                 .map(chosen -> chosen.stream().mapToInt(Integer::intValue).toArray())
                 .orElse(null);
+    }
+
+    private interface OwnPartitioner extends RowPartitioner {
+        @Override
+        default boolean isOfApplication() {
+            return true;
+        }
     }
 
     /** The same of a partitioner that is asked with keys only. */

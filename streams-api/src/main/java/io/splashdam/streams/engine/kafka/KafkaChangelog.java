@@ -4,10 +4,13 @@ import io.splashdam.state.changelog.ChangelogReader;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
@@ -36,7 +39,7 @@ final class KafkaChangelog implements ChangelogReader {
     private final long deleteRetentionMs;
     private final boolean deletesOldRecords;
 
-    KafkaChangelog(ClientSettings settings, String topic, int number, Config config, InstantSource clock) {
+    KafkaChangelog(ClientSettings settings, String topic, int number, Config config, InstantSource clock, boolean isSample) {
         String deleteRetention = value(config, TopicConfig.DELETE_RETENTION_MS_CONFIG);
         String cleanup = value(config, TopicConfig.CLEANUP_POLICY_CONFIG);
         this.deleteRetentionMs = deleteRetention == null ? Long.MAX_VALUE : Long.parseLong(deleteRetention);
@@ -44,8 +47,11 @@ final class KafkaChangelog implements ChangelogReader {
         this.settings = settings;
         this.clock = clock;
         this.partition = new TopicPartition(topic, number);
-        this.consumer = settings.clients()
-                .consumer(ConsumerRole.RESTORE, settings.consumer(ConsumerRole.RESTORE, IsolationLevel.READ_COMMITTED));
+        Map<String, Object> ofConsumer = new HashMap<>(settings.consumer(ConsumerRole.RESTORE, IsolationLevel.READ_COMMITTED));
+        if (isSample) {
+            ofConsumer.remove(ConsumerConfig.INTERCEPTOR_CLASSES_CONFIG);
+        }
+        this.consumer = settings.clients().consumer(ConsumerRole.RESTORE, ofConsumer);
         try {
             consumer.assign(Set.of(partition));
             refreshOffsets();

@@ -369,7 +369,12 @@ public final class KafkaCluster implements LogClient {
 
     @Override
     public ChangelogReader changelog(String topic, int partition) {
-        return new KafkaChangelog(settings, topic, partition, config(topic), InstantSource.system());
+        return new KafkaChangelog(settings, topic, partition, config(topic), InstantSource.system(), false);
+    }
+
+    @Override
+    public ChangelogReader sample(String topic, int partition) {
+        return new KafkaChangelog(settings, topic, partition, new Config(List.of()), InstantSource.system(), true);
     }
 
     /** Returns the settings of a topic, or none if the application is not allowed to read them. */

@@ -140,7 +140,8 @@ final class Rebalance {
                 .anyMatch(each ->
                         each.getValue().active().stream().anyMatch(task -> isOwnedByOther(task, each.getKey())));
         List<HostTasks> hosts = hosts(plan);
-        int fingerprint = layout.fingerprint();
+        // Another fingerprint makes the members look for a new layout, and rebalance again when they have it.
+        int fingerprint = layout.tasks().stream().allMatch(this::isAgreed) ? layout.fingerprint() : 0;
         Map<String, Assignment> assignments = new HashMap<>();
         plan.shares().forEach((id, share) -> {
             SubscriptionUserData sent = Objects.requireNonNull(userData.get(id));
@@ -167,7 +168,7 @@ final class Rebalance {
         Set<String> subscribed = Set.copyOf(subscription(member).topics());
         return tasks.stream()
                 // A task that has another owner must be revoked first.
-                .filter(task -> !isOwnedByOther(task, member))
+                .filter(task -> !isOwnedByOther(task, member) && isAgreed(task))
                 .flatMap(task -> layout.inputs(task).stream())
                 // A consumer rejects a topic that its member has not found yet.
                 .filter(input -> subscribed.contains(input.topic()))
@@ -188,6 +189,12 @@ final class Rebalance {
             }
         }
         return List.copyOf(byServer.values());
+    }
+
+    /** A member that does not know of an inserted exchange still writes the stores behind it when it reads the input. */
+    private boolean isAgreed(TaskId task) {
+        List<String> exchanges = layout.replacedInputs(task);
+        return userData.keySet().stream().allMatch(member -> subscription(member).topics().containsAll(exchanges));
     }
 
     private boolean isOwnedByOther(TaskId task, String member) {

@@ -156,6 +156,11 @@ public interface LogClient extends LogConnection {
     /** Opens a partition of a changelog for reading. */
     ChangelogReader changelog(String topic, int partition);
 
+    /** Opens a partition like {@link #changelog}, for records that are not processed. No interceptor sees them. */
+    default ChangelogReader sample(String topic, int partition) {
+        return changelog(topic, partition);
+    }
+
     /** Returns the ids of the wanted groups that this client may describe. */
     default List<String> groups(Predicate<String> isWanted) {
         return List.of();

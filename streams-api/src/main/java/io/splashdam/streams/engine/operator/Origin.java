@@ -152,6 +152,14 @@ public final class Origin {
         return key == null ? null : key.object();
     }
 
+    /** Makes a reusable row refer to the bytes of the record, which must be known. */
+    public void wrapRecord(Row into) {
+        Objects.requireNonNull(key);
+        Objects.requireNonNull(value);
+        into.key().wrapBytes(key.bytes(), key.at(), key.length());
+        into.value().wrapBytes(value.bytes(), value.at(), value.length());
+    }
+
     /** Returns a copy of the value's bytes, or null if there are none. */
     public byte @Nullable [] rawValue() {
         return value == null ? null : value.copyOfBytes();

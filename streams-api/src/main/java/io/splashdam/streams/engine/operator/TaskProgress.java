@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.operator;
 
+import io.splashdam.streams.engine.time.CommitMetadata;
+import io.splashdam.streams.engine.time.DownstreamTimes;
 import io.splashdam.streams.engine.time.OperatorTimes;
 import io.splashdam.streams.engine.time.TaskClock;
 import java.util.HashMap;
@@ -18,6 +20,9 @@ public final class TaskProgress {
     /** The stream time before the first record. */
     public static final long NONE = -1;
 
+    /** The entry for the time that a partition had when its operators were moved behind an inserted exchange. */
+    private static final String HANDED_OVER = OperatorTimes.PREFIX;
+
     private final TaskClock clock;
     private final UnaryOperator<String> storedNames;
     private final Map<String, Long> emittedMs = new TreeMap<>();
@@ -25,6 +30,7 @@ public final class TaskProgress {
 
     private final Map<String, Long> nodeTimesMs = new HashMap<>();
     private boolean hasCommitMetadata;
+    private boolean keepsTimesForReceiver;
     private long streamTimeMs = NONE;
     private long wallClockMs;
     private boolean isCommitRequested;
@@ -81,12 +87,28 @@ public final class TaskProgress {
         nodeTimesMs.put(node, timeMs);
     }
 
+    /** Keeps committing the times of the operators that have read this task's input before an exchange was inserted. */
+    public void keepTimesForReceiver() {
+        keepsTimesForReceiver = true;
+    }
+
+    /** Continues from these times, which are in the metadata of that input. Returns the stream time among them. */
+    public long inherit(CommitMetadata ofInput) {
+        Map<String, Long> timesMs = new TreeMap<>(ofInput.ofTask().emittedMs());
+        timesMs.keySet().removeIf(name -> name.startsWith(DownstreamTimes.PREFIX));
+        resume(NONE, timesMs);
+        return timesMs.getOrDefault(HANDED_OVER, ofInput.partitionTimeMs());
+    }
+
     /** Continues from the times in the metadata of a committed offset. The task's commits will have metadata too. */
     public void resume(long partitionTimeMs, Map<String, Long> committedEmittedMs) {
         hasCommitMetadata = true;
         advanceStreamTime(partitionTimeMs);
+        if (keepsTimesForReceiver) {
+            emittedMs.merge(HANDED_OVER, committedEmittedMs.getOrDefault(HANDED_OVER, partitionTimeMs), Math::max);
+        }
         committedEmittedMs.forEach((name, timeMs) -> {
-            if (name.startsWith(OperatorTimes.PREFIX)) {
+            if (name.startsWith(OperatorTimes.PREFIX) && !keepsTimesForReceiver) {
                 operatorTimes.resume(name, timeMs);
             } else {
                 emittedMs.merge(name, timeMs, Math::max);

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @param exchange that of the last run; null if the application has never repartitioned
  */
 public record Catalog(
-        ToIntFunction<String> partitionCount, Set<String> stores, Layout layout, @Nullable ExchangeMode exchange) {
+        ToIntFunction<String> partitionCount, Set<String> stores, Layout layout, @Nullable ExchangeMode exchange, KeyFacts keys) {
     /** Returns the catalog of an application that has never run. */
     public static Catalog ofNewApplication(ToIntFunction<String> partitionCount) {
-        return new Catalog(partitionCount, Set.of(), Layout.NONE, null);
+        return new Catalog(partitionCount, Set.of(), Layout.NONE, null, KeyFacts.NONE);
     }
 }

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.plan;
 
+import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.Reachable;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -74,6 +75,7 @@ final class Cuts {
     /** A cut hashes keys, which would undo the placement that a program has chosen. Inherited layouts stay if they can run. */
     private boolean mayBegin() {
         return draft.mayRewrite()
+                && nodes.stream().noneMatch(node -> node instanceof SourceNode source && source.route() == KeyRoute.Direct.DECLARED)
                 && topics.stream().noneMatch(edge -> ((SinkNode) edge.from).partitioner() instanceof RowPartitioner)
                 && (!draft.isInherited() || !Planner.order(draft, draft.likelyExchange(), List.of()).gaps().isEmpty());
     }

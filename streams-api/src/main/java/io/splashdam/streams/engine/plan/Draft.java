@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.plan;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.Optional;
 import io.splashdam.streams.engine.time.OrderPlan;
@@ -15,6 +17,7 @@ public final class Draft {
     private final Catalog catalog;
     private ProcessorTopology topology;
     private Layout layout;
+    private final List<String> findings = new ArrayList<>();
 
     Draft(ProcessorTopology topology, Semantics semantics, Catalog catalog) {
         this.topology = topology;
@@ -86,6 +89,15 @@ public final class Draft {
         layout = layout.with(key, value);
     }
 
+    /** Adds to {@link ExecutionPlan#findings}. */
+    void addFinding(String finding) {
+        findings.add(finding);
+    }
+
+    List<String> findings() {
+        return findings;
+    }
+
     public ProcessorTopology topology() {
         return topology;
     }
@@ -98,7 +110,7 @@ public final class Draft {
         return semantics;
     }
 
-    Catalog catalog() {
+    public Catalog catalog() {
         return catalog;
     }
 }

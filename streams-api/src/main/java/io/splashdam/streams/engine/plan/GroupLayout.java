@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.plan;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
@@ -93,6 +94,14 @@ public final class GroupLayout {
     /** Returns the partitions that a task reads. */
     public List<TopicPartition> inputs(TaskId task) {
         return inputs.getOrDefault(task, List.of());
+    }
+
+    /** Returns the exchanges that have replaced inputs of a task, by their names in the log. */
+    public List<String> replacedInputs(TaskId task) {
+        return part(task).sources().stream()
+                .filter(source -> source.route() instanceof KeyRoute.Received)
+                .map(source -> ExchangeMode.physical(applicationId, source.topics().get(0)))
+                .toList();
     }
 
     /** Returns the task that reads a partition, or null if there is none. */

@@ -16,7 +16,7 @@ public record Layout(Map<String, String> entries) {
     public static final Layout NONE = new Layout(Map.of());
 
     /** Is {@link #INHERITED} or {@link #PLANNED} in each recorded layout. */
-    static final String ORIGIN = "origin";
+    public static final String ORIGIN = "origin";
 
     /** The application had state before the planner could rewrite it: in Kafka Streams, in 0.1.0, or with other settings. */
     static final String INHERITED = "inherited";

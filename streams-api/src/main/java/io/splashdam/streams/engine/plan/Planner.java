@@ -27,6 +27,7 @@ public final class Planner {
     public static Draft layOut(ProcessorTopology declared, Semantics semantics, Catalog catalog) {
         Draft draft = new Draft(declared, semantics, catalog);
         Cuts.apply(draft);
+        Partitioning.apply(draft);
         return draft;
     }
 
@@ -44,7 +45,7 @@ public final class Planner {
         TaskPlan tasks = TaskPlan.ofApplication(semantics.applicationId(), draft.topology(), partitionCount, exchange)
                 .withOrder(order, partitionCount);
         ExecutionPlan plan = new ExecutionPlan(
-                semantics, draft.topology(), draft.layout(), exchange, tasks, List.copyOf(order.warnings()));
+                semantics, draft.topology(), draft.layout(), exchange, tasks, Stream.concat(draft.findings().stream(), order.warnings().stream()).toList());
         Validation.checkPartitioner(draft, exchange);
         Validation.check(plan, draft.catalog());
         return plan;

@@ -224,7 +224,7 @@ public final class GlobalStores implements AutoCloseable {
                     new LocalPartitions(),
                     topic -> topic,
                     topic -> "",
-                    TaskBuilder.Partitions.unchecked(),
+                    topic -> 0,
                     name -> name,
                     name -> null,
                     () -> opener.directory(id).toFile(),

@@ -11,6 +11,7 @@ import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.engine.metrics.DropCounts;
 import io.splashdam.streams.engine.metrics.ThreadMetrics;
 import io.splashdam.streams.engine.metrics.ThreadState;
+import io.splashdam.streams.engine.task.MisplacedKey;
 import io.splashdam.streams.processor.TaskId;
 import java.time.InstantSource;
 import java.util.List;
@@ -92,6 +93,11 @@ public final class StreamThread {
         /** Returns false, after a short wait, if records could overtake those of partitions that the plan lacks. */
         default boolean knowsAllPartitions() {
             return true;
+        }
+
+        /** Called when a source has read a key of another task. The next engine must have a plan that accepts the record. */
+        default void onMisplaced(MisplacedKey found) {
+            throw found;
         }
 
         /** Returns true if the work is started again for as long as the cluster does not respond. */
@@ -210,6 +216,10 @@ public final class StreamThread {
                 tasks.leave();
             }
             return true;
+        } catch (MisplacedKey found) {
+            log.info("{}: continuing from the last commit, because {}", thread.getName(), found.getMessage());
+            listener.onMisplaced(found);
+            return false;
         } catch (RuntimeException e) {
             boolean waitsForCluster = (tasks.waitsForCluster() || listener.waitsForCluster()) && !isClosing;
             if (!restartPolicy.allowsRestart(

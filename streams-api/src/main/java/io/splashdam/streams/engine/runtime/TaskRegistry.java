@@ -17,10 +17,8 @@ import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.restore.StoreOpener;
-import io.splashdam.streams.engine.task.KeyForms;
 import io.splashdam.streams.engine.task.LocalPartition;
 import io.splashdam.streams.engine.task.LocalPartitions;
-import io.splashdam.streams.engine.task.PartitionerSample;
 import io.splashdam.streams.engine.task.RequiredSerdes;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.task.TaskBuilder;
@@ -59,8 +57,6 @@ final class TaskRegistry {
 
     private final Map<String, Integer> partitionCounts = new HashMap<>();
     private final Map<String, String> topicIds = new HashMap<>();
-    private final Map<String, PartitionerSample> partitioners = new HashMap<>();
-    private final Map<Integer, KeyForms> keyForms = new HashMap<>();
     private final StoreOpener stores;
     private final TaskMetricsRecorder metrics;
     private final InputContext context;
@@ -144,11 +140,7 @@ final class TaskRegistry {
                 config.exchange() == ExchangeMode.LOCAL ? localPartitions : null,
                 this::logTopic,
                 topic -> topicIds.computeIfAbsent(topic, logClient::topicId),
-                new TaskBuilder.Partitions(
-                        taskPlan.partitions().getOrDefault(part.id(), 1),
-                        this::hashedPartitions,
-                        partitioners,
-                        keyForms.computeIfAbsent(part.id(), id -> new KeyForms())),
+                this::hashedPartitions,
                 store -> topology.changelogTopic(config.applicationId(), store),
                 stores::shared,
                 () -> stores.directory(new TaskId(part.id(), partition)).toFile(),
@@ -164,6 +156,11 @@ final class TaskRegistry {
         metrics.add(task, part, this::logTopic);
 
         part.sources().forEach(source -> source.topics().forEach(topic -> connect(task, part, source, topic)));
+        if (!part.receivedTopics().isEmpty()) {
+            var received = new ReceivedInputs(task, part, config, logClient);
+            received.inheritTimes();
+            task.position().setReceived(part.receivedTopics(), received::reachedOffsets);
+        }
     }
 
     private int hashedPartitions(String topic) {

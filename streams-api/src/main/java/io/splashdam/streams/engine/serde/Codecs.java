@@ -115,6 +115,11 @@ public final class Codecs {
         return new WindowedCodec<>(keys, sizeMs);
     }
 
+    /** Returns the codec of the plain keys if a codec writes windowed keys, and otherwise that codec. */
+    public static Codec<?> withoutWindow(Codec<?> codec) {
+        return codec.format() instanceof WindowedCodec<?> windowed ? windowed.inner() : codec;
+    }
+
     /** Returns a codec for keys in sessions. */
     public static <T> Codec<Windowed<T>> sessionWindowed(Codec<T> keys) {
         return new WindowedCodec<>(keys, WindowedCodec.SESSIONS);

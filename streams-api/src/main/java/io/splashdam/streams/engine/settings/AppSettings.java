@@ -247,7 +247,9 @@ public final class AppSettings {
      *
      * @param chosen the exchange that an earlier plan of this run has chosen, or null
      */
-    public Semantics semantics(LogClient logClient, @Nullable ExchangeMode chosen) {
+    public Semantics semantics(LogClient logClient, @Nullable ExchangeMode chosen, ProcessorTopology declared) {
+        // Threads that share the partitions cannot pass the records of an inserted exchange in memory.
+        boolean isSplit = threads() > 1 && declared.repartitions().isEmpty() && !declared.storeNames().isEmpty() && !logClient.hasGroups();
         return new Semantics(
                 applicationId(),
                 text("processing.order").equals("time"),
@@ -255,7 +257,7 @@ public final class AppSettings {
                 guarantee(),
                 isOn("backfill"),
                 exchange().orElse(chosen),
-                defaultExchange(logClient),
+                isSplit ? ExchangeMode.PACKED : defaultExchange(logClient),
                 logClient.hasOwnPartitioner(),
                 serdes());
     }

@@ -55,10 +55,14 @@ final class BuiltInQueries {
         Position position = access.read(store -> position(store, access.isCommitted()));
         InputPosition input = access.<@Nullable InputPosition>read(RawStore::inputPosition);
         int partition = input == null ? 0 : input.partition();
+        if (input != null && !satisfies(position, bound, input)) {
+            input.refresh();
+            position = access.read(store -> position(store, access.isCommitted()));
+        }
         QueryResult<R> outcome;
         if (plan.isEmpty()) {
             outcome = QueryResult.forUnknownQueryType(query, view);
-        } else if (!satisfies(position, bound, partition)) {
+        } else if (!satisfies(position, bound, input)) {
             outcome = QueryResult.notUpToBound(position, bound, partition);
         } else {
             outcome = execute(plan.get(), view.name());
@@ -83,12 +87,11 @@ final class BuiltInQueries {
         return Position.fromMap(input == null ? Map.of() : input.offsets(isCommitted && store.allowsCommittedReads()));
     }
 
-    private static boolean satisfies(Position position, PositionBound bound, int partition) {
-        return bound.position().getTopics().stream().allMatch(topic -> {
-            Long required = bound.position().getPartitionPositions(topic).get(partition);
-            Long reached = position.getPartitionPositions(topic).get(partition);
-            return required == null || (reached != null && reached >= required);
-        });
+    private static boolean satisfies(Position position, PositionBound bound, @Nullable InputPosition input) {
+        int own = input == null ? 0 : input.partition();
+        return bound.position().getTopics().stream().allMatch(topic -> bound.position().getPartitionPositions(topic).entrySet().stream()
+                .filter(required -> required.getKey() == own || (input != null && input.readsAllPartitions(topic)))
+                .allMatch(required -> position.getPartitionPositions(topic).getOrDefault(required.getKey(), Long.MIN_VALUE) >= required.getValue()));
     }
 
     /** Reads the first page of an iterator, and returns the iterator. */

@@ -52,8 +52,7 @@ public record DefaultSerdes(
     }
 
     /** Returns a key serde for inspection only, because it has no registry. Null if there is none. */
-    @Nullable
-    Serde<?> keyOrDefault(@Nullable Serde<?> chosen) {
+    public @Nullable Serde<?> keyOrDefault(@Nullable Serde<?> chosen) {
         return chosen != null ? chosen : key;
     }
 

@@ -11,14 +11,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Provides the keys of a topic as their producer wrote them, and as the application writes them (ADR 127).
- *
- * @param writer null if the keys are only copied, or if the topology does not show how they are written
  */
-record InputKeys(String topic, @Nullable Codec<?> writer) {
+record InputKeys(String topic, Codec<?> writer) {
     private static final int MAX_BYTES_SHOWN = 200;
 
     /** Shows the bytes of a key in a message. */
-    static String text(byte[] key) {
+    private static String text(byte[] key) {
         return new String(key, 0, Math.min(key.length, MAX_BYTES_SHOWN), UTF_8).replaceAll("\\p{Cntrl}", "?");
     }
 
@@ -34,21 +32,11 @@ record InputKeys(String topic, @Nullable Codec<?> writer) {
         }
     }
 
-    /** Returns null unless the origin is a record of this topic that has a key. */
-    byte @Nullable [] produced(Origin origin) {
-        return origin.hasRecord() && origin.topic().equals(topic) ? origin.rawKey() : null;
-    }
-
-    /** Returns null if the application's bytes are unknown. */
-    byte @Nullable [] rewritten(@Nullable Object key) {
-        return writer == null ? null : bytes(Field.of(key), writer);
-    }
-
     /** Returns a message if a restore from this topic, which copies bytes, would store a row under another key. */
     @Nullable
     String problemOfRestore(Origin origin) {
-        byte[] key = produced(origin);
-        byte[] stored = rewritten(origin.keyObject());
+        byte[] key = origin.hasRecord() && origin.topic().equals(topic) ? origin.rawKey() : null;
+        byte[] stored = bytes(Field.of(origin.keyObject()), writer);
         if (key == null || stored == null || Arrays.equals(key, stored)) {
             return null;
         }

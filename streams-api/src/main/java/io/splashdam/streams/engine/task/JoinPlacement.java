@@ -5,6 +5,7 @@ import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.RowPartitioner;
 import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Reachable;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class JoinPlacement {
     private final ProcessorTopology topology;
     private final DefaultSerdes serdes;
-    private final TaskBuilder.Partitions partitions;
+    private final ToIntFunction<String> partitions;
     private final Map<String, TopologyNode> nodes = new HashMap<>();
 
     /** The topics with windowed keys that are joined with a windowed aggregation, directly or through each other. */
@@ -42,7 +44,7 @@ final class JoinPlacement {
     JoinPlacement(ProcessorTopology topology, TaskBuilder.Environment environment) {
         this.topology = topology;
         this.serdes = environment.serdes();
-        this.partitions = environment.partitions();
+        this.partitions = environment.hashedPartitions();
         topology.subTopologies().forEach(part -> part.nodes().forEach(node -> nodes.put(node.name(), node)));
         this.meetingWindows = topicsMeetingWindows();
     }
@@ -77,7 +79,9 @@ final class JoinPlacement {
     }
 
     boolean isHashed(String topic) {
-        return partitions.hashed().applyAsInt(topic) > 1 && !hasPartitioner(topic);
+        return partitions.applyAsInt(topic) > 1 && !hasPartitioner(topic)
+                && sinksOf(topic).allMatch(sink -> !(node(sink.parents().get(0)) instanceof SourceNode source
+                        && source.route() instanceof KeyRoute.Sent));
     }
 
     /** Returns true if a function chooses the partitions. It may, for example, copy a small table to all of them. */

@@ -14,9 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks that a record will meet the other records with its key (ADRs 125 and 127). */
 interface PartitionCheck {
-    String REPARTITION_ALL =
-            "Put repartition() after each of these inputs (for a table: stream().repartition().toTable())."
-                    + " Then process the input again with splashdam reset";
     String OTHER_PRODUCER =
             "The producer uses another partitioner or serializes keys differently, or partitions have been added. Put repartition() between"
                     + " the topic and the join (for a table: stream().repartition().toTable()), or write to a new topic"
@@ -74,34 +71,6 @@ interface PartitionCheck {
             return "A record is in partition " + read + " of topic " + topic + ", but operator " + join
                     + " joins it with repartitioned records, and those with its key go to partition " + expected
                     + ". " + remedy + " Then process the input again with splashdam reset";
-        }
-    }
-
-    /**
-     * Compares the partitioner of a topic with those of the other inputs, as soon as the first keys have shown them.
-     *
-     * @param pending the samples of the other inputs; the check removes those that agree
-     */
-    record WithInputs(InputKeys keys, int partitions, PartitionerSample own, List<PartitionerSample> pending)
-            implements PartitionCheck {
-        @Override
-        public @Nullable String problem(Row row, Origin origin) {
-            byte[] key = own.isOpen() ? keys.produced(origin) : null;
-            if (key != null) {
-                Object object = origin.keyObject();
-                own.add(object, key, keys.rewritten(object), origin.partition().partition(), partitions);
-            }
-            for (int i = pending.size() - 1; i >= 0 && own.isRecognized(); i--) {
-                PartitionerSample other = pending.get(i);
-                if (other.isRecognized()) {
-                    if (own.contradicts(other, keys)) {
-                        return "Two joined topics have equal keys in different partitions: " + own + ", but " + other
-                                + ". " + REPARTITION_ALL;
-                    }
-                    pending.remove(i);
-                }
-            }
-            return null;
         }
     }
 }

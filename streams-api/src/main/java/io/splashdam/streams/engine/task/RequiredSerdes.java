@@ -4,6 +4,7 @@ import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.serde.RegistrySerde;
 import io.splashdam.streams.engine.topology.CallStore;
+import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
@@ -73,7 +74,7 @@ public final class RequiredSerdes {
         for (SubTopology part : topology.subTopologies()) {
             for (SourceNode source : part.sources()) {
                 if (source.topics().contains(topic)
-                        && !part.childrenOf(source.name()).stream().allMatch(RequiredSerdes::ignoresValues)) {
+                        && (source.route() instanceof KeyRoute.Received || !part.childrenOf(source.name()).stream().allMatch(RequiredSerdes::ignoresValues))) {
                     return false;
                 }
             }

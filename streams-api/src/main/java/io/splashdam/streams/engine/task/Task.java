@@ -134,6 +134,11 @@ public final class Task implements TimedTask, AutoCloseable {
         resumeStreamTime(committed.partitionTimeMs());
     }
 
+    /** Continues from the times that the task has committed for an input that it now gets through an inserted exchange. */
+    public void inherit(CommitMetadata ofInput) {
+        resumeStreamTime(taskProgress.inherit(ofInput));
+    }
+
     @Override
     public void resumeStreamTime(long timeMs) {
         taskProgress.advanceStreamTime(timeMs);

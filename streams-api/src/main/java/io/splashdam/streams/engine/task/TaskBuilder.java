@@ -29,6 +29,7 @@ import io.splashdam.streams.engine.time.Sequencer;
 import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.CallStore;
 import io.splashdam.streams.engine.topology.FlushStages;
+import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Profile;
@@ -52,6 +53,7 @@ import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a task from its sub-topology. Each instance builds one task and is used by the thread that starts it. */
@@ -82,6 +84,8 @@ public final class TaskBuilder {
      *     the log
      * @param logTopic returns the name of a topic in the log for its name in the topology
      * @param topicId returns the id of a topic of the log, or an empty string if it is unknown
+     * @param hashedPartitions returns the number of partitions of a repartition topic; 0 for other topics, and if the
+     *     producer has a partitioner of the application
      * @param changelogTopic returns the name of a store's changelog
      * @param shared returns a global store by its name, or null if there is none
      * @param stateDir returns the directory of the task, which need not exist
@@ -100,34 +104,13 @@ public final class TaskBuilder {
             @Nullable LocalPartitions localPartitions,
             UnaryOperator<String> logTopic,
             UnaryOperator<String> topicId,
-            Partitions partitions,
+            ToIntFunction<String> hashedPartitions,
             Function<String, String> changelogTopic,
             Function<String, @Nullable SharedStore> shared,
             Supplier<File> stateDir,
             long nowMs,
             TaskThread thread,
             TaskOrder order) {}
-
-    /**
-     * Holds what each {@link PartitionCheck} needs.
-     *
-     * @param tasks the number of tasks of the sub-topology
-     * @param hashed returns the number of partitions of a repartition topic; 0 for other topics, and if the producer has
-     *     a partitioner of the application
-     * @param samples the samples by topic, which the tasks of a thread share
-     * @param forms is shared by the tasks of the sub-topology in a thread
-     */
-    public record Partitions(
-            int tasks, ToIntFunction<String> hashed, Map<String, PartitionerSample> samples, KeyForms forms) {
-        /** Turns the checks off. */
-        public static Partitions unchecked() {
-            return new Partitions(1, topic -> 0, new HashMap<>(), new KeyForms());
-        }
-
-        PartitionerSample sample(String topic) {
-            return samples.computeIfAbsent(topic, PartitionerSample::new);
-        }
-    }
 
     /** Creates a builder for the task that runs a sub-topology for one partition. */
     public TaskBuilder(ProcessorTopology topology, SubTopology part, int partition, Environment environment) {
@@ -173,6 +156,9 @@ public final class TaskBuilder {
 
     private Task build(@Nullable StateStores stores, Runnable onClosed) {
         taskProgress.wallClock(environment.nowMs());
+        if (part.isSender()) {
+            taskProgress.keepTimesForReceiver();
+        }
         if (stores != null
                 && QuerySettings.allowsCommittedReads(environment.serdes().appConfigs())) {
             stores.all().forEach(RawStore::allowCommittedReads);
@@ -260,7 +246,7 @@ public final class TaskBuilder {
                 .toList();
         Output.Edge restorable =
                 checked(child, ofRestore, context.isOrderOfTime() || !Profile.isKafkaStreams(), edge(parent, child));
-        return checked(child, keyChecks.checks(part, parent, child), context.isOrderOfTime(), restorable);
+        return checked(child, keyChecks.checks(parent, child), context.isOrderOfTime(), restorable);
     }
 
     private Output.@Nullable Edge checked(
@@ -307,11 +293,12 @@ public final class TaskBuilder {
     }
 
     private TaskInput source(SourceNode source, String topic) {
-        Serde<?> keySerde = part.reachesStoreByKey(source)
+        Serde<?> keySerde = source.route() instanceof KeyRoute.Direct && part.reachesStoreByKey(source)
                         && !topology.globals().contains(part)
                 ? environment.serdes().placedKey(RequiredSerdes.user(topology, source.name()), source.keySerde())
                 : source.keySerde();
-        RecordFormat format = format(source.name(), topic, keySerde, source.valueSerde());
+        boolean copiesValues = part.isSender() && source.timestampExtractor() == null;
+        RecordFormat format = format(source.name(), topic, keySerde, copiesValues ? Serdes.ByteArray() : source.valueSerde());
         List<TaskInput.Processor> processors = new ArrayList<>();
         boolean hasOwnTimes = !taskProgress.usesWatermarks() && (!stages.calls().isEmpty() || order.isTimed(part.id()));
         for (TopologyNode node : part.nodes()) {
@@ -335,6 +322,11 @@ public final class TaskBuilder {
                 node -> gate(stages.of(source.name()), stages.of(node)));
         if (topology.isInserted(topic)) {
             input.takeOrigins(position::onCarried);
+        }
+        if (source.route() instanceof KeyRoute.Checked checked && checked.hash().tasks() > 1) {
+            input.checkKeys(new KeyOwner(checked.hash(), environment.serdes(), RequiredSerdes.user(topology, source.name())));
+        } else if (source.route() instanceof KeyRoute.Received) {
+            input.setFormats(read -> format(source.name(), read, keySerde, source.valueSerde()));
         }
         if (callPaths.contains(source.name())) {
             input.giveIds(environment.topicId().apply(topicInLog(topic)), topology.isRepartition(topic));
@@ -413,9 +405,12 @@ public final class TaskBuilder {
                         serdes.outputKey(RequiredSerdes.user(topology, sink.name()), sink.keySerde()),
                         serdes.outputValue(RequiredSerdes.user(topology, sink.name()), sink.valueSerde()));
         TopicSink operator = new TopicSink(placement.place(sink), topicInLog(topic), target, format, policy, partition);
-        operator.setPlannedPartitions(environment.partitions().hashed().applyAsInt(topic));
+        operator.setPlannedPartitions(environment.hashedPartitions().applyAsInt(topic));
         if (topology.isInserted(topic)) {
             operator.carryOrigins();
+        }
+        if (part.sources().get(0).route() instanceof KeyRoute.Sent sent) {
+            operator.sendTo(new KeyOwner(sent.hash(), serdes, RequiredSerdes.user(topology, sink.name())));
         }
         if (!format.hasValues()
                 && environment.handlers().deadLetterTopic() != null

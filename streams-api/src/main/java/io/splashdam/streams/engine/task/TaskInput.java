@@ -1,5 +1,8 @@
 package io.splashdam.streams.engine.task;
 
+import io.splashdam.streams.engine.topology.KeyRoute;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.ObjLongConsumer;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.DroppedRecords.Cause;
@@ -51,7 +54,7 @@ public final class TaskInput {
     private final TaskProgress progress;
     private final Drops drops;
     private final Punctuations punctuations;
-    private final RecordFormat format;
+    private RecordFormat format;
     private final @Nullable RowTimestampExtractor extractor;
 
     private final FailurePolicy policy;
@@ -91,6 +94,15 @@ public final class TaskInput {
 
     private boolean areIdsCarried;
 
+    /** Null unless the route is {@link KeyRoute.Checked}. */
+    private @Nullable KeyOwner owner;
+
+    /** True if records are forwarded with the headers that they had before a serde has read them. */
+    private final boolean isSender;
+
+    /** The formats by source topic, if the route is {@link KeyRoute.Received}. */
+    private @Nullable Function<String, RecordFormat> formats;
+
     /** Null unless the topic is an inserted exchange. */
     private @Nullable SourceHeader sourceHeader;
 
@@ -126,13 +138,25 @@ public final class TaskInput {
 
         this.policy = policy;
         this.isEager = policy.isDeserializingEagerly() || extractor != null || format.usesHeaders();
-        this.rewritesKeys = !isRepartition && !Codecs.isStandard(format.key());
+        this.rewritesKeys = (!isRepartition || node.route() instanceof KeyRoute.Received) && !Codecs.isStandard(format.key());
+        this.isSender = node.route() instanceof KeyRoute.Sent;
     }
 
     /** Gives each record an {@linkplain RecordIds id}. That of a repartitioned record comes from its writer. */
     void giveIds(String ofTopic, boolean isRepartition) {
         topicId = ofTopic;
         areIdsCarried = isRepartition;
+    }
+
+    /** Makes {@link #process} throw {@link MisplacedKey} for a key of another task. */
+    void checkKeys(KeyOwner ofKeys) {
+        owner = ofKeys;
+    }
+
+    /** Lets the serdes read each record as one of its source topic. */
+    void setFormats(Function<String, RecordFormat> byTopic) {
+        Map<String, RecordFormat> known = new HashMap<>();
+        formats = topic -> known.computeIfAbsent(topic, byTopic);
     }
 
     /** Gives records the positions of their source records, and reports those that have been processed. */
@@ -179,6 +203,7 @@ public final class TaskInput {
                 origin.moveTo(partition, read, readOffset));
         if (sourceHeader != null) {
             carried = sourceHeader.take(raw, origin) ? origin.partition() : null;
+            format = formats == null ? format : formats.apply(origin.topic());
         }
         batch.keys().wrap(index, format.key(), raw.key());
         batch.values().wrap(index, format.value(), raw.value());
@@ -269,7 +294,7 @@ public final class TaskInput {
         }
         return headers == null
                 ? row
-                : new Row(key, value, old, row.timestampMs(), List.of(headers.toArray()), row.origin(), false);
+                : new Row(key, value, old, row.timestampMs(), isSender ? row.headers() : List.of(headers.toArray()), row.origin(), false);
     }
 
     private static Field deserialize(Field field, Codec<?> codec, @Nullable Headers headers) {
@@ -366,6 +391,9 @@ public final class TaskInput {
         } else if (failure != null) {
             reject(failure);
         } else {
+            if (owner != null) {
+                expectOwnKey(row, owner);
+            }
             partitionTimeMs = Math.max(partitionTimeMs, row.timestampMs());
             if (!processors.isEmpty()) {
                 advanceProcessors(row.timestampMs());
@@ -375,6 +403,19 @@ public final class TaskInput {
             return true;
         }
         return false;
+    }
+
+    private void expectOwnKey(Row row, KeyOwner ofKeys) {
+        int partition = origin.partition().partition();
+        int task;
+        try {
+            task = ofKeys.of(row.key(), partition);
+        } catch (RuntimeException e) {
+            throw new OperatorFailure(source.name(), origin, e);
+        }
+        if (task != partition) {
+            throw new MisplacedKey(source.name(), origin, task);
+        }
     }
 
     private void advanceProcessors(long timestampMs) {

@@ -5,7 +5,9 @@ import io.splashdam.state.InputPosition;
 import io.splashdam.streams.engine.operator.WaitingRecords;
 import io.splashdam.streams.engine.topology.CallStore;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +32,12 @@ public final class TaskPosition {
 
     private volatile Map<TopicPartition, Long> beforeCalls = Map.of();
     private boolean willHaveCalls;
+
+    private volatile List<String> receivedTopics = List.of();
+    private volatile Supplier<Map<TopicPartition, Long>> findReached = Map::of;
+
+    /** The offsets of the {@link #receivedTopics} that a query has found in the log. */
+    private volatile Map<TopicPartition, Long> reached = Map.of();
 
     /** The last source records that have come through inserted exchanges. They are published when a commit begins. */
     private final Map<TopicPartition, Long> carried = new HashMap<>();
@@ -61,6 +69,12 @@ public final class TaskPosition {
         Map<TopicPartition, Long> copy = new HashMap<>(offsets);
         copy.put(input, offset);
         return copy;
+    }
+
+    /** Sets the inputs that come through inserted exchanges, and how a query finds their progress. */
+    public void setReceived(List<String> topics, Supplier<Map<TopicPartition, Long>> reachedOffsets) {
+        receivedTopics = topics;
+        findReached = reachedOffsets;
     }
 
     void onCarried(TopicPartition source, long offset) {
@@ -119,12 +133,26 @@ public final class TaskPosition {
             }
 
             @Override
+            public boolean readsAllPartitions(String topic) {
+                return receivedTopics.contains(topic);
+            }
+
+            @Override
+            public void refresh() {
+                Map<TopicPartition, Long> found = findReached.get();
+                if (!found.isEmpty()) {
+                    reached = found;
+                }
+            }
+
+            @Override
             public Map<String, Map<Integer, Long>> offsets(boolean isCommitted) {
                 if (isDelayed && hasCalls) {
                     return byTopic(isRestored ? beforeCalls : Map.of());
                 }
                 Map<TopicPartition, Long> all = new HashMap<>(isRestored ? started : Map.of());
                 all.putAll(isCommitted ? committed : isDelayed ? flushed : processed);
+                reached.forEach((source, offset) -> all.merge(source, offset, Math::max));
                 return byTopic(all);
             }
         };

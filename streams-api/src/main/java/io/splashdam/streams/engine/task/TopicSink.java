@@ -13,9 +13,11 @@ import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.engine.time.PositionHeader;
 import io.splashdam.streams.engine.time.Sequencer;
 import io.splashdam.streams.engine.time.WatermarkInput;
+import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.errors.ProductionExceptionHandler.SerializationExceptionOrigin;
 import java.util.List;
+import java.util.Objects;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
@@ -38,6 +40,7 @@ final class TopicSink implements Operator {
     private final SinkTarget target;
     private final RecordFormat format;
     private final FailurePolicy policy;
+    private final int taskPartition;
     private final @Nullable RowPartitioner partitioner;
 
     /** The number of bytes at the end of a key that do not influence its partition. */
@@ -53,6 +56,9 @@ final class TopicSink implements Operator {
     private long bytesWithoutKey;
     private int plannedPartitions;
     private boolean carriesOrigins;
+
+    /** Null unless the parent is a source whose route is {@link KeyRoute.Sent}. */
+    private @Nullable KeyOwner owner;
 
     /** Writes the values that only a dead letter would need. Null if they are left out. */
     private @Nullable Codec<?> unreadValues;
@@ -81,6 +87,7 @@ final class TopicSink implements Operator {
         this.target = target;
         this.format = format;
         this.policy = policy;
+        this.taskPartition = taskPartition;
         this.partitioner = node.partitioner() instanceof RowPartitioner chosen ? chosen : null;
         this.keyEndBytes = node.partitioner() instanceof KeyPrefixPartitioner prefix ? prefix.withoutLastBytes() : 0;
         this.isHandlingRefusals = target.mayRefuseLater() && policy.handlesRefusals();
@@ -109,6 +116,11 @@ final class TopicSink implements Operator {
         plannedPartitions = count;
     }
 
+    /** Copies the bytes of each source record to the task of its key. */
+    void sendTo(KeyOwner ofKeys) {
+        owner = ofKeys;
+    }
+
     /** Gives each record a {@link SourceHeader}. */
     void carryOrigins() {
         carriesOrigins = true;
@@ -121,7 +133,10 @@ final class TopicSink implements Operator {
 
     @Override
     public void process(Row in) {
-        if ((format.hasChanges() && !ChangeCodec.isChange(in)) || !serialize(in)) {
+        if (owner != null) {
+            Objects.requireNonNull(in.origin()).wrapRecord(out);
+            out.reuse(in.timestampMs(), in.headers(), in.origin());
+        } else if ((format.hasChanges() && !ChangeCodec.isChange(in)) || !serialize(in)) {
             return;
         }
         if (carriesOrigins) {
@@ -133,7 +148,7 @@ final class TopicSink implements Operator {
         }
         int[] chosen = partitioner == null ? null : partitioner.partitions(topic, in, partitionCount());
         if (chosen == null) {
-            append(partition(out), in, out);
+            append(owner == null ? partition(out) : owner.of(in.key(), taskPartition), in, out);
             return;
         }
         for (int partition : chosen) {

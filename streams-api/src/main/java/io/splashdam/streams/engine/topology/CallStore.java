@@ -68,6 +68,7 @@ public final class CallStore {
 
     private static int hash(ProcessorTopology topology, boolean isLocal, Function<TopologyNode, String> describe) {
         return topology.subTopologies().stream()
+                .filter(part -> !part.isSender())
                 .flatMap(part -> part.nodes().stream()
                         .map(describe)
                         .filter(text -> !text.isEmpty())

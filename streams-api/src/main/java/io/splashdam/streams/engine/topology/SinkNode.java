@@ -42,6 +42,11 @@ public record SinkNode(
         return topicExtractor != null || (partitioner != null && partitioner.getsValues());
     }
 
+    /** Returns true if a {@code StreamPartitioner} chooses the partitions. */
+    public boolean hasOwnPartitioner() {
+        return partitioner != null && partitioner.isOfApplication();
+    }
+
     public SinkNode withPartitioner(SinkPartitioner other) {
         return new SinkNode(name, parents, topic, keySerde, valueSerde, other, topicExtractor);
     }

@@ -9,4 +9,9 @@ public interface SinkPartitioner {
     default boolean getsValues() {
         return true;
     }
+
+    /** Returns true for a {@code StreamPartitioner}. */
+    default boolean isOfApplication() {
+        return false;
+    }
 }

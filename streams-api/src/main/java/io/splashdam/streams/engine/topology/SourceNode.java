@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param timestampExtractor extracts the timestamp of each record; null to use the record's own timestamp, which must
  *     not be negative
  * @param watermarks how watermarks are computed; null to use stream time
+ * @param route how the records reach the tasks of their keys
  */
 public record SourceNode(
         String name,
@@ -27,8 +28,15 @@ public record SourceNode(
         @Nullable Serde<?> valueSerde,
         @Nullable OffsetReset reset,
         @Nullable SourceTimestampExtractor timestampExtractor,
-        @Nullable Watermarks watermarks)
+        @Nullable Watermarks watermarks,
+        KeyRoute route)
         implements TopologyNode {
+    /** Creates a source whose keys are not checked. */
+    public SourceNode(String name, List<String> topics, @Nullable Pattern pattern, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde,
+            @Nullable OffsetReset reset, @Nullable SourceTimestampExtractor timestampExtractor, @Nullable Watermarks watermarks) {
+        this(name, topics, pattern, keySerde, valueSerde, reset, timestampExtractor, watermarks, KeyRoute.Direct.UNCHECKED);
+    }
+
     /** Creates a source that uses the timestamps of the records. */
     public SourceNode(
             String name,
@@ -58,12 +66,26 @@ public record SourceNode(
     /** Returns a copy of this source that reads {@code others}. */
     public SourceNode withTopics(Collection<String> others) {
         return new SourceNode(
-                name, List.copyOf(others), pattern, keySerde, valueSerde, reset, timestampExtractor, watermarks);
+                name, List.copyOf(others), pattern, keySerde, valueSerde, reset, timestampExtractor, watermarks, route);
     }
 
     /** Returns a copy of this source with another timestamp extractor. */
     public SourceNode withTimestampExtractor(@Nullable SourceTimestampExtractor others) {
-        return new SourceNode(name, topics, pattern, keySerde, valueSerde, reset, others, watermarks);
+        return new SourceNode(name, topics, pattern, keySerde, valueSerde, reset, others, watermarks, route);
+    }
+
+    /** Returns a copy of this source with another route. */
+    public SourceNode withRoute(KeyRoute other) {
+        return copy(name, other);
+    }
+
+    SourceNode copy(String otherName, KeyRoute other) {
+        return new SourceNode(otherName, topics, pattern, keySerde, valueSerde, reset, timestampExtractor, watermarks, other);
+    }
+
+    /** Returns the source that the application has declared, if the planner has put an exchange in its place. */
+    public SourceNode asDeclared() {
+        return route instanceof KeyRoute.Received received ? received.input() : this;
     }
 
     /** Returns the topics for display. The text of the pattern is returned if the matching topics are not known yet. */

@@ -53,7 +53,7 @@ public record SubTopology(int id, List<TopologyNode> nodes, List<StoreSpec> stor
 
     /** Returns true if the records of a source become the rows of a table. */
     public boolean isReadAsTable(SourceNode source) {
-        return childrenOf(source.name()).stream()
+        return source.route() instanceof KeyRoute.Sent sent ? sent.isTable() : childrenOf(source.name()).stream()
                 .anyMatch(child ->
                         child instanceof ProcessorNode node && node.operator().isTableSource());
     }
@@ -81,6 +81,19 @@ public record SubTopology(int id, List<TopologyNode> nodes, List<StoreSpec> stor
             }
         }
         return false;
+    }
+
+    /** Returns the input topics whose records an inserted exchange brings to these tasks. */
+    public List<String> receivedTopics() {
+        return sources().stream()
+                .filter(source -> source.route() instanceof KeyRoute.Received)
+                .flatMap(source -> source.asDeclared().topics().stream())
+                .toList();
+    }
+
+    /** Returns true if the tasks only pass an input to an inserted exchange. */
+    public boolean isSender() {
+        return sources().stream().anyMatch(source -> source.route() instanceof KeyRoute.Sent);
     }
 
     /** Returns the nodes that write to topics. */

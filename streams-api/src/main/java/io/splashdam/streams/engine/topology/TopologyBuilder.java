@@ -302,6 +302,24 @@ public final class TopologyBuilder {
         return source;
     }
 
+    /** Moves the reading of an input to a new sub-topology with this id, which sends the records to the tasks of their keys. */
+    public void routeByKey(SourceNode input, KeyRoute.Sent route, Repartition exchange, int subTopology) {
+        String topic = exchange.topic();
+        SourceNode sender = input.copy(topic + "-source", route);
+        addRepartition(exchange);
+        edit().replace(new SourceNode(input.name(), List.of(topic), input.keySerde(), input.valueSerde(), null)
+                .withRoute(new KeyRoute.Received(input)));
+        onBehalfOf(input.name(), () -> add(sender)
+                .add(new SinkNode(topic + "-sink", List.of(sender.name()), topic, input.keySerde(), input.valueSerde())));
+        earlierParts = new ArrayList<>(earlierParts);
+        earlierParts.add(new SubTopology(subTopology, List.of(sender), List.of()));
+    }
+
+    /** Sets the number of partitions of a repartition topic. Does nothing for other topics. */
+    public void setPartitions(String topic, int count) {
+        repartitions.computeIfPresent(topic, (any, old) -> new Repartition(topic, count, old.hasChangeValues(), old.reason()));
+    }
+
     /**
      * Declares that an operator joins the records of several nodes by key. The topics behind these nodes must have the
      * same number of partitions.
@@ -357,8 +375,8 @@ public final class TopologyBuilder {
         return new EditableGraph(nodes, repartitions, joined);
     }
 
-    /** Lets a store use an input topic as its changelog. Does nothing if the store has not been added. */
-    public void restoreFromSource(String store, String topic) {
+    /** Lets a store use an input topic as its changelog, or its own one if that is null. Does nothing if the store has not been added. */
+    public void restoreFromSource(String store, @Nullable String topic) {
         stores.computeIfPresent(store, (name, spec) -> spec.withSourceTopic(topic));
     }
 

@@ -28,7 +28,6 @@ import io.splashdam.streams.engine.task.Outputs;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.task.TaskBuilder;
 import io.splashdam.streams.engine.task.TaskOrder;
-import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SubTopology;
@@ -36,7 +35,6 @@ import io.splashdam.streams.errors.ExceptionHandlers;
 import io.splashdam.streams.processor.TaskId;
 import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 
@@ -66,6 +64,10 @@ public final class SimulatedThread {
             int cacheBytes,
             int maxCommitBytes,
             int commitIntervalMs) {
+        public Application with(ProcessorTopology other) {
+            return new Application(id, other, exchange, serdes, cacheBytes, maxCommitBytes, commitIntervalMs);
+        }
+
         /** Returns the tasks without an order. */
         public TaskPlan plan(LogClient log) {
             return TaskPlan.of(topology(), log::partitionCount, exchange);
@@ -208,7 +210,7 @@ public final class SimulatedThread {
                 null,
                 topic -> ExchangeMode.TOPIC.topic(topology, id, topic),
                 topic -> "",
-                TaskBuilder.Partitions.unchecked(),
+                topic -> 0,
                 store -> topology.changelogTopic(id, store),
                 opener::shared,
                 () -> null,

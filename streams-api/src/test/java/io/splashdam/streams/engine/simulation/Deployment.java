@@ -27,7 +27,7 @@ import org.apache.kafka.common.serialization.Serde;
  * deployment acts as their group coordinator. With {@code exchange=local}, each group of sub-topologies has one thread.
  */
 final class Deployment {
-    private final SimulatedThread.Application application;
+    private SimulatedThread.Application application;
     private final SimulatedLog log;
     private final OpenCalls calls;
     private final Random random;
@@ -35,7 +35,7 @@ final class Deployment {
     private final int bufferBytes;
 
     private TaskPlan plan;
-    private final GroupLayout layout;
+    private GroupLayout layout;
     private final List<Instance> instances = new ArrayList<>();
     private final List<TaskId> unassigned = new ArrayList<>();
 
@@ -79,19 +79,10 @@ final class Deployment {
                 oneOf(100, 1_000, 1 << 20),
                 oneOf(10, 100, 300));
         this.plan = planned.tasks();
-        if (!isLocal()) {
-            plan.repartitionPartitionCounts()
-                    .forEach((topic, count) ->
-                            log.createTopicIfAbsent(ExchangeMode.physical(id, topic), count, Map.of()));
-        }
-        this.layout = new GroupLayout(application.topology(), plan, id, log::partitionCount);
         for (int count = isLocal() ? plan.groups().size() : 1 + random.nextInt(4); count > 0; count--) {
             Instance instance = new Instance();
             instance.slowness = oneOf(1, 1, 2, 8);
             instances.add(instance);
-        }
-        if (!isLocal()) {
-            unassigned.addAll(layout.tasks());
         }
     }
 
@@ -190,11 +181,21 @@ final class Deployment {
         }
     }
 
-    /** Plans the order, which depends on the exchanges of all applications. Called before the first step. */
+    /** Plans the order, which depends on the exchanges of all applications. Running instances crash, and start with the new plan. */
     void connect(Pipeline pipeline, List<Deployment> all) {
         Map<String, ExchangeMode> exchanges = new HashMap<>();
         all.forEach(each -> exchanges.put(each.application.id(), each.application.exchange()));
-        plan = pipeline.plan(application.id(), exchanges).tasks();
+        instances.stream().filter(instance -> instance.thread != null).forEach(this::crash);
+        ExecutionPlan planned = pipeline.plan(application.id(), exchanges);
+        application = application.with(planned.topology());
+        plan = planned.tasks();
+        if (!isLocal()) {
+            plan.repartitionPartitionCounts()
+                    .forEach((topic, count) -> log.createTopicIfAbsent(ExchangeMode.physical(application.id(), topic), count, Map.of()));
+        }
+        layout = new GroupLayout(application.topology(), plan, application.id(), log::partitionCount);
+        unassigned.clear();
+        unassigned.addAll(isLocal() ? Set.of() : layout.tasks());
     }
 
     /** Crashes all instances. They start again with {@code processing.order=arrival}. */

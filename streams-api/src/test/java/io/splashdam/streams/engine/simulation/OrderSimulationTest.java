@@ -28,6 +28,17 @@ class OrderSimulationTest {
         run(Simulation.FIRST_SEED_WITH_TABLES, 20);
     }
 
+    @Test
+    void movedKeysChangeNoResult() {
+        run(Simulation.FIRST_SEED_OF_MOVED_KEYS, 30);
+    }
+
+    @Test
+    @Tag("soak")
+    void manyMovedKeysChangeNoResult() {
+        run(Simulation.FIRST_SEED_OF_MOVED_KEYS, SOAK_SEEDS / 4);
+    }
+
     /** All timestamps are in the future, so tasks restart at tentative positions (ADR 134). */
     @Test
     void clockThatIsSteadilyBehindLosesNoHeldRecord() {

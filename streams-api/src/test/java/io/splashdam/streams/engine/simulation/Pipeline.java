@@ -2,15 +2,14 @@ package io.splashdam.streams.engine.simulation;
 
 import io.splashdam.streams.engine.plan.Draft;
 import io.splashdam.streams.engine.plan.StartFailure;
-import io.splashdam.streams.engine.plan.Catalog;
 import io.splashdam.streams.engine.plan.ExecutionPlan;
 import io.splashdam.streams.engine.plan.Semantics;
 import io.splashdam.streams.engine.plan.Planner;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.TaskPlan;
-import io.splashdam.streams.engine.runtime.SimulatedThread;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -36,7 +35,8 @@ record Pipeline(
         Map<String, Integer> partitions,
         Map<String, Kind> inputs,
         Map<String, Kind> outputs,
-        List<String> description) {
+        List<String> description,
+        MovedKeys moved) {
     /** The application that copies {@link #RAW} to {@link #TIMED}. */
     static final String LOADER = "loader";
 
@@ -59,7 +59,7 @@ record Pipeline(
     }
 
     Pipeline() {
-        this(new LinkedHashMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new ArrayList<>());
+        this(new LinkedHashMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new ArrayList<>(), new MovedKeys());
     }
 
     static DefaultSerdes serdes(Serde<String> values, Map<String, Object> settings) {
@@ -79,7 +79,12 @@ record Pipeline(
 
     private boolean isAccepted(String id, ExchangeMode exchange) {
         try {
-            return plan(id, Map.of(id, exchange)).tasks().order().isExact();
+            ExecutionPlan plan = plan(id, Map.of(id, exchange));
+            // The reference has the tasks of the declared topology. MovedKeys adds unequal inputs later.
+            TaskPlan declared = TaskPlan.of(applications.get(id), this::partitionCount);
+            return plan.tasks().order().isExact()
+                    && plan.topology().subTopologies().stream().noneMatch(SubTopology::isSender)
+                    && plan.tasks().repartitionPartitionCounts().entrySet().containsAll(declared.repartitionPartitionCounts().entrySet());
         } catch (StartFailure refused) {
             return false;
         }
@@ -100,7 +105,7 @@ record Pipeline(
         return Planner.layOut(
                 applications.get(id),
                 Semantics.embedded(id, exchanges.getOrDefault(id, ExchangeMode.PACKED), serdes(Serdes.String(), Map.of())),
-                Catalog.ofNewApplication(this::partitionCount));
+                moved.catalog(id, this));
     }
 
     /** Returns false if the start of an application is refused. */

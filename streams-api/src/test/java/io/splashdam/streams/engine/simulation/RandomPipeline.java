@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.simulation;
 
-import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -25,6 +24,17 @@ final class RandomPipeline {
         return new Scenario(pipeline, input, isLive, false, Reference.run(of(seed, null), input));
     }
 
+    static Scenario scenarioWithMovedKeys(Random random, OpenCalls calls) {
+        while (true) {
+            long seed = findSeed(random, calls);
+            Pipeline pipeline = of(seed, calls);
+            List<SourceRecord> input = pipeline.moved().choose(pipeline, RandomInput.of(pipeline, random, true, random.nextInt(3) * 1_000), random);
+            if (!pipeline.moved().isEmpty() && !pipeline.inputs().containsKey(Pipeline.RAW)) {
+                return new Scenario(pipeline, input, true, false, Reference.runByKey(of(seed, null), input));
+            }
+        }
+    }
+
     /** Returns the seed of a pipeline that can start. */
     private static long findSeed(Random random, OpenCalls calls) {
         while (true) {
@@ -41,8 +51,6 @@ final class RandomPipeline {
 
     /** Returns false also for pipelines in which time waits for held records, which are left to {@link RandomHolds}. */
     static boolean canStart(Pipeline pipeline) {
-        // The reference runs the graph without inserted exchanges.
-        pipeline.applications().values().forEach(topology -> TaskPlan.of(topology, pipeline::partitionCount).expectKeysInOneTask(topology, pipeline::partitionCount));
         return pipeline.canStart() && pipeline.applications().keySet().stream().noneMatch(pipeline::hasHolds);
     }
 

@@ -7,6 +7,7 @@ import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.runtime.SimulatedThread;
 import io.splashdam.streams.engine.task.Outputs;
+import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.task.TaskInput;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -65,6 +66,18 @@ final class Reference {
         sources.forEach(reference::runToEnd);
         reference.tasks.forEach(Task::close);
         return Results.of(pipeline, topic -> reference.outputs.getOrDefault(topic, List.of()));
+    }
+
+    /** Runs sorted records, each in the partition that Kafka's Java client gives its key. */
+    static Results runByKey(Pipeline pipeline, List<SourceRecord> input) {
+        List<SourceRecord> placed = new ArrayList<>();
+        for (SourceRecord record : input) {
+            String topic = record.partition().topic();
+            byte[] key = record.message().key();
+            int partition = PartitionHash.partition(key, 0, key.length, pipeline.partitionCount(topic));
+            placed.add(new SourceRecord(new TopicPartition(topic, partition), placed.size(), record.message()));
+        }
+        return run(pipeline, placed);
     }
 
     private void runToEnd(SourceRecord record) {

@@ -136,6 +136,11 @@ final class SimulatedLog implements LogClient {
     }
 
     @Override
+    public void growTopic(String topic, int partitions) {
+        topics.put(topic, Stream.concat(topics.get(topic).stream(), Stream.generate(SimulatedPartition::new)).limit(partitions).toList());
+    }
+
+    @Override
     public SimulatedSource source(ProcessingGuarantee guarantee) {
         return new SimulatedSource(this, random);
     }

@@ -31,6 +31,9 @@ final class Simulation {
     /** From this seed on, all pipelines are {@link Diamonds}. */
     static final long FIRST_SEED_OF_DIAMONDS = 900_000_000;
 
+    /** The million seeds from this one have {@link MovedKeys}. */
+    static final long FIRST_SEED_OF_MOVED_KEYS = 700_000_000;
+
     private final Random random;
     private final OpenCalls calls;
     private final SimulatedLog log;
@@ -57,7 +60,9 @@ final class Simulation {
         // The first numbers of generators with neighbouring seeds are similar.
         random = new Random(new SplittableRandom(seed).nextLong());
         InstantSource clock = () -> Instant.ofEpochMilli(nowMs);
-        if (seed >= FIRST_SEED_OF_DIAMONDS) {
+        if (seed / 1_000_000 == FIRST_SEED_OF_MOVED_KEYS / 1_000_000) {
+            scenario = RandomPipeline.scenarioWithMovedKeys(random, calls);
+        } else if (seed >= FIRST_SEED_OF_DIAMONDS) {
             scenario = DiamondsTest.scenario(random, calls);
         } else if (seed < 0 && seed % 2 == 0) {
             scenario = RandomItems.scenario(random, Item.Kind.number(seed / 2));
@@ -114,6 +119,9 @@ final class Simulation {
 
     private void append(Deque<SourceRecord> left, int count) {
         for (int i = 0; i < count && !left.isEmpty(); i++) {
+            if (pipeline.moved().beginAt(scenario.input().size() - left.size(), log)) {
+                deployments.forEach(each -> each.connect(pipeline, deployments));
+            }
             SourceRecord record = left.remove();
             Trace.print("appending %s", record);
             log.partition(record.partition()).append(record.message());

@@ -1,0 +1,20 @@
+package io.splashdam.streams.engine.task;
+
+import io.splashdam.streams.engine.operator.Origin;
+
+/** Thrown instead of processing a record whose key belongs to another task. The thread continues from its last commit with a new plan. */
+public final class MisplacedKey extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final String source;
+
+    MisplacedKey(String source, Origin origin, int owner) {
+        super("the key at offset " + origin.offset() + " of " + origin.partition() + " belongs to partition " + owner);
+        this.source = source;
+    }
+
+    /** Returns the name of the node that has read the record. */
+    public String source() {
+        return source;
+    }
+}

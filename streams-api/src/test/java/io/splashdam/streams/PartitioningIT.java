@@ -1,0 +1,387 @@
+package io.splashdam.streams;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.app.Lifecycle;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.EmitStrategy;
+import io.splashdam.streams.kstream.JoinWindows;
+import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.kstream.Watermarks;
+import io.splashdam.streams.processor.api.ContextualFixedKeyProcessor;
+import io.splashdam.streams.processor.api.FixedKeyRecord;
+import io.splashdam.streams.query.KeyQuery;
+import io.splashdam.streams.query.Position;
+import io.splashdam.streams.query.PositionBound;
+import io.splashdam.streams.query.QueryResult;
+import io.splashdam.streams.query.StateQueryRequest;
+import io.splashdam.streams.state.Stores;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each key reaches the task that stores it, wherever its producers have put it (ADR 141). */
+class PartitioningIT {
+    private static final List<String> KEYS = IntStream.range(0, 24).mapToObj(i -> "key" + i).toList();
+    private static final Serde<String> TEXT = Serdes.String();
+
+    private final List<KafkaStreams> apps = new ArrayList<>();
+
+    @TempDir
+    Path temp;
+
+    private Rig rig;
+
+    enum Setup {
+        EMBEDDED,
+        TWO_THREADS,
+        TWO_INSTANCES
+    }
+
+    @BeforeEach
+    void open() {
+        rig = new Rig(temp);
+        rig.client.createTopic("a", 2, Map.of());
+        rig.client.createTopic("b", 2, Map.of());
+        rig.client.createTopic("wide", 4, Map.of());
+    }
+
+    @AfterEach
+    void close() {
+        rig.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EMBEDDED", "TWO_INSTANCES"})
+    void patternOverUnequalTopicsIsCounted(Setup setup) throws Exception {
+        likeJava("a", 1);
+        likeJava("wide", 2);
+
+        run(setup, builder -> count(builder.stream(Pattern.compile("a|wide"))));
+
+        assertCounts(2);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void streamFromJavaFindsTheRowsOfLibrdkafka(Setup setup) throws Exception {
+        likeLibrdkafka("b", 1, "old");
+        likeLibrdkafka("b", 2, "new");
+        likeLibrdkafka("b", 3, null);
+        IntStream.rangeClosed(1, 3).forEach(time -> likeJava("a", time));
+
+        run(setup, PartitioningIT::join, "topology.optimization", "all");
+
+        assertResults("1 old", "2 new", "3 null");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EMBEDDED, false", "EMBEDDED, true", "TWO_THREADS, true", "TWO_INSTANCES, true"})
+    void keyOfTwoPartitionersHasOneCount(Setup setup, boolean isRunning) throws Exception {
+        likeJava("a", 1);
+        if (isRunning) {
+            run(setup, PartitioningIT::countA);
+        }
+
+        likeLibrdkafka("a", 2, "v");
+        run(setup, PartitioningIT::countA);
+        assertCounts(2);
+
+        stop();
+        likeJava("a", 3);
+        run(setup, PartitioningIT::countA);
+        assertCounts(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EMBEDDED, false, 4", "EMBEDDED, true, 3", "TWO_THREADS, true, 4",  "TWO_INSTANCES, true, 4"})
+    void countContinuesWhenItsInputGrows(Setup setup, boolean isRunning, int partitions) throws Exception {
+        likeJava("a", 1);
+        run(setup, PartitioningIT::countA);
+        if (!isRunning) {
+            stop();
+        }
+
+        rig.grow("a", partitions);
+        likeJava("a", 2);
+        run(setup, PartitioningIT::countA);
+
+        assertCounts(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EMBEDDED, false", "EMBEDDED, true", "TWO_INSTANCES, true"})
+    void closedWindowsStayClosed(Setup setup, boolean isRunning) throws Exception {
+        Consumer<StreamsBuilder> topology = builder -> builder.<String, String>stream("a")
+                .groupByKey()
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(10)))
+                .count()
+                .toStream()
+                .map((window, count) -> KeyValue.pair(window.key(), window.window().start() + ": " + count))
+                .to("out");
+        likeJava("a", 1);
+        likeJava("a", 11);
+        run(setup, topology);
+        if (!isRunning) {
+            stop();
+        }
+
+        likeLibrdkafka("a", 2, "late");
+        likeLibrdkafka("a", 12, "in time");
+        run(setup, topology);
+
+        assertResults("0: 1", "10: 1", "10: 2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EMBEDDED", "TWO_THREADS"})
+    void watermarksOfExtractedTimesCloseWindows(Setup setup) throws Exception {
+        Consumer<StreamsBuilder> topology = builder -> builder.stream("a", Consumed.with(TEXT, TEXT)
+                        .withTimestampExtractor((record, previous) -> Long.parseLong((String) record.value()))
+                        .withWatermarks(Watermarks.ascending()))
+                .groupByKey()
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(10)))
+                .emitStrategy(EmitStrategy.onWindowClose())
+                .count()
+                .toStream()
+                .map((window, count) -> KeyValue.pair(window.key(), window.window().start() + ": " + count))
+                .to("out");
+        likeJava("a", 1);
+        likeJava("a", 15);
+        run(setup, topology);
+
+        List.of("2", "16", "25").forEach(time -> likeLibrdkafka("a", 1_000, time));
+        run(setup, topology);
+
+        assertResults("0: 1", "10: 2");
+    }
+
+    @Test
+    void firstRunJoinsInputsThatHaveBothGrown() throws Exception {
+        likeJava("b", 1);
+        rig.grow("a", 4);
+        rig.grow("b", 4);
+        likeJava("a", 2);
+
+        run(Setup.EMBEDDED, PartitioningIT::join);
+
+        assertResults("2 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"merge", "repartitioned", "cogroup", "streams", "tables", "foreignKey"})
+    void unequalTopicsMeet(String how) throws Exception {
+        likeLibrdkafka("a", 1, "1");
+        likeLibrdkafka("wide", 1, "1");
+
+        run(Setup.TWO_THREADS, builder -> {
+            KStream<String, String> a = builder.stream("a");
+            KStream<String, String> wide = builder.stream("wide");
+            KStream<String, String> both = switch (how) {
+                case "merge" -> a.merge(wide).groupByKey().reduce(String::concat).toStream();
+                case "repartitioned" -> a.repartition().merge(wide.repartition()).groupByKey().reduce(String::concat).toStream();
+                case "cogroup" -> a.groupByKey().<String>cogroup((key, value, all) -> all + value)
+                        .cogroup(wide.groupByKey(), (key, value, all) -> all + value).aggregate(() -> "").toStream();
+                case "streams" -> a.join(wide, String::concat, JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofSeconds(1)));
+                case "tables" -> a.toTable().join(wide.toTable(), String::concat).toStream();
+                default -> a.toTable().join(wide.toTable(), (key, value) -> key, String::concat).toStream();
+            };
+            both.filter((key, value) -> "11".equals(value)).to("out");
+        });
+
+        assertResults("11");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EMBEDDED", "TWO_THREADS"})
+    void functionsAndSerdesSeeTheSourceRecord(Setup setup) throws Exception {
+        Serde<String> readOnly = Serdes.serdeFrom((topic, value) -> {
+            throw new UnsupportedOperationException();
+        }, (topic, bytes) -> topic);
+        try (var producer = new KafkaProducer<>(Map.<String, Object>of("bootstrap.servers", rig.bootstrap()), TEXT.serializer(), TEXT.serializer())) {
+            for (int i = 0; i < 4; i++) {
+                var unused = producer.send(new ProducerRecord<>("a", i % 2, i < 3 ? "k" : null, "v", List.of(new RecordHeader("trace", new byte[1]))));
+            }
+        }
+
+        run(setup, builder -> count(builder.stream("a", Consumed.with(TEXT, readOnly)).processValues(() -> new ContextualFixedKeyProcessor<String, String, String>() {
+            @Override
+            public void process(FixedKeyRecord<String, String> record) {
+                var source = context().recordMetadata().orElseThrow();
+                assertThat(record.headers()).extracting(Header::key).containsExactly("trace");
+                rig.lines.write("out", 0, record.value() + " " + source.topic() + "-" + source.partition() + "@" + source.offset());
+                context().forward(record);
+            }
+        })));
+
+        assertThat(rig.lines.values("out")).containsExactlyInAnyOrder("a a-0@0", "a a-1@0", "a a-0@1", "a a-1@1");
+        var request = StateQueryRequest.inStore("counts").withQuery(KeyQuery.<String, Long>withKey("k"));
+        Position end = Position.emptyPosition().withComponent("a", 0, 1).withComponent("a", 1, 1);
+        assertThat(apps.get(0).query(request.withPositionBound(PositionBound.at(end))).getOnlyPartitionResult().getResult()).isEqualTo(3);
+        assertThat(apps.get(0).query(request.withPositionBound(PositionBound.at(end.withComponent("a", 0, 2)))).getPartitionResults().values())
+                .allMatch(QueryResult::isFailure);
+    }
+
+    @Test
+    void declarationKeepsATableInAllPartitions() throws Exception {
+        for (int partition = 0; partition < 2; partition++) {
+            rig.lines.write(new TopicPartition("b", partition), "k", "row " + partition, 1);
+            rig.lines.write(new TopicPartition("a", partition), "k", "", 2);
+        }
+
+        run(Setup.EMBEDDED, builder -> builder.<String, String>stream("a")
+                .join(builder.table("b", Consumed.with(TEXT, TEXT).withProducerPartitioning()), String::concat).to("out"));
+
+        assertThat(rig.lines.values("out")).containsExactlyInAnyOrder("row 0", "row 1");
+    }
+
+    @Test
+    void earlierStateKeepsThePartitionsOfItsProducers() throws Exception {
+        likeLibrdkafka("a", 1, "v");
+        run(Setup.EMBEDDED, PartitioningIT::countA, "processing.order", "arrival");
+        stop();
+
+        likeLibrdkafka("a", 2, "v");
+        run(Setup.EMBEDDED, PartitioningIT::countA);
+
+        assertThat(KEYS).allMatch(key -> apps.get(0).<String, Long>store("counts").get(key) == 2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void processorKeepsRelatedKeysTogetherButJoinsHashedOnes(boolean isOnPurpose) throws Exception {
+        if (isOnPurpose) {
+            List.of("a", "b").forEach(topic -> KEYS.forEach(key -> rig.lines.write(new TopicPartition(topic, 1), key, "1", 1)));
+        } else {
+            likeLibrdkafka("a", 1, "1");
+            likeJava("b", 1);
+        }
+        Set<Integer> tasks = ConcurrentHashMap.newKeySet();
+
+        run(Setup.EMBEDDED, builder -> builder.addStateStore(Stores.keyValueStoreBuilder(Stores.inMemoryKeyValueStore("own"), TEXT, TEXT))
+                .<String, String>stream("a")
+                .processValues(() -> new ContextualFixedKeyProcessor<String, String, String>() {
+                    @Override
+                    public void process(FixedKeyRecord<String, String> record) {
+                        tasks.add(context().taskId().partition());
+                        context().forward(record);
+                    }
+                }, "own")
+                .join(builder.<String, String>table("b"), String::concat)
+                .to("out"));
+
+        assertResults("11");
+        assertThat(tasks).hasSize(isOnPurpose ? 1 : 2);
+    }
+
+    @Test
+    void readerInAPipelineFollowsTheNewLayoutOfItsWriter() throws Exception {
+        var writer = new StreamsBuilder();
+        writer.<String, String>stream("a").groupByKey().reduce((old, value) -> value).toStream((key, value) -> "all").to("in");
+        var reader = new StreamsBuilder();
+        reader.<String, String>stream("in").groupByKey().reduce((old, value) -> old.endsWith(value) ? old : old + value).toStream().to("out");
+        try (var first = new KafkaStreams(writer.build(), new StreamsConfig(rig.settings("num.stream.threads", 2)), Embedded.on(rig.splashdam));
+                var second = new KafkaStreams(reader.build(), new StreamsConfig(rig.settings("application.id", "reader")), Embedded.on(rig.splashdam))) {
+            Lifecycle.connect(List.of(first.unwrap(Lifecycle.class), second.unwrap(Lifecycle.class)));
+            second.start();
+            first.start();
+            likeJava("a", 1);
+            Rig.catchUp(first);
+
+            rig.grow("a", 4);
+            IntStream.rangeClosed(2, 9).forEach(time -> likeJava("a", time));
+
+            Rig.eventually(() -> assertThat(rig.lines.values("out")).endsWith("123456789"));
+        }
+    }
+
+    private static void join(StreamsBuilder builder) {
+        builder.stream("a").leftJoin(builder.table("b"), (left, right) -> left + " " + right).to("out");
+    }
+
+    private static void countA(StreamsBuilder builder) {
+        count(builder.stream("a"));
+    }
+
+    private static void count(KStream<String, String> stream) {
+        stream.groupByKey().count(Materialized.as("counts"));
+    }
+
+    /** Starts the instances unless they run, and lets them catch up. */
+    private void run(Setup setup, Consumer<StreamsBuilder> topology, Object... more) throws InterruptedException {
+        boolean isGroup = setup == Setup.TWO_INSTANCES;
+        while (apps.size() < (isGroup ? 2 : 1)) {
+            Properties settings = rig.settings(more);
+            settings.put("state.dir", temp.resolve("instance" + apps.size()).toString());
+            settings.put("num.stream.threads", setup == Setup.TWO_THREADS ? 2 : 1);
+            settings.put("heartbeat.interval.ms", 50);
+            var builder = new StreamsBuilder();
+            topology.accept(builder);
+            apps.add(rig.start(isGroup ? Rig.Mode.MEMBER : Rig.Mode.EMBEDDED, builder.build(settings), settings));
+        }
+        for (KafkaStreams app : apps) {
+            Rig.catchUp(app);
+        }
+    }
+
+    private void stop() {
+        apps.forEach(KafkaStreams::close);
+        apps.clear();
+    }
+
+    /** Asks only the partition in which a query expects each key. */
+    private void assertCounts(long expected) {
+        Rig.eventually(() -> KEYS.forEach(key -> {
+            int partition = apps.get(0).queryMetadataForKey("counts", key, TEXT.serializer()).partition();
+            var request = StateQueryRequest.inStore("counts").withQuery(KeyQuery.<String, Long>withKey(key)).requireActive();
+            assertThat(apps.stream()
+                    .map(app -> app.query(request).getPartitionResults().get(partition))
+                    .filter(result -> result != null && result.isSuccess())
+                    .map(QueryResult::getResult)).as(key).containsExactly(expected);
+        }));
+    }
+
+    private void assertResults(String... ofEachKey) {
+        assertThat(rig.lines.values("out")).containsExactlyInAnyOrderElementsOf(KEYS.stream().flatMap(key -> Stream.of(ofEachKey)).toList());
+    }
+
+    private void likeJava(String topic, long timestampMs) {
+        KEYS.forEach(key -> rig.lines.writeByKey(topic, key, Long.toString(timestampMs), timestampMs));
+    }
+
+    private void likeLibrdkafka(String topic, long timestampMs, String value) {
+        for (String key : KEYS) {
+            var crc = new CRC32();
+            crc.update(key.getBytes(StandardCharsets.UTF_8));
+            rig.lines.write(new TopicPartition(topic, (int) (crc.getValue() % rig.client.partitionCount(topic))), key, value, timestampMs);
+        }
+    }
+}
