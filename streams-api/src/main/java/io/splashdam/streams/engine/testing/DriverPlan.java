@@ -10,8 +10,8 @@ import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.List;
 
 /**
- * Says how a test driver runs a topology. A driver takes one record at a time, so it needs an {@link OrderPlan} only
- * for held records, and for paths that meet again.
+ * Says how a test driver runs a topology. It has the {@link OrderPlan} of an application, so that operators get the
+ * same updates of tables, in the same order.
  *
  * @param isMerging true if paths meet again, and topics of the log have positions. A group of tasks then has to get
  *     all results of the groups before it at once
@@ -35,7 +35,7 @@ public record DriverPlan(TaskPlan tasks, ExchangeMode exchange, boolean isMergin
         boolean hasHolds = !new Upstream(topology).delaysBeforeWindows(sink -> false).isEmpty()
                 || (local.hasHoldsBeforeJoins() && isByTime);
         return new DriverPlan(
-                hasHolds || observesPaths ? tasks.withOrder(local, log::partitionCount) : tasks,
+                hasHolds || observesPaths || (isByTime && local.isOrdered() && !isTimed) ? tasks.withOrder(local, log::partitionCount) : tasks,
                 exchange,
                 observesPaths && !local.mergedTopics().stream().allMatch(topology::isRepartition));
     }

@@ -19,7 +19,7 @@ import io.splashdam.broker.process.Soak;
 /** Runs random {@link Diamonds} in the simulation and in our test driver, and compares them with the {@link Reference}. */
 @ExtendWith(QuietLogging.class)
 class DiamondsTest {
-    private static final int FIRST = Integer.getInteger("diamonds.first", 0);
+    private static final int FIRST = Integer.getInteger("diamonds.first", 200);
     private static final int SEEDS = Integer.getInteger("diamonds.seeds", 40);
 
     @Test
@@ -76,7 +76,7 @@ class DiamondsTest {
                                 .map(record -> Message.of(record.timestamp(), record.key(), record.value()))
                                 .toList();
                 assertThat(Results.of(pipeline, topic -> found))
-                        .as("seed %d%n%s", seed, topology.describe())
+                        .as("-Ddiamonds.seeds=1 -Ddiamonds.first=%d", seed)
                         .isEqualTo(Reference.run(pipeline, input));
             }
         }
