@@ -104,7 +104,8 @@ public class TopologyTestDriver implements Closeable {
     private final MemoryLog log = new MemoryLog(1);
     private final GlobalStores globals;
     private ProcessorTopology topology;
-    private boolean isBegun; // at once, unless patterns wait for topics
+    private boolean isBegun;
+    private boolean isTimed; // at once, unless patterns wait for topics
     private final List<TaskEngine> engines = new ArrayList<>();
     private final Map<String, TaskEngine> readers = new HashMap<>();
     private final Map<String, Integer> read = new HashMap<>();
@@ -262,6 +263,10 @@ public class TopologyTestDriver implements Closeable {
         DriverPlan plan = DriverPlan.of(
                 config.applicationId(), topology, config.exchange(), TaskOrder.isByTime(serdes.appConfigs()), log);
         isMerging = plan.isMerging();
+        isTimed = topology.hasWatermarks() || plan.tasks().order().isTimed();
+        if (isTimed) {
+            log.keepMetadata();
+        }
         for (List<SubTopology> group : plan.groups()) {
             TaskEngine engine =
                     new TaskEngine(topology, plan.tasks(), config.withExchange(plan.exchange()), log, stores);
@@ -505,8 +510,19 @@ public class TopologyTestDriver implements Closeable {
         }
     }
 
-    /** Processes and commits one record after the other, including those that the topology writes for itself. */
+    /** Time passes a topic with the commits of its writer. An idle operator needs two rounds to read a commit. */
     private void processAll() {
+        processRecords();
+        for (int round = 0; isTimed && round <= engines.size(); round++) {
+            for (TaskEngine engine : engines) {
+                engine.followWriters();
+                processRecords();
+            }
+        }
+    }
+
+    /** Processes and commits one record after the other, including those that the topology writes for itself. */
+    private void processRecords() {
         refillGlobals();
         for (UnprocessedRecords.Entry next = nextRecord(); next != null; next = nextRecord()) {
             TaskEngine engine = Objects.requireNonNull(readers.get(next.topic()));

@@ -174,7 +174,7 @@ class LateJoinIT {
     /** With a cycle, the rides have other keys in the first join, so that some move to an earlier task. */
     @ParameterizedTest
     @ValueSource(strings = {"direct", "repartition", "cycle"})
-    void secondJoinWaitsOnlyWhileTheFirstOneHoldsRecords(String path) throws Exception {
+    void secondJoinWaitsOnlyWhileTheFirstOneCanEmitOlderResults(String path) throws Exception {
         StreamsBuilder forDriver = new StreamsBuilder();
         chain(forDriver, path);
         Serde<String> text = Serdes.String();
@@ -192,6 +192,10 @@ class LateJoinIT {
                     driver.createInputTopic(fields[0], text, text).pipeInput(key, fields[1], timeMs);
                 }
                 expected.addAll(List.of("10+null+9", "109+null+null"));
+            }
+            // Until then, a task of the first join would still accept old rides.
+            for (int i = 0; i < 24; i++) {
+                rig.lines.writeByKey("payments", "other" + i, "$", 7_300);
             }
 
             catchUp(rig.start(Mode.EMBEDDED, builder -> chain(builder, path)));

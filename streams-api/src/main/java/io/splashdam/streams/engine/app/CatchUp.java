@@ -62,7 +62,7 @@ public record CatchUp(Lifecycle app) {
         // 126).
         OrderPlan order = app.started().planned().order();
         boolean isTimed = resolved.hasWatermarks()
-                || resolved.subTopologies().stream().anyMatch(part -> order.isTimed(part.id()));
+                || order.isTimed();
         if (isTimed && !(awaitThreads(StreamThread::followWriters, deadlineNs) && awaitCommitted(inputs, deadlineNs))) {
             return false;
         }

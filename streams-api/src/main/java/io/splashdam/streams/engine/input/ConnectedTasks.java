@@ -38,6 +38,7 @@ public final class ConnectedTasks {
     private int laneCount;
     private Predicate<Lane> isIncluded = lane -> true;
     private boolean isWaiting;
+    private boolean needsRound;
 
     /** The awaited lanes while only a new record or promise can change anything, so that polls skip the lanes. */
     private @Nullable List<Lane> blockedBy;
@@ -106,7 +107,20 @@ public final class ConnectedTasks {
 
     /** Returns true if the time of the tasks depends on what other tasks commit, also while no record waits. */
     boolean followsWriters() {
-        return clock != null && queues.stream().anyMatch(RecordQueue::isSplit);
+        return clock != null && (needsRound || queues.stream().anyMatch(RecordQueue::isSplit));
+    }
+
+    /** See {@link GroupClock#follow}. */
+    void follow(InputContext context, long finishedRound) {
+        needsRound = clock != null && clock.follow(context.nowMs(), finishedRound, context.nextRound(), this::frontierMs);
+    }
+
+    private long frontierMs(long round) {
+        return queues.stream()
+                .flatMap(queue -> queue.lanes().stream())
+                .map(lane -> lane.hasNext() && !lane.isTentative() ? lane.position() : lane.frontier(round))
+                .mapToLong(position -> position.timeMs())
+                .reduce(Long.MAX_VALUE, Math::min);
     }
 
     /** Returns true if later tasks need a commit to learn the time of these. Tasks without a clock remove the times of earlier runs. */

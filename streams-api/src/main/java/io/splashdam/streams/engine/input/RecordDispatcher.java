@@ -57,6 +57,7 @@ public final class RecordDispatcher {
     private final BooleanSupplier areOutputsFull;
     private final InputContext context;
     private final WriterProgress writerProgress;
+    private final CommittedTimes committedTimes;
     private final InputWaits waits;
     private final long maxWaitingBytes;
     private final Map<TopicPartition, RecordQueue> queues = new LinkedHashMap<>();
@@ -97,6 +98,7 @@ public final class RecordDispatcher {
         this.writerProgress = new WriterProgress(plan, logClient, context);
         this.waits = new InputWaits(config.applicationId(), plan.order().graph());
         this.maxWaitingBytes = config.maxWaitingBytes();
+        this.committedTimes = new CommittedTimes(logClient);
         this.timeSlice = timeSlice;
         this.exchanges = exchanges;
         this.metrics = metrics;
@@ -106,6 +108,7 @@ public final class RecordDispatcher {
     /** Lets partitions wait for each other. Without this call, only the records that have been added are ordered. */
     public void attach(RecordSource source, Executor roundReader) {
         context.attach(source);
+        committedTimes.attach(roundReader);
         writerProgress.attach(roundReader, timeSlice::wakeup);
     }
 
@@ -256,16 +259,23 @@ public final class RecordDispatcher {
     /** Advances event time as far as it can without records. Returns true if that has forwarded some. */
     public boolean advanceClocks() {
         boolean hasForwarded = false;
+        committedTimes.poll(tasks, context.nowMs());
         writerProgress.finish(queues.values());
         for (ConnectedTasks group : groups) {
             GroupClock clock = group.clock();
             if (clock != null) {
                 group.refresh();
                 group.queues().forEach(RecordQueue::checkIdle);
+                group.follow(context, writerProgress.finishedRound());
                 hasForwarded |= clock.advance();
             }
         }
         return hasForwarded;
+    }
+
+    /** Reads at once what the writers have committed. Requires that no source is {@linkplain #attach attached}. */
+    public void readWriters() {
+        writerProgress.begin(queues.values());
     }
 
     /** Returns true if later tasks need a commit to learn the time of these. */

@@ -465,6 +465,12 @@ public final class TaskEngine implements AutoCloseable {
         committer.commit();
     }
 
+    /** Advances to the times that other tasks have committed, and commits the results. Only for a test driver. */
+    public void followWriters() {
+        registry.dispatcher().readWriters();
+        commit();
+    }
+
     /** Returns the committer, for callers that continue to process records while a commit is pending. */
     public TaskCommitter committer() {
         return committer;

@@ -33,7 +33,7 @@ public record DriverPlan(TaskPlan tasks, ExchangeMode exchange, boolean isMergin
             return new DriverPlan(separate.withOrder(packed, log::partitionCount), ExchangeMode.PACKED, true);
         }
         boolean hasHolds = !new Upstream(topology).delaysBeforeWindows(sink -> false).isEmpty()
-                || (local.hasHoldsBeforeJoins() && isByTime);
+                || (local.hasHoldsBeforeWindows() && isByTime);
         return new DriverPlan(
                 hasHolds || observesPaths || (isByTime && local.isOrdered() && !isTimed) ? tasks.withOrder(local, log::partitionCount) : tasks,
                 exchange,

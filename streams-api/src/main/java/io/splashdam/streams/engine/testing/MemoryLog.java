@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.testing;
 
+import java.util.stream.Collectors;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.engine.log.LogClient;
@@ -31,6 +32,8 @@ public final class MemoryLog implements LogClient {
     private final Set<String> produced = new TreeSet<>();
     private final Map<TopicPartition, Long> committed = new HashMap<>();
 
+    private final Map<TopicPartition, String> metadata = new HashMap<>();
+    private boolean keepsMetadata;
     private Consumer<UnprocessedRecords.Entry> listener = entry -> {};
 
     public MemoryLog(int partitionsByDefault) {
@@ -40,6 +43,11 @@ public final class MemoryLog implements LogClient {
     /** Sets a listener for each record that a transaction commits. It is called in the order of the writes. */
     public void onCommitted(Consumer<UnprocessedRecords.Entry> newListener) {
         listener = newListener;
+    }
+
+    /** Lets tasks that start from now on commit their times. */
+    public void keepMetadata() {
+        keepsMetadata = true;
     }
 
     public List<StoredRecord> records(TopicPartition partition) {
@@ -110,6 +118,13 @@ public final class MemoryLog implements LogClient {
     }
 
     @Override
+    public Map<TopicPartition, String> committedMetadata(String applicationId, Set<TopicPartition> partitions) {
+        return partitions.stream()
+                .filter(any -> keepsMetadata)
+                .collect(Collectors.toMap(each -> each, each -> metadata.getOrDefault(each, "")));
+    }
+
+    @Override
     public long beginningOffset(TopicPartition partition) {
         return 0;
     }
@@ -147,6 +162,11 @@ public final class MemoryLog implements LogClient {
         @Override
         public void offsets(Map<TopicPartition, Long> nextOffsets) {
             offsets.putAll(nextOffsets);
+        }
+
+        @Override
+        public void offsetMetadata(Map<TopicPartition, String> ofOffsets) {
+            metadata.putAll(ofOffsets);
         }
 
         @Override

@@ -7,13 +7,14 @@ import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
 /**
- * The event time of one node. It never passes a record that is held before the node, and a timestamp in the future does
+ * The event time of one node. It never makes a record late that is held before the node, and a timestamp in the future does
  * not advance it. Its {@link TaskClock} sets it between records.
  *
  * <p>Pure. Owned by the task's thread.
  */
 public final class EventClock {
     private static final LongSupplier NOTHING = () -> HeldTimes.NOTHING;
+    private static final LongSupplier NO_TIME = () -> WatermarkInput.NONE;
 
     final String node;
     private final boolean usesWatermarks;
@@ -24,6 +25,30 @@ public final class EventClock {
 
     /** What is held in other tasks before a source. */
     final List<LongSupplier> holdsBefore = new ArrayList<>();
+
+    /** The times that the parents, or the writers of a source, {@linkplain #passedMs pass on}. */
+    final List<LongSupplier> passedBefore = new ArrayList<>();
+
+    /** The aggregations whose windows this node suppresses. */
+    List<EventClock> windows = List.of();
+
+    private LongSupplier ownTimeMs = NO_TIME;
+    private LongSupplier earliestResultMs = NOTHING;
+    long graceMs;
+
+    /** The latest time of the operators that hold time, up to this node. Holds do not limit it (ADR 142). */
+    long passedMs = WatermarkInput.NONE;
+
+    /** How far the time may be ahead of {@link #heldBeforeMs}, because the grace period covers that. */
+    long leadMs;
+
+    /** The time that an {@link IdleOperator} has taken from other tasks. */
+    long followedMs = WatermarkInput.NONE;
+
+    /** Grows with each record. */
+    long received;
+
+    private long checkedReceived;
 
     BooleanSupplier knowsHoldsBefore = () -> true;
 
@@ -74,7 +99,12 @@ public final class EventClock {
 
     /** Returns the time that a stopped clock would have if it ran. */
     public long dueMs() {
-        return Math.min(usesWatermarks ? watermarkMs : latestMs, heldBeforeMs);
+        return Math.min(usesWatermarks ? watermarkMs : Math.max(latestMs, postponedMs), limitMs());
+    }
+
+    /** Returns the greatest time at which no held record is late. */
+    long limitMs() {
+        return heldBeforeMs + leadMs;
     }
 
     /** Returns true if a timestamp may advance the time, unless records are held. A stopped clock only notes it. */
@@ -93,25 +123,95 @@ public final class EventClock {
         if (!admits(timestampMs)) {
             return WatermarkInput.NONE;
         }
-        if (timestampMs > heldBeforeMs) {
+        if (timestampMs > limitMs()) {
             postponedMs = Math.max(postponedMs, timestampMs);
         }
-        return Math.min(timestampMs, heldBeforeMs);
+        return Math.min(timestampMs, limitMs());
     }
 
-    /** Makes the time that holds have postponed survive a restart. */
+    /** Makes the time that holds have postponed survive a restart. An {@link IdleOperator} reads it too. */
     public void keepPostponed(OperatorTimes kept, String name) {
         kept.keepAside(
                 name + OperatorTimes.POSTPONED,
-                () -> postponedMs > timeMs ? postponedMs : WatermarkInput.NONE,
+                () -> Math.max(hasOwnTime() ? passedMs : WatermarkInput.NONE, postponedMs > timeMs ? postponedMs : WatermarkInput.NONE),
                 committedMs -> postponedMs = Math.max(postponedMs, committedMs));
     }
 
     /** Returns the stream time of an operator after it has received a record. With watermarks it does not change. */
     public long after(long streamTimeMs, long timestampMs) {
+        onRecord();
         return usesWatermarks || timestampMs <= streamTimeMs
                 ? streamTimeMs
                 : Math.max(streamTimeMs, timeOf(timestampMs));
+    }
+
+    /** Notes that the operator is not idle. */
+    public void onRecord() {
+        received++;
+    }
+
+    /**
+     * Declares the stream time of an operator that closes windows or releases records.
+     *
+     * @param earliestMs returns the earliest timestamp that a result of a further record can have
+     * @param gracePeriodMs a record that is this far behind the time still has all its effects
+     */
+    public void declareTime(LongSupplier streamTimeMs, LongSupplier earliestMs, long gracePeriodMs) {
+        ownTimeMs = streamTimeMs;
+        earliestResultMs = earliestMs;
+        graceMs = gracePeriodMs;
+    }
+
+    /**
+     * Replaces the declared earliest result and grace period by those of the windows that the node suppresses.
+     *
+     * @param earlyMs for how long a window is still open after the node has forwarded it
+     */
+    public void declareSuppressed(List<EventClock> aggregations, long earlyMs) {
+        windows = aggregations;
+        graceMs = windows.stream().mapToLong(each -> each.graceMs).min().orElse(0) - earlyMs;
+    }
+
+    boolean hasOwnTime() {
+        return ownTimeMs != NO_TIME;
+    }
+
+    long ownTimeMs() {
+        return ownTimeMs.getAsLong();
+    }
+
+    /** Returns the stream time that the operator would have without holds. The end of the input can set a future one. */
+    long unheldMs() {
+        return Math.max(postponedMs, isFuture.test(ownTimeMs()) ? passedMs : ownTimeMs());
+    }
+
+    /** Returns the time that all suppressed windows would have without holds, or -1. */
+    long ofWindowsMs() {
+        long leastMs = windows.isEmpty() ? WatermarkInput.NONE : Long.MAX_VALUE;
+        for (int i = 0; i < windows.size(); i++) {
+            leastMs = Math.min(leastMs, windows.get(i).unheldMs());
+        }
+        return leastMs;
+    }
+
+    /** Returns true if the records since the last call have begun a hold before the one that later nodes know. */
+    boolean takeEarlierHold() {
+        boolean isUnchanged = received == checkedReceived && hasOwnTime();
+        checkedReceived = received;
+        return !isUnchanged && ownHoldMs() < heldMs;
+    }
+
+    /** Returns the earliest timestamp that the node can still forward. A watermark already covers further records. */
+    long ownHoldMs() {
+        long oldestMs = ownHold.getAsLong();
+        if (usesWatermarks || ownTimeMs() < 0) {
+            return oldestMs;
+        }
+        long earliestMs = windows.isEmpty() ? earliestResultMs.getAsLong() : 0;
+        for (int i = 0; i < windows.size(); i++) {
+            earliestMs = Math.max(earliestMs, windows.get(i).earliestResultMs.getAsLong());
+        }
+        return Math.min(oldestMs, Math.max(0, earliestMs));
     }
 
     /**
@@ -142,7 +242,11 @@ public final class EventClock {
 
     /** Returns true if the node has declared held records or open windows. */
     boolean hasDeclared() {
-        return ownHold != NOTHING || firstOpenMs != NOTHING;
+        return ownHold != NOTHING || hasWindows();
+    }
+
+    boolean hasWindows() {
+        return firstOpenMs != NOTHING;
     }
 
     /** Returns true if the node holds records now. */

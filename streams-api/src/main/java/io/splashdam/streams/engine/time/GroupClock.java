@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.time;
 
+import java.util.function.LongUnaryOperator;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
@@ -17,13 +18,16 @@ import java.util.stream.Collectors;
 
 /**
  * Advances the clocks of tasks that take their records in one order, and that have watermarks or held records before them:
- * before each record that has a new logical time, and in each round of the thread.
+ * before records that have a new logical time, and in each round of the thread.
  *
  * <p>Pure. Owned by the stream thread. Methods that advance throw the failures of operators.
  */
 public final class GroupClock {
     /** The time of an idle task may follow the wall clock. It is committed at this interval, so that one commit does not cause the next. */
     private static final long IDLE_INTERVAL_MS = 500;
+
+    /** An advance visits all nodes of all tasks, which takes much longer than a record. */
+    private static final int MAX_SKIPPED_ADVANCES = 256;
 
     private final List<TimedTask> upstreamFirst;
     private final List<PartitionClock> inputs;
@@ -33,6 +37,8 @@ public final class GroupClock {
     private final Runnable drainExchanges;
     private final List<CombinedWatermark> beforeExchanges = new ArrayList<>();
     private final List<Output> outputs = new ArrayList<>();
+    private final List<EventClock> holders = new ArrayList<>();
+    private int skippedAdvances = MAX_SKIPPED_ADVANCES;
     private long logicalTimeMs = Long.MIN_VALUE;
     private long committedAtMs;
 
@@ -59,6 +65,7 @@ public final class GroupClock {
         this.drainExchanges = drainExchanges;
         inputs.forEach(input -> input.setReaderTime(this::latestTimestampMs));
         tasks.forEach((task, part) -> {
+            task.clock().holders().forEach(holders::add);
             task.afterCalls(() -> advance(WatermarkInput.NONE));
             part.sinks().stream()
                     .filter(sink -> plan.hasPositions(sink.topic()))
@@ -97,6 +104,7 @@ public final class GroupClock {
             for (SourceNode source : part.sources()) {
                 if (source.topics().contains(topic)) {
                     task.clock().addHold(source.name(), held);
+                    sinks.forEach(sink -> task.clock().addPassed(source.name(), () -> sink.passedMs));
                     if (!sources.isEmpty()) {
                         task.clock().addInput(watermark);
                     }
@@ -130,8 +138,40 @@ public final class GroupClock {
         input.advanceWatermark(timestampMs);
         if (ofRecordMs != logicalTimeMs) {
             logicalTimeMs = ofRecordMs;
-            advance(ofRecordMs);
+            if (!maySkipAdvance()) {
+                advance(ofRecordMs);
+            }
         }
+    }
+
+    /** With stream time, an outdated hold only postpones results, unless an earlier one has begun (ADR 142). */
+    private boolean maySkipAdvance() {
+        boolean maySkip = !usesWatermarks
+                && upstreamFirst.size() > 1
+                && ++skippedAdvances < MAX_SKIPPED_ADVANCES
+                && upstreamFirst.get(0).isSettled();
+        for (int i = 0; maySkip && i < inputs.size(); i++) {
+            maySkip = !inputs.get(i).hasNewHold();
+        }
+        for (int i = 0; maySkip && i < holders.size(); i++) {
+            maySkip = !holders.get(i).takeEarlierHold();
+        }
+        return maySkip;
+    }
+
+    /**
+     * Applies the times that other tasks have committed; see {@link PendingTime}. Returns true if an idle operator needs
+     * a further round.
+     */
+    public boolean follow(long nowMs, long finishedRound, long nextRound, LongUnaryOperator frontierMs) {
+        inputs.forEach(input -> input.follow(finishedRound, frontierMs));
+        boolean needsRound = false;
+        for (TimedTask task : upstreamFirst) {
+            for (IdleOperator operator : task.clock().idleOperators()) {
+                needsRound |= operator.advance(nowMs, nextRound, frontierMs);
+            }
+        }
+        return needsRound;
     }
 
     /** Advances between records, but not past those that wait or are known to come. Returns true if records were forwarded. */
@@ -155,6 +195,7 @@ public final class GroupClock {
      * the watermark passes it.
      */
     private boolean advance(long upToMs) {
+        skippedAdvances = 0;
         boolean areHoldsFirst = stampsReleases || (usesWatermarks && passes > 1);
         boolean hasForwarded = areHoldsFirst && upToMs >= 0 && advanceTasks(WatermarkInput.NONE);
         return advanceTasks(upToMs) || hasForwarded;
@@ -236,7 +277,8 @@ public final class GroupClock {
                     new WriterTime(
                             Math.max(committedWatermarkMs(output), output.sink.watermarkMs()),
                             isIdle,
-                            output.sink.heldMs()),
+                            output.sink.heldMs(),
+                            output.sink.passedMs),
                     WriterTime::and);
         }
         return times;

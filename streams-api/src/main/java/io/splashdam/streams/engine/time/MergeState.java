@@ -26,6 +26,9 @@ public record MergeState(Position frontier, Map<Long, WriterTime> times, SortedM
     /** The entry in the metadata for a frontier that promises nothing, because it may be that of an outlier (ADR 134). */
     public static final String TENTATIVE = CommitMetadata.OF_INPUT + "tentative";
 
+    /** Is added to the topic of a second entry, which has the passed time in place of the hold. 0.1.0 ignores it. */
+    private static final long PASSED = 1L << 32;
+
     /** Says that the records of a writer have been processed up to a row (exclusive), and their logical time. */
     public record Progress(long nextRow, long logicalTimeMs) {}
 
@@ -39,12 +42,12 @@ public record MergeState(Position frontier, Map<Long, WriterTime> times, SortedM
         for (int i = 0; i < frontier.length(); i++) {
             bytes.writeVarlong(frontier.number(i));
         }
-        bytes.writeVarlong(times.size());
+        bytes.writeVarlong(times.size() + times.values().stream().filter(time -> time.passedMs() >= 0).count());
         times.forEach((topic, time) -> {
-            bytes.writeVarlong(topic);
-            bytes.writeVarlong(time.watermarkMs());
-            bytes.writeVarlong(time.isIdle() ? 1 : 0);
-            bytes.writeVarlong(Stamp.encodeHeld(time.heldMs()));
+            write(bytes, topic, time, Stamp.encodeHeld(time.heldMs()));
+            if (time.passedMs() >= 0) {
+                write(bytes, topic + PASSED, time, time.passedMs());
+            }
         });
         long previous = 0;
         Progress before = new Progress(0, 0);
@@ -56,6 +59,13 @@ public record MergeState(Position frontier, Map<Long, WriterTime> times, SortedM
             before = each.getValue();
         }
         return ByteBuffer.wrap(bytes.array(), 0, bytes.size());
+    }
+
+    private static void write(ByteSink bytes, long key, WriterTime time, long last) {
+        bytes.writeVarlong(key);
+        bytes.writeVarlong(time.watermarkMs());
+        bytes.writeVarlong(time.isIdle() ? 1 : 0);
+        bytes.writeVarlong(last);
     }
 
     public static MergeState decode(ByteBuffer encoded) {
@@ -93,7 +103,11 @@ public record MergeState(Position frontier, Map<Long, WriterTime> times, SortedM
         }
         Map<Long, WriterTime> times = new TreeMap<>();
         for (long left = bytes.hasRemaining() ? read(bytes) : 0; left > 0; left--) {
-            times.put(read(bytes), new WriterTime(read(bytes), read(bytes) != 0, Stamp.decodeHeld(read(bytes))));
+            long key = read(bytes);
+            WriterTime time = key > Integer.MAX_VALUE
+                    ? new WriterTime(read(bytes), read(bytes) != 0, HeldTimes.NOTHING, read(bytes))
+                    : new WriterTime(read(bytes), read(bytes) != 0, Stamp.decodeHeld(read(bytes)), WatermarkInput.NONE);
+            times.merge(key > Integer.MAX_VALUE ? key - PASSED : key, time, WriterTime::and);
         }
         return new MergeState(frontier, times, new TreeMap<>());
     }

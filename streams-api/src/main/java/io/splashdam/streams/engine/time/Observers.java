@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.time;
 
+import java.util.IdentityHashMap;
+import java.util.HashSet;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.time.OrderPlan.Application;
@@ -23,7 +25,7 @@ final class Observers {
     private final PipelineGraph graph;
     private final Map<Node, TopologyNode> nodes = new HashMap<>();
     private final Set<Node> ordered;
-    private final Set<Node> beforeJoinsByTime;
+    private final Set<Node> beforeWindows;
 
     private record Node(Part part, String name) {
         String label() {
@@ -40,9 +42,9 @@ final class Observers {
                 nodes.keySet().stream().filter(this::observes).toList(),
                 node -> Stream.of(before(node), writersOfStores(node), clockSources(node))
                         .flatMap(each -> each));
-        this.beforeJoinsByTime = Reachable.from(
+        this.beforeWindows = Reachable.from(
                 nodes.keySet().stream()
-                        .filter(this::joinsByTime)
+                        .filter(this::closesByTime)
                         .flatMap(this::before)
                         .toList(),
                 this::before);
@@ -65,20 +67,78 @@ final class Observers {
                 && part.subTopology().childrenOf(node).stream().anyMatch(child -> needsOrder(part, child.name()));
     }
 
-    /** Returns true if a node holds records until event time releases them, and they reach a {@linkplain #joinsByTime join by time}. */
-    boolean releasesToJoinByTime(Part part, String node) {
-        return beforeJoinsByTime.contains(new Node(part, node)) && releasesByEventTime(new Node(part, node));
+    /** Returns true if a node holds records until event time releases them, and they could be late for a later node. */
+    boolean releasesToWindows(Part part, String node) {
+        return beforeWindows.contains(new Node(part, node)) && releasesByEventTime(new Node(part, node));
     }
 
-    /** Returns true for a join with another stream or with a versioned table. Both delete old partners as time advances. */
-    private boolean joinsByTime(Node node) {
-        if (nodes.get(node) instanceof ProcessorNode join && join.operator().joinsWithTable()) {
-            return hasVersions(node);
+    /** Returns true for windows, joins with a stream or a versioned table, watermarks, and unknown readers. */
+    private boolean closesByTime(Node node) {
+        if (!(nodes.get(node) instanceof ProcessorNode processor)) {
+            return nodes.get(node) instanceof SourceNode source && source.watermarks() != null;
         }
-        ProcessorTopology topology = node.part.application().topology();
-        return stores(node)
-                .anyMatch(store -> store.shape().retainsDuplicates()
-                        && !topology.storeSerdes(store.name()).windows().isEmpty());
+        Application application = node.part.application();
+        return application.id().isEmpty()
+                || (processor.operator().joinsWithTable() && hasVersions(node))
+                || stores(node)
+                        .map(StoreSpec::name)
+                        .anyMatch(store -> processor.mayWrite(List.of(store))
+                                && !application.topology().storeSerdes(store).windows().isEmpty());
+    }
+
+    /** Returns the entries with the times of a node and of the windows that wait for it, by application. */
+    Map<String, Set<String>> awaitingEntries(Part part, String name) {
+        Node holder = new Node(part, name);
+        Map<String, Set<String>> entries = new HashMap<>();
+        nodes.forEach((node, found) -> {
+            if (found instanceof ProcessorNode processor
+                    && !processor.stores().isEmpty()
+                    && (node.equals(holder) || closesByTime(node))
+                    && withSameTimestamps(node).contains(holder)) {
+                Application application = node.part.application();
+                entries.computeIfAbsent(application.id(), any -> new HashSet<>())
+                        .addAll(OperatorTimes.postponedEntries(
+                                application.topology().storedName(processor.stores().get(0))));
+            }
+        });
+        return entries;
+    }
+
+    /** Returns the sources from which the records of a source have their timestamps, or none if that is unknown. */
+    Map<SourceNode, Part> originsOfTimestamps(Part reader, SourceNode source) {
+        Map<SourceNode, Part> origins = new IdentityHashMap<>();
+        for (Node node : withSameTimestamps(new Node(reader, source.name()))) {
+            if (!maySetTimestamps(node) && before(node).findAny().isPresent()) {
+                continue;
+            }
+            if (!(nodes.get(node) instanceof SourceNode origin)) {
+                return Map.of();
+            }
+            origins.put(origin, node.part);
+        }
+        return origins;
+    }
+
+    /** Returns the inputs of a part that can affect one of its outputs, also through stores. All are topics of the log. */
+    Stream<String> inputsBefore(Part part, String output) {
+        List<Node> sinks = part.sinksOf(output).map(name -> new Node(part, name)).toList();
+        return Reachable.from(sinks, node -> Stream.concat(parents(node), stores(node)
+                        .flatMap(store -> HoldGraph.usersOf(part.subTopology(), store))
+                        .map(user -> new Node(part, user.name()))))
+                .stream()
+                .flatMap(node -> nodes.get(node) instanceof SourceNode source ? source.topics().stream() : Stream.empty())
+                .map(part.application()::logTopic);
+    }
+
+    /** Returns a node, and the nodes before it up to those that may set timestamps. */
+    private Set<Node> withSameTimestamps(Node last) {
+        return Reachable.from(List.of(last), node -> maySetTimestamps(node) ? Stream.empty() : before(node));
+    }
+
+    private boolean maySetTimestamps(Node node) {
+        return node.part.application().isOutline()
+                || (nodes.get(node) instanceof SourceNode source && source.timestampExtractor() != null)
+                || (nodes.get(node) instanceof ProcessorNode processor && processor.operator().isCustom());
     }
 
     private boolean hasVersions(Node node) {

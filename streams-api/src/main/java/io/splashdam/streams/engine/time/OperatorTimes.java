@@ -75,10 +75,17 @@ public final class OperatorTimes {
         return Stream.concat(
                         Stream.of(store + EMITTED),
                         Stream.of(store, store + POSTPONED, store + JOINED)
-                                .flatMap(first -> Stream.iterate(first, name -> name + "+")
-                                        .limit(MAX_MOVED_PER_STORE)))
+                                .flatMap(OperatorTimes::ofEachOperator))
                 .map(OperatorTimes::entry)
                 .toList();
+    }
+
+    static List<String> postponedEntries(String store) {
+        return ofEachOperator(store + POSTPONED).map(OperatorTimes::entry).toList();
+    }
+
+    private static Stream<String> ofEachOperator(String first) {
+        return Stream.iterate(first, name -> name + "+").limit(MAX_MOVED_PER_STORE);
     }
 
     /** Passes a committed entry to its operator. An entry of an operator that no longer exists is ignored. */

@@ -289,15 +289,12 @@ public final class OrderPlan {
                 || part.subTopology().nodes().stream().anyMatch(node -> holdsStreamTime(part, node));
     }
 
-    /**
-     * Returns true if stream time waits for the records that a node holds. It waits for those that event time releases only
-     * before a join with a stream or a versioned table, which would delete their partners (ADR 99).
-     */
+    /** Returns true if stream time waits for the records that a node holds (ADR 142). */
     boolean holdsStreamTime(Part part, TopologyNode node) {
         return node instanceof ProcessorNode processor
                 && (processor.operator().orderUse() == OrderUse.DELAYS
                         ? observers.needsOrder(part, node.name())
-                        : observers.releasesToJoinByTime(part, node.name()));
+                        : observers.releasesToWindows(part, node.name()));
     }
 
     /** Returns true if a node advances to its postponed stream time as soon as the holds before it end (ADR 123). */
@@ -310,6 +307,10 @@ public final class OrderPlan {
     /** Requires a sub-topology that {@link #isTimed}. */
     HoldGraph holds() {
         return holds;
+    }
+
+    Observers observers() {
+        return observers;
     }
 
     public PipelineGraph graph() {
@@ -363,11 +364,16 @@ public final class OrderPlan {
         return isSequenced(subTopology) && observers.releasesToObservers(part(subTopology), node);
     }
 
-    /** Returns true if a join waits for records that event time releases in this application. */
-    public boolean hasHoldsBeforeJoins() {
+    /** Returns true if windows or joins wait for records that event time releases in this application. */
+    public boolean hasHoldsBeforeWindows() {
         return parts.values().stream()
                 .anyMatch(part -> part.subTopology().nodes().stream()
-                        .anyMatch(node -> observers.releasesToJoinByTime(part, node.name())));
+                        .anyMatch(node -> observers.releasesToWindows(part, node.name())));
+    }
+
+    /** Returns true if any task has watermarks or held records before it. */
+    public boolean isTimed() {
+        return !timed.isEmpty();
     }
 
     /** Returns true if the time of these tasks depends on watermarks or on held records. */

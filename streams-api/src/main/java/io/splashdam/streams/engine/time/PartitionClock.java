@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.time;
 
+import java.util.function.LongUnaryOperator;
 import static io.splashdam.streams.engine.time.WatermarkInput.NONE;
 
 import io.splashdam.broker.cluster.TopicPartition;
@@ -31,11 +32,13 @@ public final class PartitionClock {
     private final BooleanSupplier isEmpty;
     private final WriterClocks writers;
     private final ExtractedHold extractedHold = new ExtractedHold();
+    private final PendingTime passed = new PendingTime();
 
     /** Null unless the partition is one of a source with watermarks. */
     private final @Nullable PartitionWatermark watermark;
 
     private long partitionTimeMs = NONE;
+    private long appliedHeldMs = NONE;
     private long committedHeldMs = HeldTimes.NOTHING;
 
     /** The times of the task's outputs that the offset is committed with; see {@link GroupClock}. */
@@ -85,9 +88,11 @@ public final class PartitionClock {
         plannedRoutes = plan.routes();
         if (watermark != null) {
             task.addInput(watermark);
+            watermark.setOwnTopic(hasWriters());
         }
         if (hasWriters()) {
             task.addHold(source, this::heldMs, this::knowsWriters);
+            task.addPassed(source, passed::reachedMs);
         }
         if (plan.passesWatermarks(order.topic())) {
             task.addInput(writers);
@@ -95,9 +100,20 @@ public final class PartitionClock {
     }
 
     private long heldMs() {
+        appliedHeldMs = writers.heldMs();
         return order.extractsTimestamps()
                 ? extractedHold.translate(writers.heldMs(), partitionTimeMs)
                 : writers.heldMs();
+    }
+
+    /** Returns false if the hold that the task knows is still valid, although it may have advanced. */
+    boolean hasNewHold() {
+        if (!hasWriters()) {
+            return false;
+        }
+        long heldMs = writers.heldMs();
+        return order.extractsTimestamps()
+                || (heldMs != appliedHeldMs && (heldMs < appliedHeldMs || appliedHeldMs == NONE || heldMs == HeldTimes.NOTHING));
     }
 
     /** Continues from the metadata of the committed offset. */
@@ -146,6 +162,18 @@ public final class PartitionClock {
             wallClock.reportFuture(order.partition(), offset, timestampMs);
         } else if (timestampMs > partitionTimeMs) {
             partitionTimeMs = timestampMs;
+        }
+    }
+
+    /** Advances with the writers, which may have no records for this partition. Their times are not the extracted ones. */
+    void follow(long finishedRound, LongUnaryOperator frontierMs) {
+        if (!hasWriters() || order.extractsTimestamps()) {
+            return;
+        }
+        passed.offer(writers.passedMs(), finishedRound);
+        passed.advance(frontierMs);
+        if (watermark != null && isEmpty() && writers.watermarkMs() != Long.MAX_VALUE) {
+            watermark.follow(writers.watermarkMs() - order.watermarkBoundMs());
         }
     }
 

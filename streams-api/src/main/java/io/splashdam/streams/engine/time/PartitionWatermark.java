@@ -14,14 +14,20 @@ final class PartitionWatermark implements WatermarkInput {
     /** How far the wall clock has advanced the time of the idle partition. */
     private long passedMs;
 
-    /** The time up to which the partition has followed others while it was idle. */
+    /** The time up to which the partition has followed other partitions or its writers. */
     private long followedMs = NONE;
 
     private boolean isIdle;
+    private boolean isOwnTopic;
 
     PartitionWatermark(Watermarks config, long nowMs) {
         this.config = config;
         this.lastReadMs = nowMs;
+    }
+
+    /** A partition that tasks write becomes idle by itself if it has neither records nor their progress. */
+    void setOwnTopic(boolean isOn) {
+        isOwnTopic = isOn;
     }
 
     /** Called when a record has been read, and with the latest timestamp of an earlier run. */
@@ -38,11 +44,12 @@ final class PartitionWatermark implements WatermarkInput {
      * @param isAtEnd is asked before the partition becomes idle. One with unread records is slow, not idle
      */
     void onWallClock(long nowMs, BooleanSupplier isAtEnd) {
-        isIdle = isIdle || (nowMs - lastReadMs >= config.idleAfterMs() && isAtEnd.getAsBoolean());
+        long unusedMs = isOwnTopic && latestMs == NONE && followedMs == NONE ? IdleOperator.IDLE_AFTER_MS : Long.MAX_VALUE;
+        isIdle = isIdle || (nowMs - lastReadMs >= Math.min(unusedMs, config.idleAfterMs()) && isAtEnd.getAsBoolean());
         passedMs = isIdle && config.isByWallClock() ? Math.max(0, nowMs - lastReadMs) : 0;
     }
 
-    /** Advances to a watermark that includes this partition. That has no effect unless the partition is idle. */
+    /** Advances to the watermark of the writers, or to that of all partitions, which is greater only if this one is idle. */
     void follow(long watermarkMs) {
         followedMs = Math.max(followedMs, watermarkMs);
     }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sets the {@linkplain EventClock clocks} of a task's nodes, upstream nodes first. All have the watermark of the task, but
- * none passes the records that are held before it (ADR 94).
+ * none passes the records that are held before it (ADR 94). Operators that hold time also pass their own time on (ADR 142).
  *
  * <pre>
  *   source ─ 9 ─┬─► delay, holds 4 ─ 4 ─► window
@@ -46,6 +46,7 @@ public final class TaskClock {
     private final Queue<EventClock> caughtUp = new ArrayDeque<>();
     private final CombinedWatermark inputs = new CombinedWatermark();
     private final Map<String, List<JoinLimit>> joinLimits = new HashMap<>();
+    private final List<IdleOperator> idleOperators = new ArrayList<>();
     private final SubTopology part;
     private final Sequencer sequencer;
     private final boolean usesWatermarks;
@@ -66,7 +67,8 @@ public final class TaskClock {
      * @param before null unless the node is a source
      * @param own null unless a later node waits for the records that this one holds, or releases when it catches up
      * @param isAwaited true if later nodes wait for the records that this one holds
-     * @param catchesUp see {@link OrderPlan#catchesUp}
+     * @param passesTime true if later windows advance with the time of this node
+     * @param passed null unless the node {@linkplain OrderPlan#catchesUp catches up}. A passed time waits for calls
      * @param hasTime true if the node has a store or timers
      */
     private record Step(
@@ -75,7 +77,8 @@ public final class TaskClock {
             @Nullable DelayedHold before,
             @Nullable DelayedHold own,
             boolean isAwaited,
-            boolean catchesUp,
+            boolean passesTime,
+            @Nullable DelayedHold passed,
             boolean hasTime) {}
 
     /** A watermark or a hold that a commit stores together with waiting records. */
@@ -137,6 +140,15 @@ public final class TaskClock {
             ProcessorNode node = nodes.get(clock.node) instanceof ProcessorNode processor ? processor : null;
             boolean isAwaited = node != null && (usesWatermarks || plan.holdsStreamTime(plan.part(part.id()), node));
             boolean catchesUp = node != null && plan.catchesUp(part.id(), node);
+            boolean passesTime = plan.observers().releasesToWindows(plan.part(part.id()), clock.node);
+            if (passesTime && !usesWatermarks) {
+                idleOperators.add(
+                        new IdleOperator(clock, plan.observers().awaitingEntries(plan.part(part.id()), clock.node)));
+            }
+            // A processor may keep records, or give them other timestamps.
+            if (node == null || !node.operator().isCustom()) {
+                part.parentsOf(clock.node).map(this::of).forEach(parent -> addPassed(clock.node, () -> parent.passedMs));
+            }
             boolean isObserved =
                     part.childrenOf(clock.node).stream().anyMatch(child -> plan.needsOrder(part, child.name()));
             boolean hasTime =
@@ -149,7 +161,8 @@ public final class TaskClock {
                     nodes.get(clock.node) instanceof SourceNode ? sequencer.new DelayedHold() : null,
                     (isAwaited || catchesUp) && isObserved ? sequencer.new DelayedHold() : null,
                     isAwaited,
-                    catchesUp,
+                    passesTime,
+                    catchesUp ? sequencer.new DelayedHold() : null,
                     hasTime));
         }
         stages.addAll(byNumber.values());
@@ -228,6 +241,24 @@ public final class TaskClock {
         return limit;
     }
 
+    /** Returns the closest windowed aggregations before a node. They must have been created. */
+    public List<EventClock> windowsBefore(String node) {
+        return Reachable.from(List.of(node), each -> of(each).hasWindows() ? Stream.empty() : part.parentsOf(each))
+                .stream()
+                .map(this::of)
+                .filter(EventClock::hasWindows)
+                .toList();
+    }
+
+    /** Returns the nodes for whose held records later nodes wait. */
+    Stream<EventClock> holders() {
+        return upstreamFirst.stream().filter(step -> step.isAwaited && step.own != null).map(Step::clock);
+    }
+
+    public List<IdleOperator> idleOperators() {
+        return idleOperators;
+    }
+
     /** Returns true if a node has {@linkplain #addJoinLimit added a limit}. */
     public boolean looksUpWindows(String node) {
         return joinLimits.containsKey(node);
@@ -265,6 +296,11 @@ public final class TaskClock {
     /** Makes the nodes behind a source wait for records that another task holds. */
     void addHold(String source, LongSupplier oldestMs) {
         of(source).holdsBefore.add(oldestMs);
+    }
+
+    /** Lets a node receive a time that is {@linkplain EventClock#passedMs passed on}. */
+    void addPassed(String node, LongSupplier timeMs) {
+        of(node).passedBefore.add(timeMs);
     }
 
     /** Adds a hold that is meaningless until {@code isKnown} is true. */
@@ -341,23 +377,53 @@ public final class TaskClock {
             heldMs = Math.min(heldMs, clock.inputs.get(i).heldMs);
         }
         clock.heldBeforeMs = heldMs;
+        receivePassed(step);
         boolean hasForwarded = false;
         clock.watermarkMs = step.stage.watermarkMs;
-        long timeMs = Math.min(step.catchesUp ? clock.postponedMs : clock.watermarkMs, heldMs);
+        long timeMs = Math.min(step.passed != null ? clock.postponedMs : clock.watermarkMs, clock.limitMs());
         if (step.hasTime && timeMs > clock.timeMs && !clock.isStopped()) {
             clock.timeMs = timeMs;
             sequencer.beginAdvance(step.stage.number);
             hasForwarded = receiver.onWatermark(clock.node, timeMs);
-            if (step.catchesUp) {
+            if (step.passed != null) {
                 caughtUp.add(clock);
             }
         }
+        if (step.passesTime && clock.hasOwnTime()) {
+            clock.passedMs = usesWatermarks ? clock.watermarkMs - Math.max(0, clock.graceMs) : clock.unheldMs();
+        }
         if (step.own != null) {
-            long ownMs = step.isAwaited ? clock.ownHold.getAsLong() : HeldTimes.NOTHING;
+            long ownMs = step.isAwaited ? clock.ownHoldMs() : HeldTimes.NOTHING;
             // The end of an earlier hold may have made this node release records that now wait for calls.
             heldMs = Math.min(heldMs, step.own.update(step.hasTime ? Math.min(heldMs, ownMs) : ownMs));
         }
         clock.heldMs = heldMs;
         return hasForwarded;
+    }
+
+    private void receivePassed(Step step) {
+        EventClock clock = step.clock;
+        long passedMs = WatermarkInput.NONE;
+        for (int i = 0; i < clock.passedBefore.size(); i++) {
+            passedMs = Math.max(passedMs, clock.passedBefore.get(i).getAsLong());
+        }
+        if (!clock.hasOwnTime()) {
+            clock.passedMs = passedMs;
+            return;
+        }
+        long dueMs = passedMs;
+        if (step.passed != null) {
+            dueMs = step.passed.update(Math.max(passedMs, clock.followedMs));
+            dueMs = step.passesTime ? Math.max(dueMs, clock.ofWindowsMs()) : dueMs;
+            clock.postponedMs = dueMs > clock.ownTimeMs() ? Math.max(clock.postponedMs, dueMs) : clock.postponedMs;
+        }
+        clock.passedMs = Math.min(passedMs, dueMs);
+
+        // Without a passed time, held records may get other timestamps, for which they need the grace period.
+        for (int i = 0; i < clock.inputs.size(); i++) {
+            passedMs = Math.max(passedMs, clock.inputs.get(i).passedMs);
+        }
+        long heldMs = clock.heldBeforeMs;
+        clock.leadMs = heldMs < 0 || passedMs < heldMs ? 0 : Math.min(clock.graceMs, passedMs - heldMs);
     }
 }

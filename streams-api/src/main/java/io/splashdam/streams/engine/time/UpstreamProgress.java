@@ -59,8 +59,8 @@ public final class UpstreamProgress {
      */
     public record Round(long number, Map<Input, Committed> commits, Map<TopicPartition, Long> ends) {}
 
-    /** @param promise its time has only the holds before the task */
-    private record Task(Promise promise, Map<Long, WriterTime> times) {
+    /** @param heldMs what is held before each input of the task */
+    private record Task(Promise promise, Map<Long, WriterTime> times, Map<String, Long> heldMs) {
         WriterTime time(String topic) {
             return times.getOrDefault(WriterTime.key(topic), WriterTime.UNKNOWN);
         }
@@ -144,22 +144,52 @@ public final class UpstreamProgress {
             Promise ofCycle = all(cycle.stream()
                     .filter(any -> graph.isInCycle(writer) && !cycle.contains(reader))
                     .flatMap(member -> tasksOf(member).stream().map(Task::promise)));
-            long heldMs = committedTimes(ownUpstream(writer), topic)
-                    .mapToLong(WriterTime::heldMs)
-                    .reduce(HeldTimes.NOTHING, Math::min);
+            WriterTime common = committedTimes(ownUpstream(writer), topic).reduce(WriterTime.UNKNOWN, WriterTime::and);
+            boolean isRepartition = writer.application().isRepartition(topic);
+            long progressMs = isRepartition ? WatermarkInput.NONE : progressMs(writer, topic, reader);
             List<Task> ofWriter = tasksOf(writer);
+            List<String> inputs = plan.commitsTimes(writer) ? plan.observers().inputsBefore(writer, topic).toList() : writer.inputs();
             for (int number = 0; number < ofWriter.size(); number++) {
                 Promise own = ofWriter.get(number).promise.and(ofCycle);
+                long heldMs = Math.min(common.heldMs(), ofCycle.time().heldMs());
+                for (String input : inputs) {
+                    heldMs = Math.min(heldMs, ofWriter.get(number).heldMs.getOrDefault(input, HeldTimes.NOTHING));
+                }
                 WriterTime time = ofWriter.get(number).time(topic);
                 time = new WriterTime(
-                        time.watermarkMs(),
-                        time.isIdle() && own.isComplete(),
-                        Math.min(heldMs, own.time().heldMs()));
+                        isRepartition ? time.watermarkMs() : Math.min(progressMs, own.position().timeMs()),
+                        isRepartition && time.isIdle() && own.isComplete(),
+                        heldMs,
+                        common.passedMs());
                 promises.put(
                         writer.writer(number), new Promise(round.number, own.position(), own.completedRound(), time));
             }
         }
         return promises;
+    }
+
+    /**
+     * Returns how far a writer of a user's topic is, for a reader with watermarks: its own watermark, or else the time
+     * of the slowest source partition. Returns -1 if the reader may see other timestamps.
+     */
+    private long progressMs(Part writer, String topic, Part reader) {
+        Map<SourceNode, Part> origins = reader.subTopology().sources().stream()
+                .filter(source -> source.watermarks() != null && source.topics().contains(topic))
+                .map(source -> plan.observers().originsOfTimestamps(reader, source))
+                .findFirst()
+                .orElse(Map.of());
+        if (!origins.isEmpty() && graph.watermarkBoundMs(writer) >= 0) {
+            CombinedWatermark combined = new CombinedWatermark();
+            committedTimes(ownUpstream(writer), topic).forEach(combined::add);
+            return combined.update().watermarkMs();
+        }
+        return origins.entrySet().stream()
+                .flatMap(origin -> inputsOf(origin.getValue()).stream()
+                        .filter(input -> origin.getKey().topics().contains(input.partition.topic())))
+                .filter(input -> round.ends.containsKey(input.partition))
+                .mapToLong(input -> committed(input).partitionTimeMs)
+                .min()
+                .orElse(WatermarkInput.NONE);
     }
 
     private Promise all(Stream<Promise> promises) {
@@ -205,11 +235,14 @@ public final class UpstreamProgress {
     private Task task(Part part, int number, Map<String, Promise> ofWriters, boolean isRelay) {
         Promise promise = Promise.ofProducers(round.number);
         Position position = Position.FIRST;
+        Map<String, Long> heldMs = new HashMap<>();
         Map<Long, WriterTime> times = new HashMap<>();
         for (Map.Entry<String, Promise> each : ofWriters.entrySet()) {
             Input input = new Input(part.application().id(), new TopicPartition(each.getKey(), number));
             Committed commit = committed(input);
-            promise = promise.and(ofInput(input, commit.isUnfinished ? -1 : commit.offset, each.getValue()));
+            Promise unread = ofInput(input, commit.isUnfinished ? -1 : commit.offset, each.getValue());
+            promise = promise.and(unread);
+            heldMs.put(each.getKey(), unread.time().heldMs());
             position = Position.max(position, commit.state.frontier());
             commit.state.times().forEach((topic, time) -> times.merge(topic, time, WriterTime::and));
         }
@@ -221,7 +254,7 @@ public final class UpstreamProgress {
             promise = promise.and(ofWatermark(part, number, committedMs, ofWriters));
         }
         position = Position.max(position, promise.position());
-        return new Task(new Promise(round.number, position, promise.completedRound(), promise.time()), times);
+        return new Task(new Promise(round.number, position, promise.completedRound(), promise.time()), times, heldMs);
     }
 
     /** A watermark is input too. Later records must not overtake it, nor the results that it releases in the task. */

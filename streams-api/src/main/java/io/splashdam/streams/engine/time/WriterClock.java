@@ -20,6 +20,7 @@ public final class WriterClock implements WatermarkInput {
 
     private long promisedTimeMs = NONE;
     private long watermarkMs = NONE;
+    private long passedMs = NONE;
     private boolean isIdle;
     private boolean isKnown;
 
@@ -63,6 +64,10 @@ public final class WriterClock implements WatermarkInput {
                 : HeldTimes.NOTHING;
         isBehindEarlierRun = earlierMs != HeldTimes.NOTHING;
         WriterTime promised = promise.time();
+        if (promised.passedMs() > passedMs) {
+            passedMs = promised.passedMs();
+            onChange.run();
+        }
         // A promise may have been made before the last record was written.
         boolean isNewer = promise.frontier(round).compareTo(record.position()) >= 0;
         long promisedHeldMs = isNewer ? promised.heldMs() : Math.min(promised.heldMs(), record.heldMs());
@@ -100,6 +105,10 @@ public final class WriterClock implements WatermarkInput {
     /** Returns true if a record or a promise has arrived since the start. */
     boolean isKnown() {
         return isKnown;
+    }
+
+    long passedMs() {
+        return passedMs;
     }
 
     long heldMs() {

@@ -15,6 +15,7 @@ final class WriterClocks implements WatermarkInput {
     private final CombinedWatermark watermark = new CombinedWatermark();
     private final long boundMs;
     private long heldMs = HeldTimes.NOTHING;
+    private long passedMs = NONE;
     private long resumedHeldMs = HeldTimes.NOTHING;
     private LongSupplier readerMs = () -> NONE;
     private boolean hasChanged;
@@ -66,6 +67,7 @@ final class WriterClocks implements WatermarkInput {
             heldMs = HeldTimes.NOTHING;
             for (WriterClock writer : writers) {
                 heldMs = Math.min(heldMs, writer.heldMs());
+                passedMs = Math.max(passedMs, writer.passedMs());
             }
         }
         return this;
@@ -85,6 +87,11 @@ final class WriterClocks implements WatermarkInput {
     boolean areKnown() {
         areKnown = areKnown || writers.stream().allMatch(WriterClock::isKnown);
         return areKnown;
+    }
+
+    /** See {@link WriterTime#passedMs}. */
+    long passedMs() {
+        return updated().passedMs;
     }
 
     /** Returns a time that is not after any record that a writer holds. */

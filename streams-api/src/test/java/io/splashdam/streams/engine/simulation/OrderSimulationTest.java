@@ -34,9 +34,20 @@ class OrderSimulationTest {
     }
 
     @Test
+    void laterWindowsGetAllResultsAndCloseWithoutRecords() {
+        run(Simulation.FIRST_SEED_WITH_STAGES, 30);
+    }
+
+    @Test
     @Tag("soak")
     void manyMovedKeysChangeNoResult() {
         run(Simulation.FIRST_SEED_OF_MOVED_KEYS, SOAK_SEEDS / 4);
+    }
+
+    @Test
+    @Tag("soak")
+    void manyLaterWindowsGetAllResultsAndCloseWithoutRecords() {
+        run(Simulation.FIRST_SEED_WITH_STAGES, SOAK_SEEDS / 4);
     }
 
     /** All timestamps are in the future, so tasks restart at tentative positions (ADR 134). */

@@ -114,7 +114,7 @@ record Pipeline(
     }
 
     boolean hasHolds(String id) {
-        return plan(id, Map.of(id, exchanges(id).get(0))).tasks().order().hasHoldsBeforeJoins();
+        return plan(id, Map.of(id, exchanges(id).get(0))).tasks().order().hasHoldsBeforeWindows();
     }
 
     /** Returns true if an application reads the topic as a table. */

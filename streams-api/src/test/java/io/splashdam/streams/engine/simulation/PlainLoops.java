@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.simulation;
 
+import java.util.stream.LongStream;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -36,6 +37,29 @@ final class PlainLoops {
             }
         });
         return lines.stream();
+    }
+
+    static Stream<String> slidingWindows(List<Message> records, long differenceMs) {
+        return records.stream()
+                .flatMap(record -> Stream.of(record.timestampMs() - differenceMs, record.timestampMs() + 1)
+                        .map(startMs -> record.keyText() + "/" + startMs + "-" + (startMs + differenceMs) + "="
+                                + timesMs(records, record.keyText(), startMs, startMs + differenceMs).count()))
+                .filter(line -> !line.endsWith("=0"))
+                .distinct();
+    }
+
+    /** Turns the line of a window into a record, which has the latest timestamp of that window. */
+    static Message finalResult(String line, List<Message> records, boolean isEndIncluded) {
+        String[] fields = line.split("[/=-]", -1);
+        long lastMs = Long.parseLong(fields[2]) - (isEndIncluded ? 0 : 1);
+        return Message.of(timesMs(records, fields[0], 0, lastMs).max().orElseThrow(), fields[0], line);
+    }
+
+    private static LongStream timesMs(List<Message> records, String key, long firstMs, long lastMs) {
+        return records.stream()
+                .filter(record -> record.keyText().equals(key))
+                .mapToLong(Message::timestampMs)
+                .filter(timeMs -> timeMs >= firstMs && timeMs <= lastMs);
     }
 
     static List<Message> join(List<Message> lefts, List<Message> rights, long differenceMs, boolean isOuter) {

@@ -141,7 +141,7 @@ final class RandomHolds {
         for (String topic : pipeline.inputs().keySet()) {
             for (int number = 0; number < partitions; number++) {
                 input.add(new SourceRecord(
-                        new TopicPartition(topic, number), endMs, Message.of(endMs, lastKey(number), END)));
+                        new TopicPartition(topic, number), endMs, Message.of(endMs, keyOf(END, number, partitions), END)));
             }
         }
         input.sort(pipeline.orderOfPositions());
@@ -149,11 +149,11 @@ final class RandomHolds {
     }
 
     /** A join refuses a key that belongs to another partition. */
-    private String lastKey(int partition) {
+    static String keyOf(String prefix, int partition, int partitions) {
         for (int i = 0; ; i++) {
-            byte[] key = (END + i).getBytes(StandardCharsets.UTF_8);
+            byte[] key = (prefix + i).getBytes(StandardCharsets.UTF_8);
             if (PartitionHash.partition(key, 0, key.length, partitions) == partition) {
-                return END + i;
+                return prefix + i;
             }
         }
     }
@@ -225,7 +225,7 @@ final class RandomHolds {
                 input -> PlainLoops.joinAsOf(chain.records().apply(input), recordsOf(topic, input)));
     }
 
-    private static List<Message> recordsOf(String topic, List<SourceRecord> input) {
+    static List<Message> recordsOf(String topic, List<SourceRecord> input) {
         return input.stream()
                 .filter(record -> record.partition().topic().equals(topic))
                 .map(SourceRecord::message)

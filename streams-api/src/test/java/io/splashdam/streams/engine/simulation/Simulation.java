@@ -30,6 +30,8 @@ final class Simulation {
 
     /** From this seed on, all pipelines are {@link Diamonds}. */
     static final long FIRST_SEED_OF_DIAMONDS = 900_000_000;
+    /** The million seeds from this one on have chains of operators that hold time. */
+    static final long FIRST_SEED_WITH_STAGES = 9_000_000;
 
     /** The million seeds from this one have {@link MovedKeys}. */
     static final long FIRST_SEED_OF_MOVED_KEYS = 700_000_000;
@@ -68,6 +70,8 @@ final class Simulation {
             scenario = RandomItems.scenario(random, Item.Kind.number(seed / 2));
         } else if (seed >= FIRST_SEED_WITH_TABLES) {
             scenario = RandomHolds.scenarioWithTables(random, calls, clock);
+        } else if (seed >= FIRST_SEED_WITH_STAGES) {
+            scenario = new RandomStages(random, calls).scenario();
         } else {
             scenario = random.nextInt(3) == 0
                     ? RandomHolds.scenario(random, calls, clock)
@@ -135,6 +139,8 @@ final class Simulation {
                 throw new AssertionError(
                         "Expected the commits to end, but they go on; lagging: " + laggingPartitions());
             }
+            // Idle operators wait for a minute.
+            nowMs += pipeline.description().contains(RandomStages.IDLE) && quietSteps > QUIET_STEPS ? 500 : 0;
             long before = log.changes();
             step();
             quietSteps = log.changes() == before ? quietSteps + 1 : 0;

@@ -56,6 +56,9 @@ public final class GraceBuffer implements Operator {
     private final ByteSink value = new ByteSink(256);
     private boolean isRestored;
     private long streamTimeMs = TaskProgress.NONE;
+    /** The time that later windows get. Unlike {@link #streamTimeMs}, it does not advance with the table. */
+    private long ofStreamMs = TaskProgress.NONE;
+
     /** The timestamp of the latest delayed record, if there is one. */
     private long latestMs = TaskProgress.NONE;
 
@@ -74,6 +77,7 @@ public final class GraceBuffer implements Operator {
         this.graceMs = held.graceMs();
         this.clock = context.clock();
         clock.declareHeld(this::oldestHeldMs);
+        clock.declareTime(() -> ofStreamMs, () -> ofStreamMs - graceMs, graceMs - 1);
         this.histories = TableHistory.of(context, table);
         Output output = context.output();
         histories.forEach(
@@ -102,6 +106,7 @@ public final class GraceBuffer implements Operator {
     @Override
     public void process(Row in) {
         restore();
+        ofStreamMs = in.key().isNull() || in.value().isNull() ? ofStreamMs : clock.after(ofStreamMs, in.timestampMs());
         if (in.key().isNull() || in.value().isNull() || in.timestampMs() < streamTimeMs - graceMs) {
             join.process(in);
         } else {
@@ -116,6 +121,12 @@ public final class GraceBuffer implements Operator {
         restore();
         streamTimeMs = Math.max(streamTimeMs, watermarkMs);
         return latestMs != TaskProgress.NONE && release();
+    }
+
+    @Override
+    public boolean catchUp(long timeMs) {
+        ofStreamMs = Math.max(ofStreamMs, timeMs);
+        return onWatermark(timeMs);
     }
 
     private void releaseBefore(long historyStartMs) {
@@ -234,6 +245,7 @@ public final class GraceBuffer implements Operator {
             while (cursor.next()) {
                 advance(BufferedChange.read(cursor.value(), store.name()).timestampMs());
                 byte[] held = cursor.key();
+                ofStreamMs = clock.after(ofStreamMs, latestMs);
                 number = Math.max(number, ByteBuffer.wrap(held).getInt(held.length - NUMBER_BYTES));
             }
         }

@@ -33,6 +33,7 @@ public final class StreamStreamJoin implements Operator {
     private final Output output;
     private final TaskProgress taskProgress;
     private final EventClock clock;
+    private final List<EventClock> clocksOfSides;
     private final Drops drops;
     private final String name;
     private final @Nullable OperatorFailureHandler operatorFailureHandler;
@@ -135,6 +136,13 @@ public final class StreamStreamJoin implements Operator {
         }
         this.beforeMs = plan.beforeMs();
         this.afterMs = plan.afterMs();
+        this.clocksOfSides = context.shared(plan.left().store() + " clocks", ArrayList::new);
+        if (waiting != null) {
+            long graceMs = plan.windows().gracePeriodMs();
+            long openMs = Math.max(0, afterMs) + graceMs;
+            clock.declareTime(time::streamTimeMs, () -> time.streamTimeMs() - openMs, graceMs);
+            clocksOfSides.add(clock);
+        }
         this.isExact = plan.isExact(taskProgress, others);
         if (isExact && waiting != null) {
             // The last record that is not late must still find its earliest partner.
@@ -150,6 +158,7 @@ public final class StreamStreamJoin implements Operator {
     @Override
     public void process(Row in) {
         if (waiting != null && !taskProgress.usesWatermarks()) {
+            clocksOfSides.forEach(EventClock::onRecord);
             time.advance(clock.timeOf(in.timestampMs()));
         }
         if (in.value().isNull() || (in.key().isNull() && !plan.isOuter())) {

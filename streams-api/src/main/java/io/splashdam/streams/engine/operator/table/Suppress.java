@@ -71,6 +71,11 @@ public final class Suppress implements Operator {
         this.buffer = SuppressionBuffer.of(context, store);
         taskProgress.keepTime(store.name(), () -> streamTimeMs, this::resume);
         clock.declareHeld(buffer::oldestMs);
+        clock.declareTime(() -> streamTimeMs, () -> streamTimeMs - waitMs, waitMs);
+        if (plan.isByWindow()) {
+            long earlyMs = plan.isEndIncluded() && !taskProgress.usesWatermarks() ? 1 : 0;
+            clock.declareSuppressed(taskProgress.clock().windowsBefore(name), earlyMs);
+        }
     }
 
     private void resume(long timeMs) {

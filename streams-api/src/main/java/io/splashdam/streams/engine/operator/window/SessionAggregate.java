@@ -87,6 +87,7 @@ public final class SessionAggregate implements Operator {
         table.store().time().addKeptTime(() -> streamTimeMs);
         this.closed = table.isOnClose() ? new ClosedSessionEmitter(store, table) : null;
         table.declareWindows(clock, store::latestEndMs, () -> streamTimeMs - graceMs - gapMs);
+        clock.declareTime(() -> streamTimeMs, () -> streamTimeMs - graceMs - gapMs, graceMs);
     }
 
     /** Returns a factory for an operator that keeps its sessions in {@code store}. */

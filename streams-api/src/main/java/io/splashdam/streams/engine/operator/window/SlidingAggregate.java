@@ -84,6 +84,7 @@ public final class SlidingAggregate implements Operator {
         taskProgress.keepTime(spec.name(), () -> streamTimeMs, this::advance);
         this.closed = table.isOnClose() ? new ClosedSlidingWindowEmitter(store, table, differenceMs) : null;
         table.declareWindows(clock, store::latestStartMs, () -> streamTimeMs - graceMs - differenceMs);
+        clock.declareTime(() -> streamTimeMs, () -> streamTimeMs - graceMs - differenceMs, graceMs);
     }
 
     /** Returns a factory for an operator that keeps its windows in {@code store}. */

@@ -1,0 +1,64 @@
+package io.splashdam.streams.engine.input;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.task.Task;
+import io.splashdam.streams.engine.time.CommitMetadata;
+import io.splashdam.streams.engine.time.IdleOperator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
+
+/** Reads the commits of other tasks for the {@link IdleOperator}s of a thread, which never waits for the log. */
+final class CommittedTimes {
+    private static final long INTERVAL_MS = 1_000;
+
+    private final LogClient logClient;
+    private Executor executor = Runnable::run;
+    private CompletableFuture<Map<String, List<CommitMetadata>>> reading = completedFuture(Map.of());
+    private long checkedMs;
+
+    /** The wall clock of a test driver jumps, and is unrelated to the timestamps. */
+    private boolean isDriver = true;
+
+    CommittedTimes(LogClient logClient) {
+        this.logClient = logClient;
+    }
+
+    void attach(Executor reader) {
+        executor = reader;
+        isDriver = false;
+    }
+
+    /** Passes the last answer to the operators, and asks again. A failed request only delays their time. */
+    void poll(List<Task> tasks, long nowMs) {
+        if ((!isDriver && Math.abs(nowMs - checkedMs) < INTERVAL_MS) || !reading.isDone()) {
+            return;
+        }
+        checkedMs = nowMs;
+        // A timestamp in the future must not close the windows of other tasks.
+        long maxMs = isDriver ? Long.MAX_VALUE : nowMs;
+        Set<String> needed = new HashSet<>();
+        for (Task task : tasks) {
+            for (IdleOperator operator : task.clock().idleOperators()) {
+                reading.join().forEach((id, commits) -> operator.onCommits(id, commits, nowMs, maxMs));
+                needed.addAll(operator.takeNeededApplications());
+            }
+        }
+        reading = needed.isEmpty()
+                ? completedFuture(Map.of())
+                : CompletableFuture.supplyAsync(
+                                () -> needed.stream().collect(Collectors.toMap(id -> id, this::read)), executor)
+                        .exceptionally(failure -> Map.of());
+    }
+
+    private List<CommitMetadata> read(String applicationId) {
+        return logClient.latestCommits(applicationId).values().stream()
+                .map(commit -> CommitMetadata.decode(commit.metadata()))
+                .toList();
+    }
+}

@@ -1,0 +1,82 @@
+package io.splashdam.streams.engine.time;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongUnaryOperator;
+
+/**
+ * Advances the stream time of an operator that holds time and gets no records, because later windows would wait for it
+ * indefinitely. It takes the time that its other tasks and the later windows had a minute ago, so a producer may lag by
+ * that minute (ADR 142).
+ *
+ * <p>Pure. Owned by the stream thread.
+ */
+public final class IdleOperator {
+    static final long IDLE_AFTER_MS = 60_000;
+
+    private final EventClock clock;
+    private final Map<String, Set<String>> entries;
+    private final PendingTime time = new PendingTime();
+
+    /** The times of the others since the last record, for up to {@link #IDLE_AFTER_MS}. */
+    private final Deque<Sample> samples = new ArrayDeque<>();
+
+    private long received;
+    private boolean wasActive = true;
+
+    private record Sample(long timeMs, long readAtMs) {}
+
+    /** @param entries see {@link Observers#awaitingEntries} */
+    IdleOperator(EventClock clock, Map<String, Set<String>> entries) {
+        this.clock = clock;
+        this.entries = entries;
+    }
+
+    /** Returns the applications whose commits are needed: none if a record has arrived since the last call. */
+    public Set<String> takeNeededApplications() {
+        boolean isQuiet = !wasActive && clock.ownTimeMs() >= 0;
+        wasActive = false;
+        return isQuiet ? entries.keySet() : Set.of();
+    }
+
+    /** Notes the times in the commits of an application, but none after {@code maxMs}. */
+    public void onCommits(String applicationId, List<CommitMetadata> commits, long nowMs, long maxMs) {
+        Set<String> awaiting = entries.getOrDefault(applicationId, Set.of());
+        commits.stream()
+                .flatMap(commit -> commit.emittedMs().entrySet().stream())
+                .filter(entry -> awaiting.contains(
+                        entry.getKey().substring(Math.max(0, entry.getKey().indexOf(OperatorTimes.PREFIX)))))
+                .mapToLong(entry -> Math.min(maxMs, entry.getValue()))
+                .filter(timeMs -> clock.ownTimeMs() >= 0 && timeMs > clock.passedMs)
+                .filter(timeMs -> samples.isEmpty() || timeMs > samples.getLast().timeMs)
+                .max()
+                .ifPresent(timeMs -> samples.add(new Sample(timeMs, nowMs)));
+    }
+
+    /** Returns true if the time still waits for the inputs; see {@link PendingTime}. */
+    boolean advance(long nowMs, long nextRound, LongUnaryOperator frontierMs) {
+        // A window has to close before suppress forwards it.
+        List<EventClock> followers = clock.windows.isEmpty() ? List.of(clock) : clock.windows;
+        long count = 0;
+        for (EventClock each : followers) {
+            count += each.received;
+        }
+        if (count != received) {
+            received = count;
+            wasActive = true;
+            samples.clear();
+            time.cancel();
+        }
+        long dueMs = WatermarkInput.NONE;
+        while (!time.isPending() && !samples.isEmpty() && Math.abs(nowMs - samples.getFirst().readAtMs) >= IDLE_AFTER_MS) {
+            dueMs = samples.remove().timeMs;
+        }
+        time.offer(dueMs, nextRound);
+        time.advance(frontierMs);
+        followers.forEach(each -> each.followedMs = Math.max(each.followedMs, time.reachedMs()));
+        return time.isPending();
+    }
+}

@@ -1,0 +1,46 @@
+package io.splashdam.streams.engine.time;
+
+import java.util.function.LongUnaryOperator;
+
+/**
+ * A time that a task has learned from the commits of other tasks. Like a record, it must not overtake the older records
+ * of any input of the task.
+ *
+ * <p>Pure. Owned by the stream thread.
+ */
+final class PendingTime {
+    private long targetMs = WatermarkInput.NONE;
+    private long reachedMs = WatermarkInput.NONE;
+    private long round;
+
+    /**
+     * Sets the next time, unless one is pending. Under load, a task never has the promises of the latest round.
+     *
+     * @param ofRound a {@linkplain Frontier round} that has read the ends of the inputs after the time was committed
+     */
+    void offer(long timeMs, long ofRound) {
+        if (!isPending()) {
+            targetMs = timeMs;
+            round = ofRound;
+        }
+    }
+
+    /** @param frontierMs returns the logical time up to which the task has processed the records of a round */
+    void advance(LongUnaryOperator frontierMs) {
+        if (isPending()) {
+            reachedMs = Math.max(reachedMs, Math.min(targetMs, frontierMs.applyAsLong(round)));
+        }
+    }
+
+    void cancel() {
+        targetMs = reachedMs;
+    }
+
+    boolean isPending() {
+        return targetMs > reachedMs;
+    }
+
+    long reachedMs() {
+        return reachedMs;
+    }
+}
