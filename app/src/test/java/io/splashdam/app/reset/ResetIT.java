@@ -245,7 +245,7 @@ class ResetIT {
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
             Broker.of(splashdam).client().growTopic("raw", 5);
         }
-        assertThat(run()).isEqualTo(ONCE);
+        assertThat(run()).as("results of a run without new input").isEmpty();
 
         ok("reset FILE --execute");
 
