@@ -7,8 +7,8 @@ import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
 /**
- * The event time of one node. It never makes a record late that is held before the node, and a timestamp in the future does
- * not advance it. Its {@link TaskClock} sets it between records.
+ * The event time of one node. It never makes a record late that is held before the node, and a timestamp in the future
+ * does not advance it. Its {@link TaskClock} sets it between records.
  *
  * <p>Pure. Owned by the task's thread.
  */
@@ -180,7 +180,7 @@ public final class EventClock {
         return ownTimeMs.getAsLong();
     }
 
-    /** Returns the stream time that the operator would have without holds. The end of the input can set a future one. */
+    /** Returns the stream time without holds. The end of the input can set a future one. */
     long unheldMs() {
         return Math.max(postponedMs, isFuture.test(ownTimeMs()) ? passedMs : ownTimeMs());
     }

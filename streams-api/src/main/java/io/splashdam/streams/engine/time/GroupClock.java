@@ -160,8 +160,8 @@ public final class GroupClock {
     }
 
     /**
-     * Applies the times that other tasks have committed; see {@link PendingTime}. Returns true if an idle operator needs
-     * a further round.
+     * Applies the times that other tasks have committed; see {@link PendingTime}. Returns true if an idle operator
+     * needs a further round.
      */
     public boolean follow(long nowMs, long finishedRound, long nextRound, LongUnaryOperator frontierMs) {
         inputs.forEach(input -> input.follow(finishedRound, frontierMs));

@@ -119,7 +119,7 @@ final class Observers {
         return origins;
     }
 
-    /** Returns the inputs of a part that can affect one of its outputs, also through stores. All are topics of the log. */
+    /** Returns the inputs of a part that can affect an output, also through stores. All are topics of the log. */
     Stream<String> inputsBefore(Part part, String output) {
         List<Node> sinks = part.sinksOf(output).map(name -> new Node(part, name)).toList();
         return Reachable.from(sinks, node -> Stream.concat(parents(node), stores(node)

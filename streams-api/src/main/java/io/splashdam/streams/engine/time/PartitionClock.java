@@ -165,7 +165,7 @@ public final class PartitionClock {
         }
     }
 
-    /** Advances with the writers, which may have no records for this partition. Their times are not the extracted ones. */
+    /** Advances with the writers, which may have no records for this partition. They know no extracted times. */
     void follow(long finishedRound, LongUnaryOperator frontierMs) {
         if (!hasWriters() || order.extractsTimestamps()) {
             return;

@@ -49,7 +49,7 @@ final class PartitionWatermark implements WatermarkInput {
         passedMs = isIdle && config.isByWallClock() ? Math.max(0, nowMs - lastReadMs) : 0;
     }
 
-    /** Advances to the watermark of the writers, or to that of all partitions, which is greater only if this one is idle. */
+    /** Advances to the watermark of the writers, or to that of all partitions if this one is idle. */
     void follow(long watermarkMs) {
         followedMs = Math.max(followedMs, watermarkMs);
     }
