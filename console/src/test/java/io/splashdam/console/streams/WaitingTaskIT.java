@@ -83,7 +83,8 @@ class WaitingTaskIT {
         soon(() -> assertThat(metrics()).contains("splashdam_task_waiting_seconds{application=\"shop\"," + labels));
         soon(() -> assertThat(finding().path("kind").asText()).isEqualTo("task.waiting"));
 
-        assertThat(finding().get("text").asText()).contains(" has waited ", "from " + WRITER, "Check whether");
+        soon(() -> assertThat(finding().path("text").asText())
+                .contains(" has waited ", "from " + WRITER, "First cause: application shop on ", " is paused."));
         soon(() -> assertThat(api.get("streams/shop/tasks").json().findValuesAsText("waitingFor"))
                 .contains(input));
     }

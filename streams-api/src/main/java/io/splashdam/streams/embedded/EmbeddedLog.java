@@ -1,5 +1,6 @@
 package io.splashdam.streams.embedded;
 
+import java.util.Comparator;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.HttpUsers;
@@ -240,6 +241,19 @@ final class EmbeddedLog implements LogClient {
         Map<TopicPartition, Long> ends = new HashMap<>();
         partitions.forEach(each -> ends.put(each, client.highWatermark(each.topic(), each.partition())));
         return ends;
+    }
+
+    @Override
+    public Map<TopicPartition, String> oldestTransactions(Set<TopicPartition> partitions) {
+        Map<TopicPartition, String> names = new HashMap<>();
+        Broker.of(splashdam).transactions().list().toCompletableFuture().join().transactions().stream()
+                .filter(each -> each.transaction() != null)
+                .sorted(Comparator.comparingLong(each -> Objects.requireNonNull(each.transaction()).startMs()))
+                .forEach(each -> Objects.requireNonNull(each.transaction())
+                        .partitions()
+                        .forEach(open -> names.putIfAbsent(open, "transactional.id " + each.transactionalId())));
+        names.keySet().retainAll(partitions);
+        return names;
     }
 
     @Override

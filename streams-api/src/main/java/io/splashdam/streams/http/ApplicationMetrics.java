@@ -186,6 +186,10 @@ final class ApplicationMetrics {
                         "splashdam_task_stragglers_total",
                         "Records that an ordered task has processed after a record with a later logical time.")
                 .addDetail(task.stragglers(), labels("task", task.id()));
+        page.counter(
+                        "splashdam_task_overtaken_records_total",
+                        "The stragglers that were overtaken because of processing.order.max.wait.ms.")
+                .addDetail(task.overtaken(), labels("task", task.id()));
         // A store that the application implements could block, and need not be thread-safe.
         task.stores().stream().filter(store -> store.external() == null).forEach(store -> store(task, store));
     }

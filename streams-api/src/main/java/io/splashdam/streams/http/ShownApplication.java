@@ -1,5 +1,8 @@
 package io.splashdam.streams.http;
 
+import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.Comparator;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.console.ApplicationPages;
 import io.splashdam.broker.console.Health;
@@ -53,13 +56,17 @@ final class ShownApplication implements ApplicationPages {
         return reporter.report();
     }
 
-    /** Returns the failure that has stopped an application, or else its stuck functions. */
+    /** Returns the failure that has stopped an application, or else its stuck functions and its longest wait. */
     static List<String> problems(Lifecycle app) {
         Throwable failure = app.failure();
+        Optional<String> wait = app.context().metrics().meter().tasks().stream()
+                .map(task -> Map.entry(task.id(), task.waiting()))
+                .filter(task -> !task.getValue().cause().isEmpty())
+                .max(Comparator.comparingLong(task -> task.getValue().durationMs()))
+                .map(task -> task.getValue().describe(task.getKey()));
         return failure != null
                 ? List.of(Objects.requireNonNullElse(failure.getMessage(), failure.toString()))
-                : app.stuckFunctions().current().stream()
-                        .map(StuckFunctions.Stuck::text)
+                : Stream.concat(app.stuckFunctions().current().stream().map(StuckFunctions.Stuck::text), wait.stream())
                         .toList();
     }
 

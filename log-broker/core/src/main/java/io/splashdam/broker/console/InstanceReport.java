@@ -156,14 +156,21 @@ public record InstanceReport(
     public record Task(String id, int subTopology, long streamTimeMs, List<Store> stores, Waiting waiting) {}
 
     /**
-     * Describes why a task processes nothing, although it has records: other inputs may still get earlier ones.
+     * Describes why the records of a task wait: other inputs may still get earlier ones.
      *
      * @param inputs the first few of the awaited inputs
      * @param otherInputs the number of the awaited inputs that are not listed
+     * @param cause a sentence about what delays these inputs in the first place; empty until it has been found
      */
-    public record Waiting(long durationMs, List<AwaitedInput> inputs, int otherInputs) {
+    public record Waiting(long durationMs, List<AwaitedInput> inputs, int otherInputs, String cause) {
         /** Stands for a task that does not wait, or has waited for less than a second. */
-        public static final Waiting NONE = new Waiting(0, List.of(), 0);
+        public static final Waiting NONE = new Waiting(0, List.of(), 0, "");
+
+        /** Returns the line for the log and for {@code /health}. */
+        public String describe(String task) {
+            return "task " + task + " has waited " + durationMs / 1_000 + " s for " + describeInputs() + ". "
+                    + advice();
+        }
 
         /** Returns a text such as "sums-0 from task 0_2 of application shop, prices-0 and 3 more". */
         public String describeInputs() {
@@ -171,8 +178,11 @@ public record InstanceReport(
                     + (otherInputs > 0 ? " and " + otherInputs + " more" : "");
         }
 
-        /** Returns a sentence that says what to check. */
+        /** Returns the cause, or else a sentence that says what to check. */
         public String advice() {
+            if (!cause.isEmpty()) {
+                return cause;
+            }
             return inputs.stream().allMatch(input -> input.writer().isEmpty())
                     ? "Check the leader of the partition, open transactions in it, and max.task.idle.ms."
                     : "Check whether the writing task, or a task before it, is stopped, paused, restoring or slow.";
@@ -185,7 +195,8 @@ public record InstanceReport(
      * @param writer such as "task 0_2 of application shop", or empty for the producers outside of the pipeline
      */
     public record AwaitedInput(String topic, int partition, String writer) {
-        String describe() {
+        /** Returns a text such as "sums-0 from task 0_2 of application shop". */
+        public String describe() {
             return topic + "-" + partition + (writer.isEmpty() ? "" : " from " + writer);
         }
     }

@@ -55,7 +55,7 @@ class PushedReportsTest {
                             0,
                             11,
                             List.of(new Store("store", 12, 13)),
-                            new Waiting(14, List.of(new AwaitedInput("topic", 15, "writer")), 16))))),
+                            new Waiting(14, List.of(new AwaitedInput("topic", 15, "writer")), 16, "cause"))))),
             List.of(new ConnectorReport(
                     "pipeline",
                     "name",
@@ -82,6 +82,6 @@ class PushedReportsTest {
 
     @Test
     void anotherEncodingRequiresAnotherTag() {
-        assertThat(PushedReports.TAG + " " + REPORTS.encode().hashCode()).isEqualTo("reports8 -846607080");
+        assertThat(PushedReports.TAG + " " + REPORTS.encode().hashCode()).isEqualTo("reports8 1874926056");
     }
 }

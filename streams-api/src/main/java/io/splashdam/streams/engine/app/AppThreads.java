@@ -61,6 +61,8 @@ public final class AppThreads {
     private final String server;
     private final List<StreamThread> threads = new CopyOnWriteArrayList<>();
     private final AppMonitor monitor;
+    private final WaitWatch waits;
+    private volatile boolean isPaused;
     private volatile @Nullable TaskPlan taskPlan;
     private volatile @Nullable GroupLayout layout;
     private volatile @Nullable Members members;
@@ -93,6 +95,7 @@ public final class AppThreads {
         this.listener = listener;
         this.restoreListener = restoreListener;
         this.server = server;
+        this.waits = new WaitWatch(this, context, stuck);
     }
 
     /**
@@ -389,6 +392,9 @@ public final class AppThreads {
 
     void start(boolean isPaused) {
         monitor.start();
+        if (planned().order().isOrdered()) {
+            waits.start();
+        }
         if (globalStreamThread != null) {
             globalStreamThread.start();
         }
@@ -413,7 +419,18 @@ public final class AppThreads {
         }
     }
 
+    /** Thread-safe. */
+    boolean isPaused() {
+        return isPaused;
+    }
+
+    /** Thread-safe. */
+    String processId() {
+        return Objects.requireNonNull(directory).processId();
+    }
+
     void pause(boolean isPaused) {
+        this.isPaused = isPaused;
         threads.forEach(thread -> thread.pause(isPaused));
     }
 
@@ -479,6 +496,7 @@ public final class AppThreads {
             all.close();
         }
         monitor.close();
+        waits.close();
         context.metrics().meter().lags().clear();
         if (storeFlushes != null) {
             storeFlushes.close();

@@ -27,6 +27,9 @@ public final class StoreDefinitions {
     /** Begins the keys of the entries for the steps that fill new stores, and for their progress. */
     public static final String FILL = "@fill/";
 
+    /** Begins the keys under which instances say what delays their tasks (ADR 143). */
+    public static final String DELAYS = "@delays ";
+
     private StoreDefinitions() {}
 
     /** Returns the name of the topic. */
@@ -39,7 +42,7 @@ public final class StoreDefinitions {
         Map<String, StoreDefinition> definitions = new TreeMap<>();
         CompactedTopic.read(logClient, topic(applicationId))
                 .forEach((store, text) -> definitions.put(store, StoreDefinition.parse(text)));
-        definitions.keySet().removeIf(key -> key.startsWith(KnownPartitions.PREFIX));
+        definitions.keySet().removeIf(key -> key.startsWith(KnownPartitions.PREFIX) || key.startsWith(DELAYS));
         return definitions;
     }
 

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.input;
 
+import java.util.ArrayList;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.time.GroupClock;
@@ -34,6 +35,7 @@ public final class ConnectedTasks {
     private final boolean isExchanging;
     private final Collection<Task> tasks;
     private final PostponedSteps postponed;
+    private final List<Lane> overtaken = new ArrayList<>();
     private Merge<Lane> merge = new Merge<>(List.of());
     private int laneCount;
     private Predicate<Lane> isIncluded = lane -> true;
@@ -146,7 +148,7 @@ public final class ConnectedTasks {
         if (timeMs >= latestMs) {
             latestMs = lane.isTentative() ? latestMs : timeMs;
         } else if (lane.queue().isOrdered()) {
-            lane.queue().task().meter().onStraggler();
+            lane.queue().task().meter().onStraggler(lane.isOvertaken());
         }
         if (!lane.equals(interrupted)) {
             lane.queue().task().begin(lane.position(), lane.isTentative());
@@ -204,6 +206,7 @@ public final class ConnectedTasks {
 
     /** Must be called before {@link #next} if records or promises were added, or time has passed. */
     void refresh() {
+        overtaken.removeIf(Lane::rejoin);
         for (RecordQueue queue : queues) {
             blockedBy = queue.takeChange() ? null : blockedBy;
         }
@@ -274,6 +277,25 @@ public final class ConnectedTasks {
     /** Returns the lanes for which the earliest record waits. */
     List<Lane> awaited() {
         return blockedBy != null ? blockedBy : isWaiting ? merge.awaited() : List.of();
+    }
+
+    /** Returns the wall-clock time since which the oldest record has been queued. */
+    long oldestQueuedMs() {
+        return queues.stream()
+                .flatMap(queue -> queue.lanes().stream())
+                .mapToLong(Lane::queuedMs)
+                .reduce(Long.MAX_VALUE, Math::min);
+    }
+
+    /** See {@link Lane#overtake}. */
+    void overtake(Lane lane) {
+        lane.overtake();
+        overtaken.add(lane);
+        blockedBy = null;
+    }
+
+    boolean hasOvertaken() {
+        return !overtaken.isEmpty();
     }
 
     /** Returns {@link #awaited}, and keeps that result if possible. Must directly follow {@link #refresh}. */

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.input;
 
+import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.console.InstanceReport.AwaitedInput;
 import io.splashdam.broker.console.InstanceReport.Waiting;
@@ -12,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes for which inputs the tasks of a thread wait without progress. {@link ConnectedTasks} wait together, and each
- * awaited input is shown at the task that reads it.
+ * Publishes for which inputs the tasks of a thread wait, and limits that wait. {@link ConnectedTasks} wait together,
+ * and each awaited input is shown at the task that reads it.
  *
  * <p>Owned by the stream thread.
  */
@@ -28,37 +29,76 @@ final class InputWaits {
     private static final long WARN_INTERVAL_MS = 60_000;
 
     private final String applicationId;
+    private final long maxWaitMs;
     private final PipelineGraph graph;
     private final Map<ConnectedTasks, Wait> waits = new HashMap<>();
     private long warnedMs = -WARN_INTERVAL_MS;
+    private long overtakingLoggedMs = -WARN_INTERVAL_MS;
 
-    private record Wait(long sinceMs, long updatedMs) {}
+    private static final class Wait {
+        /** Since when the tasks have processed nothing. */
+        long sinceMs = Long.MAX_VALUE;
 
-    InputWaits(String applicationId, PipelineGraph graph) {
-        this.applicationId = applicationId;
+        long updatedMs = Long.MAX_VALUE;
+        boolean isPublished;
+    }
+
+    InputWaits(EngineConfig config, PipelineGraph graph) {
+        this.applicationId = config.applicationId();
+        this.maxWaitMs = config.maxOrderWaitMs();
         this.graph = graph;
     }
 
     /** Called before each poll, with the lanes for which the earliest record of a group waits. */
     void update(ConnectedTasks group, List<Lane> awaited, long nowMs) {
-        Wait wait = waits.get(group);
-        if (awaited.isEmpty() || (wait != null && nowMs < wait.updatedMs)) {
+        if (awaited.isEmpty()) {
             end(group);
-        } else if (wait == null) {
-            waits.put(group, new Wait(nowMs, nowMs));
-        } else if (nowMs - wait.updatedMs >= PUBLISH_INTERVAL_MS) {
-            waits.put(group, new Wait(wait.sinceMs, nowMs));
+            return;
+        }
+        Wait wait = waits.computeIfAbsent(group, any -> new Wait());
+        wait.sinceMs = Math.min(wait.sinceMs, nowMs);
+        wait.updatedMs = Math.min(wait.updatedMs, nowMs);
+        if (nowMs - wait.updatedMs >= PUBLISH_INTERVAL_MS) {
+            wait.updatedMs = nowMs;
+            wait.isPublished = true;
+            // A slow writer lets the tasks process some records, while those of the other writers grow old.
+            long queuedMs = awaited.stream().anyMatch(Lane::waitsForWriter) ? group.oldestQueuedMs() : nowMs;
             for (Task task : group.tasks()) {
-                task.meter().setWaiting(waiting(task, awaited, nowMs - wait.sinceMs));
+                task.meter().setWaiting(waiting(task, awaited, nowMs - Math.min(wait.sinceMs, queuedMs)));
                 warnIfDue(task, nowMs);
             }
         }
+        if (maxWaitMs >= 0 && nowMs - group.oldestQueuedMs() >= maxWaitMs) {
+            awaited.stream().filter(Lane::waitsForWriter).forEach(lane -> overtake(group, lane, nowMs));
+        }
     }
 
-    /** Called when a group has processed records, or is replaced. */
+    private void overtake(ConnectedTasks group, Lane lane, long nowMs) {
+        group.overtake(lane);
+        if (Math.abs(nowMs - overtakingLoggedMs) >= WARN_INTERVAL_MS) {
+            overtakingLoggedMs = nowMs;
+            Task task = lane.queue().task();
+            log.warn(
+                    "Application {}: task {} has reached processing.order.max.wait.ms, and overtakes {}. {}",
+                    applicationId,
+                    task.id(),
+                    input(lane).describe(),
+                    task.meter().waiting().cause());
+        }
+    }
+
+    /** Called when a group has processed records. */
+    void onProgress(ConnectedTasks group) {
+        Wait wait = waits.get(group);
+        if (wait != null) {
+            wait.sinceMs = Long.MAX_VALUE;
+        }
+    }
+
+    /** Called when a group is replaced. */
     void end(ConnectedTasks group) {
         Wait wait = waits.remove(group);
-        if (wait != null && wait.updatedMs > wait.sinceMs) {
+        if (wait != null && wait.isPublished) {
             group.tasks().forEach(task -> task.meter().setWaiting(Waiting.NONE));
         }
     }
@@ -69,7 +109,9 @@ final class InputWaits {
                 .toList();
         List<AwaitedInput> named =
                 own.stream().limit(MAX_NAMED_INPUTS).map(this::input).toList();
-        return own.isEmpty() ? Waiting.NONE : new Waiting(durationMs, named, own.size() - named.size());
+        return own.isEmpty() || durationMs < PUBLISH_INTERVAL_MS
+                ? Waiting.NONE
+                : new Waiting(durationMs, named, own.size() - named.size(), "");
     }
 
     private AwaitedInput input(Lane lane) {
@@ -81,13 +123,7 @@ final class InputWaits {
         Waiting waiting = task.meter().waiting();
         if (waiting.durationMs() >= WARN_AFTER_MS && Math.abs(nowMs - warnedMs) >= WARN_INTERVAL_MS) {
             warnedMs = nowMs;
-            log.warn(
-                    "Application {}: task {} has waited {} s for {}. {}",
-                    applicationId,
-                    task.id(),
-                    waiting.durationMs() / 1_000,
-                    waiting.describeInputs(),
-                    waiting.advice());
+            log.warn("Application {}: {}", applicationId, waiting.describe(task.meter().id()));
         }
     }
 }

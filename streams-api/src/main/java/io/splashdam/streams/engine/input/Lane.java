@@ -77,6 +77,9 @@ final class Lane implements Merge.Input {
     /** True if records have been added since the last {@link #lookAhead}. */
     private boolean hasGrown;
 
+    /** The round from which other lanes have not waited for this one, or 0 if they do. */
+    private long overtakenRound;
+
     private final Outliers outliers = new Outliers();
 
     /** Consecutive records of a batch: those from {@link #from} to {@link #to} (exclusive). */
@@ -232,6 +235,7 @@ final class Lane implements Merge.Input {
         }
         addedOffset = batch.nextOffset();
         hasGrown = true;
+        batch.setQueuedMs(queue.context().nowMs());
         if (packed != null) {
             packed.add(batch);
             return;
@@ -404,6 +408,11 @@ final class Lane implements Merge.Input {
 
     @Override
     public Position frontier(long ofRound) {
+        Position promised = promisedFrontier(ofRound);
+        return isOvertaken() && !queue.hasSkipped(this) ? Position.LAST : promised;
+    }
+
+    private Position promisedFrontier(long ofRound) {
         updateClockIfEmpty();
         boolean expectsMore = isTentative() ? worker != null && worker.hasMore() : !isEmpty() || queue.isIdling();
         Position promised = expectsMore
@@ -414,6 +423,34 @@ final class Lane implements Merge.Input {
         // Records without a position that have been skipped must not be overtaken either.
         boolean isBound = rule.isMonotonic() && (writer != PositionHeader.NO_WRITER || !queue.isSplit());
         return isBound && !isTentative && !queue.isIdling() ? Position.max(position, promised) : promised;
+    }
+
+    /** Returns the wall-clock time at which the next record was added, or the greatest time if there is none. */
+    long queuedMs() {
+        return current == null ? Long.MAX_VALUE : current.batch().queuedMs();
+    }
+
+    /** Returns true if an awaited lane has all records that can be read, so that its reader is not the slow one. */
+    boolean waitsForWriter() {
+        return queue.isOrdered()
+                && (isEmpty() || isTentative())
+                && !queue.hasSkipped(this)
+                && queue.context().isReadToEnd(queue.partition(), false);
+    }
+
+    /** Lets the records of other lanes pass, until the writer has processed all the input that it has now. */
+    void overtake() {
+        overtakenRound = queue.context().nextRound();
+    }
+
+    boolean isOvertaken() {
+        return overtakenRound > 0;
+    }
+
+    /** Ends {@link #overtake} if the writer has caught up. Returns true in that case. */
+    boolean rejoin() {
+        overtakenRound = promisedFrontier(overtakenRound).compareTo(Position.LAST) == 0 ? 0 : overtakenRound;
+        return !isOvertaken();
     }
 
     /** Returns the timestamp of the next record. Requires {@link #hasNext}. */

@@ -98,6 +98,7 @@ final class PackedInput implements Lane.Part {
         }
         rows.end(batch.offset(nextRecord), 0);
         rows.setRound(batch.round());
+        rows.setQueuedMs(batch.queuedMs());
         boolean isResumed =
                 Origin.blockOfRow(skippedRow) == offset && rows.records().count() > 0;
         firstRow = isResumed ? (int) (skippedRow - Origin.offsetOfRow(offset, 0)) : 0;

@@ -96,7 +96,7 @@ public final class RecordDispatcher {
             BooleanSupplier areOutputsFull) {
         this.context = context;
         this.writerProgress = new WriterProgress(plan, logClient, context);
-        this.waits = new InputWaits(config.applicationId(), plan.order().graph());
+        this.waits = new InputWaits(config, plan.order().graph());
         this.maxWaitingBytes = config.maxWaitingBytes();
         this.committedTimes = new CommittedTimes(logClient);
         this.timeSlice = timeSlice;
@@ -236,7 +236,7 @@ public final class RecordDispatcher {
         }
         if (roundDueInMs() == 0) {
             writerProgress.begin(groups.stream()
-                    .filter(group -> !group.isEmpty() || group.clock() != null)
+                    .filter(group -> !group.isEmpty() || group.clock() != null || group.hasOvertaken())
                     .flatMap(group -> group.queues().stream())
                     .toList());
         }
@@ -246,7 +246,7 @@ public final class RecordDispatcher {
     /** Returns the time in milliseconds after which {@link #prepareRead} has a round to begin. */
     public long roundDueInMs() {
         boolean isWaiting = awaited.values().stream().flatMap(List::stream).anyMatch(Lane::needsPromises);
-        return isWaiting || groups.stream().anyMatch(ConnectedTasks::followsWriters)
+        return isWaiting || groups.stream().anyMatch(group -> group.followsWriters() || group.hasOvertaken())
                 ? writerProgress.dueInMs(wasSliceFull, isWaiting)
                 : Long.MAX_VALUE;
     }
@@ -356,7 +356,7 @@ public final class RecordDispatcher {
             isFull = areStoresFull(group.tasks());
         }
         if (records > 0) {
-            waits.end(group);
+            waits.onProgress(group);
         }
         GroupClock clock = group.clock();
         if (clock != null && records > 0) {

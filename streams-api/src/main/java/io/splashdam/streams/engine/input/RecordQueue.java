@@ -309,8 +309,12 @@ public final class RecordQueue {
     /** Returns true if an empty lane whose writer makes no promises need not be awaited. */
     boolean hasNoMore(Lane lane) {
         // A partition stays split when its writers are no longer awaited.
-        return !(isSplit && lanes.isBehind(lane))
-                && (!order.writers().isEmpty() || context.isReadToEnd(partition(), isOrdered()));
+        return !hasSkipped(lane) && (!order.writers().isEmpty() || context.isReadToEnd(partition(), isOrdered()));
+    }
+
+    /** Returns true if records of a lane have to be read again. */
+    boolean hasSkipped(Lane lane) {
+        return isSplit && lanes.isBehind(lane);
     }
 
     /** Starts the time of {@link #isIdling} if the queue is empty. */

@@ -363,6 +363,11 @@ public final class KafkaCluster implements LogClient {
     }
 
     @Override
+    public Map<TopicPartition, String> oldestTransactions(Set<TopicPartition> partitions) {
+        return new OpenTransactions(admin).oldest(partitions);
+    }
+
+    @Override
     public void abortOpenTransactions(Set<TopicPartition> partitions) {
         new OpenTransactions(admin).abort(partitions);
     }

@@ -1,5 +1,8 @@
 package io.splashdam.streams.engine.kafka;
 
+import java.util.List;
+import java.util.HashMap;
+import java.util.Comparator;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import java.util.Collection;
@@ -57,28 +60,56 @@ final class OpenTransactions {
         }
     }
 
-    private void fenceProducers(Set<TopicPartition> partitions) {
+    /** Implements {@link KafkaCluster#oldestTransactions}. A transactional id is only listed with DESCRIBE on it. */
+    Map<TopicPartition, String> oldest(Set<TopicPartition> partitions) {
+        Map<TopicPartition, List<Long>> producers = producers(partitions);
+        Map<Long, String> ids = transactionalIds(producers);
+        Map<TopicPartition, String> names = new HashMap<>();
+        producers.forEach((partition, open) -> names.put(
+                partition,
+                ids.containsKey(open.get(0)) ? "transactional.id " + ids.get(open.get(0)) : "producer " + open.get(0)));
+        return names;
+    }
+
+    /** Returns the producers of the open transactions, oldest first. Leaves out the partitions without any. */
+    private Map<TopicPartition, List<Long>> producers(Set<TopicPartition> partitions) {
         Set<org.apache.kafka.common.TopicPartition> kafkaPartitions =
                 partitions.stream().map(KafkaOffsets::toKafka).collect(Collectors.toSet());
         Map<org.apache.kafka.common.TopicPartition, PartitionProducerState> states = admin.call(
                 "describing the producers of " + partitions,
                 client -> client.describeProducers(kafkaPartitions).all());
-        Set<Long> producers = states.values().stream()
-                .flatMap(state -> state.activeProducers().stream())
-                .filter(producer -> producer.currentTransactionStartOffset().isPresent())
-                .map(producer -> producer.producerId())
-                .collect(Collectors.toSet());
+        Map<TopicPartition, List<Long>> producers = new HashMap<>();
+        states.forEach((partition, state) -> producers.put(
+                KafkaOffsets.fromKafka(partition),
+                state.activeProducers().stream()
+                        .filter(each -> each.currentTransactionStartOffset().isPresent())
+                        .sorted(Comparator.comparingLong(each -> each.currentTransactionStartOffset().orElse(0)))
+                        .map(each -> each.producerId())
+                        .toList()));
+        producers.values().removeIf(List::isEmpty);
+        return producers;
+    }
+
+    private Map<Long, String> transactionalIds(Map<TopicPartition, List<Long>> producers) {
         if (producers.isEmpty()) {
-            return;
+            return Map.of();
         }
         Collection<TransactionListing> listed = admin.call(
-                "listing the transactions on " + partitions,
+                "listing the transactions on " + producers.keySet(),
                 client -> client.listTransactions(new ListTransactionsOptions()
-                                .filterProducerIds(producers)
+                                .filterProducerIds(producers.values().stream().flatMap(List::stream).toList())
                                 .timeoutMs(LIST_TIMEOUT_MS))
                         .all());
-        Set<String> ids =
-                listed.stream().map(TransactionListing::transactionalId).collect(Collectors.toSet());
+        Map<Long, String> ids = new HashMap<>();
+        listed.forEach(each -> ids.put(each.producerId(), each.transactionalId()));
+        return ids;
+    }
+
+    private void fenceProducers(Set<TopicPartition> partitions) {
+        Set<String> ids = Set.copyOf(transactionalIds(producers(partitions)).values());
+        if (ids.isEmpty()) {
+            return;
+        }
         log.info("Aborting the transactions of {}, which prevent {} from being read", ids, partitions);
         admin.call(
                 "aborting the transactions of " + ids,

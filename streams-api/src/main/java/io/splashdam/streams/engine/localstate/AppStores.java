@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.localstate;
 
+import java.util.concurrent.ConcurrentHashMap;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.StoreSpec;
@@ -37,6 +38,7 @@ public final class AppStores implements StoreOpener {
     private final Supplier<@Nullable GlobalStores> globals;
     private final StorePositions positions = new StorePositions();
     private final FollowedStores followed = new FollowedStores();
+    private final Map<TaskId, String> restoring = new ConcurrentHashMap<>();
     private volatile Fills fills = Fills.NONE;
 
     /** @param globals returns null if the topology has no global stores */
@@ -86,6 +88,7 @@ public final class AppStores implements StoreOpener {
 
     @Override
     public RestoreProgress onRestoreStart(TaskId task, String store) {
+        restoring.put(task, store);
         standbys.suspend(task, StandbyUpdateListener.SuspendReason.PROMOTED);
         return positions.tracking(
                 new StorePositions.TaskStore(task, store),
@@ -95,6 +98,7 @@ public final class AppStores implements StoreOpener {
 
     @Override
     public void onRestored(TaskId task, String store, ChangelogRestore.Outcome outcome) {
+        restoring.remove(task);
         positions.reached(new StorePositions.TaskStore(task, store), changelog(task, store), outcome.plan());
         if (!(outcome.plan() instanceof RestorePlan.Complete)) {
             restoreListener.onRestoreEnd(KafkaPartitions.of(changelog(task, store)), store, outcome.records());
@@ -111,6 +115,7 @@ public final class AppStores implements StoreOpener {
 
     @Override
     public void onRestoreSuspended(TaskId task, String store, long records) {
+        restoring.remove(task);
         restoreListener.onRestoreSuspended(KafkaPartitions.of(changelog(task, store)), store, records);
     }
 
@@ -155,7 +160,13 @@ public final class AppStores implements StoreOpener {
     public void release(TaskId task) {
         standbys.suspend(task, StandbyUpdateListener.SuspendReason.MIGRATED);
         positions.released(task);
+        restoring.remove(task);
         directory.release(task);
+    }
+
+    /** Returns the stores that are being restored now, by their active tasks. */
+    public Map<TaskId, String> restoring() {
+        return Map.copyOf(restoring);
     }
 
     /** Returns the changelog positions of the open stores. May be called by any thread. */

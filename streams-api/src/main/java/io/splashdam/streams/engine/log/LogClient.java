@@ -330,6 +330,11 @@ public interface LogClient extends LogConnection {
         return Set.of();
     }
 
+    /** Names the oldest open transaction of each of the partitions that has one, such as "transactional.id pay-7". */
+    default Map<TopicPartition, String> oldestTransactions(Set<TopicPartition> partitions) {
+        return Map.of();
+    }
+
     /** Aborts the open transactions on these partitions and fences their producers. */
     default void abortOpenTransactions(Set<TopicPartition> partitions) {}
 

@@ -16,6 +16,7 @@ public final class SourceBatch {
     private long nextOffset;
     private long bytes;
     private long round;
+    private long queuedMs;
 
     /** Clears the batch and prepares it for records of {@code partition} from {@code baseOffset}. */
     public RecordBatch begin(TopicPartition partition, long baseOffset) {
@@ -65,6 +66,15 @@ public final class SourceBatch {
 
     public void setRound(long ofRound) {
         round = ofRound;
+    }
+
+    /** Returns the wall-clock time since which the records have waited for their task. */
+    public long queuedMs() {
+        return queuedMs;
+    }
+
+    public void setQueuedMs(long nowMs) {
+        queuedMs = nowMs;
     }
 
     /** Returns the offset of a row, or {@link #nextOffset} if the index is the number of rows. */

@@ -29,7 +29,10 @@ public final class TaskMeter {
     private volatile Thread thread = Thread.currentThread();
     private volatile SerdeMeter serdes = SerdeMeter.ofCurrentThread();
     private volatile Waiting waiting = Waiting.NONE;
+    private volatile String causeOfWait = "";
+    private final HotKey hotKey = new HotKey();
     private long stragglers;
+    private long overtaken;
     private boolean hasMisplacedRecords;
 
     /** An index instead of a reference, because the garbage collector has to track each write of a reference. */
@@ -78,9 +81,15 @@ public final class TaskMeter {
         waiting = current;
     }
 
+    /** May be called by any thread. */
+    public void setCauseOfWait(String cause) {
+        causeOfWait = cause;
+    }
+
     /** Counts a record that is processed after one with a later logical time. */
-    public void onStraggler() {
+    public void onStraggler(boolean isOvertaken) {
         stragglers++;
+        overtaken += isOvertaken ? 1 : 0;
     }
 
     /** Warns about a record that is in the wrong partition for its join. */
@@ -134,6 +143,7 @@ public final class TaskMeter {
             // Only one thread takes samples.
             meter.busyNs = meter.busyNs + elapsedNs;
             meter.serdeNs = meter.serdeNs + serdeNs;
+            hotKey.requestSample();
         }
         return index != IDLE;
     }
@@ -170,7 +180,16 @@ public final class TaskMeter {
     }
 
     public Waiting waiting() {
-        return waiting;
+        Waiting now = waiting;
+        return now.durationMs() == 0 ? now : new Waiting(now.durationMs(), now.inputs(), now.otherInputs(), causeOfWait);
+    }
+
+    public HotKey hotKey() {
+        return hotKey;
+    }
+
+    public long overtaken() {
+        return overtaken;
     }
 
     public long stragglers() {

@@ -37,8 +37,9 @@ public final class StuckFunctions {
      *
      * @param operator the name of the node
      * @param text one line with the operator, the record and the application's stack frame
+     * @param place the part of the text with the record and the stack frame
      */
-    public record Stuck(String operator, long seconds, String text) {}
+    public record Stuck(String operator, long seconds, String text, String place, Thread thread) {}
 
     /** A call that all checks since {@code sinceNs} have found in progress. */
     private static final class Observed {
@@ -84,7 +85,8 @@ public final class StuckFunctions {
                     observed.place = place(call, task.thread().getStackTrace());
                 }
                 if (observed.place != null) {
-                    stuck.add(new Stuck(call.operator(), observed.seconds, text(call, observed)));
+                    stuck.add(new Stuck(
+                            call.operator(), observed.seconds, text(call, observed), observed.place, task.thread()));
                 }
             }
         }

@@ -106,6 +106,11 @@ public record EngineConfig(
         return number(StreamsConfig.MAX_TASK_IDLE_MS_CONFIG, 0);
     }
 
+    /** Returns {@code processing.order.max.wait.ms}, which is negative if records wait without a limit. */
+    public long maxOrderWaitMs() {
+        return number("processing.order.max.wait.ms", -1);
+    }
+
     /** Returns {@code timestamp.ahead.max.ms}: a timestamp that is further ahead of the wall clock advances no time. */
     public long maxTimestampAheadMs() {
         return number("timestamp.ahead.max.ms", DEFAULT_MAX_AHEAD_MS);

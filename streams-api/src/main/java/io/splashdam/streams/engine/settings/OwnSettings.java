@@ -60,6 +60,9 @@ final class OwnSettings extends SettingTable {
                         "With `time`, operators receive their records in [one order](time.md#the-rule), however the"
                                 + " application is deployed. `arrival` is the order of Kafka Streams, and the default of the jar"
                                 + " that replaces it. `exchange=topic` and `max.task.idle.ms=-1` imply `arrival`, and watermarks imply `time`.");
+        define("processing.order.max.wait.ms", Type.LONG, -1L, atLeast(-1))
+                .means("How long a record [waits](time.md#what-it-costs) for a slower task or an open transaction"
+                        + " before it overtakes their records, which can then be late. With -1 there is no limit.");
         define("state.changes", Type.STRING, Profile.isKafkaStreams() ? "warn" : "fail", ValidString.in("fail", "warn"))
                 .means(
                         "What happens if a [changed topology](changing-a-topology.md) would lose or mix state: `fail`"

@@ -3,6 +3,10 @@ package io.splashdam.streams.engine.task;
 import io.splashdam.streams.engine.topology.KeyRoute;
 import java.util.HashMap;
 import java.util.Map;
+import io.splashdam.streams.engine.serde.StandardCodecs;
+import io.splashdam.streams.engine.metrics.HotKey;
+import java.util.HexFormat;
+import java.nio.charset.StandardCharsets;
 import java.util.function.ObjLongConsumer;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.DroppedRecords.Cause;
@@ -49,6 +53,8 @@ public final class TaskInput {
     /** The keys of so many records are announced at a time; see {@link Operator#readAhead}. */
     private static final int READ_AHEAD_RECORDS = 256;
 
+    private static final int MAX_SHOWN_KEY_BYTES = 100;
+
     private final OperatorContext source;
     private final Output output;
     private final TaskProgress progress;
@@ -60,6 +66,7 @@ public final class TaskInput {
     private final FailurePolicy policy;
     private final TaskMeter taskMeter;
     private final OperatorMeter meter;
+    private final HotKey hotKey;
     private final Supplier<@Nullable String> position = this::position;
 
     /** False if keys and values are deserialized only when an operator needs them. */
@@ -127,6 +134,7 @@ public final class TaskInput {
         this.processors = processors;
         this.gateTo = gateTo;
         this.taskMeter = taskMeter;
+        this.hotKey = taskMeter.hotKey();
         this.meter = taskMeter.of(node.name());
         this.source = source;
         this.output = source.output();
@@ -329,10 +337,30 @@ public final class TaskInput {
         if (carried != null && origin.offset() != Origin.NO_OFFSET) {
             onCarried.accept(carried, origin.offset());
         }
+        if (hotKey.isRequested()) {
+            hotKey.add(describeKey());
+        }
         if (isForwarded && !progress.usesWatermarks()) {
             punctuate();
             expireRows();
         }
+    }
+
+    /** Shows the key as a number, as text or in hexadecimal. It calls no code of the application. */
+    private String describeKey() {
+        Field key = raw.key();
+        int length = Math.min(key.length(), MAX_SHOWN_KEY_BYTES);
+        if (length <= 0) {
+            return "";
+        }
+        if ((format.key().equals(StandardCodecs.LONG) && length == Long.BYTES)
+                || (format.key().equals(StandardCodecs.INTEGER) && length == Integer.BYTES)) {
+            return String.valueOf(key.get());
+        }
+        String text = new String(key.bytes(), key.at(), length, StandardCharsets.UTF_8);
+        return text.chars().anyMatch(Character::isISOControl)
+                ? "0x" + HexFormat.of().formatHex(key.bytes(), key.at(), key.at() + length)
+                : "'" + text + "'";
     }
 
     /** Forwards a record that an earlier run has processed. It advances no time and causes no punctuation. */

@@ -58,6 +58,11 @@ public final class PipelineGraph {
                     .toList();
         }
 
+        /** Returns the topics that the part reads from the log. */
+        public List<String> inputsInLog() {
+            return inputs().stream().filter(application::readsFromLog).toList();
+        }
+
         List<String> outputs() {
             return subTopology.sinks().stream()
                     .map(sink -> application.logTopic(sink.topic()))
@@ -112,7 +117,7 @@ public final class PipelineGraph {
         return parts;
     }
 
-    List<Part> writers(String topic) {
+    public List<Part> writers(String topic) {
         return writers.getOrDefault(topic, List.of());
     }
 
@@ -125,7 +130,7 @@ public final class PipelineGraph {
     }
 
     /** Returns a part and all parts whose records reach it. */
-    Set<Part> upstream(Part part) {
+    public Set<Part> upstream(Part part) {
         return upstream.getOrDefault(part, Set.of());
     }
 
