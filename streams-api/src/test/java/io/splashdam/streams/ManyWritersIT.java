@@ -1,5 +1,7 @@
 package io.splashdam.streams;
 
+import io.splashdam.streams.kstream.Materialized;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.kstream.Repartitioned;
@@ -58,6 +60,28 @@ class ManyWritersIT {
     @ValueSource(strings = {"exactly_once_v2", "at_least_once"})
     void aMemberKeepsLargeProgressInATopic(String guarantee) throws InterruptedException {
         aRestartContinuesWithinTheRecordsOfEachWriter(Rig.Mode.MEMBER, 900, guarantee, true);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"time, time, 32", "time, arrival, 32", "arrival, time, 40"})
+    void aNewStageGetsAtMost32TasksAndStateKeepsItsNumber(String firstOrder, String secondOrder, int tasks)
+            throws InterruptedException {
+        try (Rig rig = new Rig(temp)) {
+            rig.client.createTopic("wide", 40, Map.of());
+            for (String order : List.of(firstOrder, secondOrder)) {
+                IntStream.range(0, 20).forEach(i -> rig.lines.writeByKey("wide", "key" + i, "word" + i));
+                try (KafkaStreams app = rig.start(Rig.Mode.EMBEDDED, ManyWritersIT::count, "processing.order", order)) {
+                    Rig.catchUp(app);
+                }
+            }
+
+            assertThat(rig.lines.readCounts("out").values()).hasSize(20).containsOnly(2L);
+            assertThat(rig.client.partitionCount("app-counts-changelog")).isEqualTo(tasks);
+        }
+    }
+
+    private static void count(StreamsBuilder builder) {
+        builder.stream("wide").groupBy((key, word) -> word).count(Materialized.as("counts")).toStream().to("out");
     }
 
     private static void regroup(StreamsBuilder builder) {

@@ -49,6 +49,9 @@ final class WriterProgress {
     /** The upper bound while no record waits and the writers commit nothing. */
     private static final long MAX_IDLE_PAUSE_MS = 1_000;
 
+    /** The stream thread passes each result to all lanes, so the pause grows with their number. */
+    private static final int LANES_PER_PAUSE_MS = 200;
+
     /** The pause while the thread has other records to process. */
     private static final long BUSY_PAUSE_MS = 50;
 
@@ -69,6 +72,7 @@ final class WriterProgress {
     private long activeMs;
     private long changedMs;
     private int lastCommitsHash;
+    private int laneCount;
     private boolean isFailing;
     private long finishedRound;
 
@@ -118,6 +122,7 @@ final class WriterProgress {
         long pauseMs = isBusy || isFailing
                 ? BUSY_PAUSE_MS
                 : Math.max(MIN_PAUSE_MS, Math.min(MAX_PAUSE_MS, Math.abs(nowMs - activeMs) / 4));
+        pauseMs += laneCount / LANES_PER_PAUSE_MS;
         return running != null ? Long.MAX_VALUE : Math.max(0, Math.max(idleMs, pauseMs) - Math.abs(nowMs - endedMs));
     }
 
@@ -134,6 +139,7 @@ final class WriterProgress {
                         plan.order().awaitedWriters(queue.topic())))
                 .filter(each -> !each.writers.isEmpty())
                 .collect(Collectors.toSet());
+        laneCount = asking.stream().mapToInt(queue -> queue.lanes().size()).sum();
         long round = context.beginRound();
         long nowMs = context.nowMs();
         running = CompletableFuture.supplyAsync(() -> read(round, own, merged, nowMs), executor);

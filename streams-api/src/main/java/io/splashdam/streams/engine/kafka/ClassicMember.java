@@ -63,12 +63,12 @@ final class ClassicMember extends KafkaMember implements ConsumerRebalanceListen
         Consumer<Object, Object> created = settings.clients()
                 .consumer(
                         ConsumerRole.MAIN,
-                        settings.member(
+                        withFetchSize(settings.member(
                                 isolation,
                                 applicationId,
                                 instanceId,
                                 PartitionAssignor.class,
-                                Map.of(PartitionAssignor.MEMBER, this)));
+                                Map.of(PartitionAssignor.MEMBER, this))));
         if (topics().isEmpty()) {
             created.subscribe(NO_TOPIC, this);
         } else {

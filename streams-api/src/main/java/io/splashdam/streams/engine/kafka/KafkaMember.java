@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.kafka;
 
+import org.apache.kafka.clients.consumer.ConsumerConfig;
 import io.splashdam.streams.engine.log.GroupMember;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
@@ -33,6 +34,8 @@ abstract class KafkaMember extends KafkaSource implements GroupMember {
     private static final Logger log = LoggerFactory.getLogger(KafkaMember.class);
     private static final long SHUTDOWN_TIMEOUT_MS = 60_000;
     private static final Duration SHUTDOWN_POLL = Duration.ofMillis(50);
+    private static final int FETCH_BYTES_OF_WRITERS = 16 << 20;
+    private static final int MIN_PARTITION_FETCH_BYTES = 48 << 10;
 
     final String applicationId;
     final GroupMember.Context context;
@@ -67,6 +70,16 @@ abstract class KafkaMember extends KafkaSource implements GroupMember {
         topics = List.copyOf(wanted);
         listener = target;
         consumer();
+    }
+
+    /** Lets many writers take short turns, because their readers have to keep the results of one turn of each. */
+    Map<String, Object> withFetchSize(Map<String, Object> config) {
+        int bytes = FETCH_BYTES_OF_WRITERS / Math.max(1, context.layout().orderedWriters());
+        if (bytes < ConsumerConfig.DEFAULT_MAX_PARTITION_FETCH_BYTES) {
+            config.putIfAbsent(
+                    ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, Math.max(MIN_PARTITION_FETCH_BYTES, bytes));
+        }
+        return config;
     }
 
     Collection<String> topics() {

@@ -58,7 +58,8 @@ final class StreamsMember extends KafkaMember implements StreamsRebalanceListene
     /** As in Kafka Streams, the consumer does not come from the application's supplier, which could not create it. */
     @Override
     Consumer<Object, Object> create() {
-        return settings.clients().mainConsumer(settings.streamsMember(isolation, applicationId, number), config -> {
+        var ofMember = withFetchSize(settings.streamsMember(isolation, applicationId, number));
+        return settings.clients().mainConsumer(ofMember, config -> {
             // Without deserializers as arguments, the consumer creates those of the settings.
             AsyncKafkaConsumer<Object, Object> created =
                     new AsyncKafkaConsumer<>(new ConsumerConfig(config), null, null, Optional.of(group));

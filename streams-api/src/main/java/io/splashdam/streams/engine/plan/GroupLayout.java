@@ -28,6 +28,7 @@ public final class GroupLayout {
     private final Map<TopicPartition, TaskId> readers = new HashMap<>();
     private final String applicationId;
     private final int outputPartitions;
+    private final int orderedWriters;
     private final Set<TaskId> stateful = new TreeSet<>();
     private final Map<Integer, SubTopology> parts = new HashMap<>();
 
@@ -39,6 +40,10 @@ public final class GroupLayout {
     public GroupLayout(
             ProcessorTopology topology, TaskPlan taskPlan, String applicationId, ToIntFunction<String> partitionCount) {
         this.applicationId = applicationId;
+        this.orderedWriters = taskPlan.partitions().entrySet().stream()
+                .filter(part -> taskPlan.order().isSequenced(part.getKey()))
+                .mapToInt(Map.Entry::getValue)
+                .sum();
         this.outputPartitions = topology.subTopologies().stream()
                 .flatMap(part -> part.sinks().stream())
                 .filter(sink -> sink.topicExtractor() == null)
@@ -144,5 +149,10 @@ public final class GroupLayout {
             throw new IllegalArgumentException("Expected a task of " + parts.keySet() + ", but found " + task);
         }
         return part;
+    }
+
+    /** Returns the number of tasks whose results later tasks may have to merge. */
+    public int orderedWriters() {
+        return orderedWriters;
     }
 }

@@ -84,7 +84,7 @@ final class Partitioning {
         }
     }
 
-    private static TaskPlan plainTasks(Draft draft) {
+    static TaskPlan plainTasks(Draft draft) {
         try {
             return TaskPlan.ofApplication(draft.semantics().applicationId(), draft.topology(), draft.catalog().partitionCount(), draft.likelyExchange());
         } catch (StartFailure e) {

@@ -13,7 +13,7 @@ import java.util.Deque;
  * <p>Pure. Owned by the stream thread.
  */
 public final class Frontier {
-    private static final int MAX_PENDING = 64;
+    private static final int MAX_PENDING = 16;
 
     private final Deque<Pending> pending = new ArrayDeque<>();
     private Promise promise = Promise.NONE;
