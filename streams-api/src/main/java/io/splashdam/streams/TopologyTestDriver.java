@@ -1,6 +1,6 @@
 package io.splashdam.streams;
 
-import io.splashdam.streams.engine.testing.DriverPlan;
+import io.splashdam.streams.engine.plan.DriverPlan;
 import io.splashdam.streams.engine.plan.Planner;
 import io.splashdam.streams.engine.plan.Catalog;
 import io.splashdam.streams.engine.plan.Draft;
@@ -261,7 +261,7 @@ public class TopologyTestDriver implements Closeable {
             topology = Planner.plan(draft, List.of()).topology();
         }
         DriverPlan plan = DriverPlan.of(
-                config.applicationId(), topology, config.exchange(), TaskOrder.isByTime(serdes.appConfigs()), log);
+                config.applicationId(), topology, config.exchange(), TaskOrder.isByTime(serdes.appConfigs()), log::partitionCount);
         isMerging = plan.isMerging();
         isTimed = topology.hasWatermarks() || plan.tasks().order().isTimed();
         if (isTimed) {

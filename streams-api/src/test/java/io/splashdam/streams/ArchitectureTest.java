@@ -1,5 +1,7 @@
 package io.splashdam.streams;
 
+import io.splashdam.streams.engine.topology.Reachable;
+import io.splashdam.streams.engine.time.Upstream;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -122,6 +124,27 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .belongToAnyOf(KafkaStreams.class, TopologyTestDriver.class, StreamsBuilder.class, Topology.class);
+
+    @ArchTest
+    static final ArchRule onlyThePlannerPlans = noClasses()
+            .that()
+            .resideOutsideOfPackages(ROOT + "engine.plan", ROOT + "engine.time")
+            .should()
+            .callCodeUnitWhere(DescribedPredicate.describe(
+                    "a plan is created or a graph is rewritten",
+                    call -> (call.getTargetOwner().getSimpleName() + "." + call.getName())
+                            .matches("(Order|Task|Execution)Plan[.](<init>|alone|of.*)|ProcessorTopology[.]edited")));
+
+    /** The exceptions read the planned graph to wire their own part. Add a new analysis to the planner instead. */
+    @ArchTest
+    static final ArchRule onlyThePlannerAnalysesGraphs = noClasses()
+            .that()
+            .resideOutsideOfPackages(ROOT + "engine.plan", ROOT + "engine.time", ROOT + "engine.topology", ROOT + "engine.changes")
+            .and()
+            .haveNameNotMatching(".*[.](CallPaths|DelayedStores|EndOfInput|JoinPlacement|KeyChecks)")
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(Upstream.class, Reachable.class);
 
     @ArchTest
     static final ArchRule onlyEntryPointsOfTheApiRunTopologies = noClasses()

@@ -394,12 +394,19 @@ class HeldWatermarkIT {
     }
 
     @Test
-    void deletionsOfExpiredRowsMustNotLeadBackButLookupsMay() {
-        assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, builder -> {
-                    KStream<String, String> in = source(builder, "in");
-                    windows(expiring(in).toStream().repartition().merge(in));
-                }))
-                .hasMessageContaining("leads back");
+    void deletionsOfExpiredRowsAreMergedWithTheirInput() {
+        write("in", 1, 30);
+
+        rig.start(Mode.EMBEDDED, builder -> {
+            KStream<String, String> in = source(builder, "in");
+            windows(expiring(in).toStream().repartition().merge(in));
+        });
+
+        eventually(() -> assertThat(rig.lines.values("out")).startsWith("0"));
+    }
+
+    @Test
+    void lookupsInExpiringRowsAreMergedWithTheirInput() {
         write("in", 1, 30);
 
         rig.start(Mode.EMBEDDED, builder -> {
@@ -517,9 +524,22 @@ class HeldWatermarkIT {
     }
 
     @Test
-    void heldRecordsMustNotLeadBackToTheirTasks() {
+    void heldRecordsAreMergedWithTheirInput() throws Exception {
+        write("in", 1, 30);
+        catchUp(rig.start(Mode.EMBEDDED, builder -> {
+            KStream<String, String> in = source(builder, "in");
+            windows(retried(in).repartition().merge(in.filter((key, value) -> false)));
+        }));
+
+        isFailing.set(false);
+
+        expectWindows("0");
+    }
+
+    @Test
+    void heldRecordsMustNotLeadBackToTasksThatCannotBeSplit() {
         assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, builder -> {
-                    KStream<String, String> in = source(builder, "in");
+                    KStream<String, String> in = source(builder, "in").mapValues(String::trim);
                     windows(retried(in).repartition().merge(in));
                 }))
                 .hasMessageContainingAll("leads back", "repartition()");

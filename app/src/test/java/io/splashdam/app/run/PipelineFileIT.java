@@ -168,7 +168,7 @@ class PipelineFileIT {
         assertThat(changed.err()).contains("does not match its state:\n  store ");
         assertThat(unchanged.exitCode()).isZero();
         assertThat(unchanged.out()).contains(" kept ", "Application sums-a has ", "    reads   raw\n", "    writes  result\n");
-        assertThat(changed.out()).contains("\"maxInstances\":1", "\"reads\":[\"raw\"]");
+        assertThat(changed.out()).contains("\"max_instances\":1", "\"reads\":[\"raw\"]");
     }
 
     @ParameterizedTest

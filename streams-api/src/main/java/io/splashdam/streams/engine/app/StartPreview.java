@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.task.JoinPlacement;
 import io.splashdam.streams.engine.runtime.GlobalStores;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import java.util.Map;
@@ -47,6 +49,10 @@ public final class StartPreview {
         ProcessorTopology topology = plan().topology();
         var unused = ResetMarker.generation(logClient, id);
         start.changes().verify();
+        if (plan().exchange() != ExchangeMode.TOPIC || !logClient.hasOwnPartitioner()) {
+            Map<String, Integer> counts = plan().tasks().repartitionPartitionCounts();
+            JoinPlacement.check(topology, context.settings().serdes(), topic -> counts.getOrDefault(topic, 0));
+        }
         topology.globals().stream()
                 .filter(part -> !plannedTopics.containsAll(part.sources().get(0).topics()))
                 .forEach(part -> GlobalStores.partitions(topology, part, logClient));

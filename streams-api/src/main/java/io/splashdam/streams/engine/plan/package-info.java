@@ -1,7 +1,7 @@
 /**
- * Describes what an application runs: its tasks, the partitions that they read, and the settings of their engines.
+ * Decides how an application runs. Begin with {@code Planner}, which lists the passes.
  *
- * <p>All classes are immutable, and may be used by any thread.
+ * <p>Plans are immutable, and may be used by any thread. A {@code Draft} and its passes belong to the planning thread.
  */
 @NullMarked
 package io.splashdam.streams.engine.plan;

@@ -95,11 +95,6 @@ public final class TaskEngine implements AutoCloseable {
         this.logClient = logClient;
         this.transaction = transaction;
         this.stores = stores;
-        if (taskPlan.order().equals(OrderPlan.ARRIVAL) && topology.hasWatermarks()) {
-            taskPlan = taskPlan.withOrder(
-                    OrderPlan.alone(config.applicationId(), config.exchange() == ExchangeMode.LOCAL, topology),
-                    logClient::partitionCount);
-        }
         this.startOffsets = new StartOffsets(topology, taskPlan, config, logClient);
         this.registry = new TaskRegistry(topology, taskPlan, config, logClient, transaction, stores);
         this.renewal = new OffsetRenewal(logClient, transaction.offsetRenewalMs());

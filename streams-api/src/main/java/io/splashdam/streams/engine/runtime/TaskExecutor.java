@@ -77,8 +77,7 @@ final class TaskExecutor {
         this.dispatcher = registry.dispatcher();
         this.deferred = new DeferredWork(timeSlice);
         this.replays = new Replays(logClient);
-        this.idlePartitions = new Upstream(topology)
-                .sourcesThatMeetBehindHolders(registry.order()::hasPositions).stream()
+        this.idlePartitions = registry.order().sourcesThatMeetBehindHolders().stream()
                         .map(sources -> new IdlePartitions(
                                 sources, new SourceProgress(config.applicationId(), logClient)::await))
                         .toList();

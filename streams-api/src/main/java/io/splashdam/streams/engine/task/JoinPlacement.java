@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A repartitioning hashes the whole key. It ignores the window if its records are joined with a windowed aggregation,
  * because windows lie in the partition of their plain key.
  */
-final class JoinPlacement {
+public final class JoinPlacement {
     private final ProcessorTopology topology;
     private final DefaultSerdes serdes;
     private final ToIntFunction<String> partitions;
@@ -41,12 +41,18 @@ final class JoinPlacement {
     /** The topics with windowed keys that are joined with a windowed aggregation, directly or through each other. */
     private final Set<String> meetingWindows;
 
-    JoinPlacement(ProcessorTopology topology, TaskBuilder.Environment environment) {
+    JoinPlacement(ProcessorTopology topology, DefaultSerdes serdes, ToIntFunction<String> hashedPartitions) {
         this.topology = topology;
-        this.serdes = environment.serdes();
-        this.partitions = environment.hashedPartitions();
+        this.serdes = serdes;
+        this.partitions = hashedPartitions;
         topology.subTopologies().forEach(part -> part.nodes().forEach(node -> nodes.put(node.name(), node)));
         this.meetingWindows = topicsMeetingWindows();
+    }
+
+    /** Throws what {@link #place} would throw for any sink, so that a plan is refused before its tasks are built. */
+    public static void check(ProcessorTopology topology, DefaultSerdes serdes, ToIntFunction<String> hashedPartitions) {
+        JoinPlacement placement = new JoinPlacement(topology, serdes, hashedPartitions);
+        placement.meetingWindows.stream().flatMap(placement::sinksOf).forEach(placement::place);
     }
 
     /**

@@ -126,7 +126,7 @@ public final class TaskBuilder {
         this.stages = order.stages(part.id());
         this.callPaths = new CallPaths(topology);
         this.position = new TaskPosition(partition, CallStore.generations(topology));
-        this.placement = new JoinPlacement(topology, environment);
+        this.placement = new JoinPlacement(topology, environment.serdes(), environment.hashedPartitions());
         this.keyChecks = new KeyChecks(topology, environment, placement);
     }
 
@@ -368,7 +368,7 @@ public final class TaskBuilder {
                             .time()
                             .setClock(taskProgress.clock().ofStore(name, node.name())));
         }
-        if (environment.order().isBackfill() && closesByTime(node)) {
+        if (environment.order().isBackfill() && OrderPlan.closesByTime(topology, node)) {
             taskProgress.clock().of(node.name()).stop(taskProgress.operatorTimes());
         }
         if (order.catchesUp(part.id(), node)) {
@@ -428,15 +428,6 @@ public final class TaskBuilder {
                             : order.part(part.id()).writer(partition));
         }
         return operator;
-    }
-
-    /** Returns true for an operator of the DSL with windows, with a history, or with records that event time releases. */
-    private boolean closesByTime(ProcessorNode node) {
-        return new Upstream(topology).hasWindows(node)
-                || (!node.operator().isCustom()
-                        && node.stores().stream()
-                                .flatMap(store -> topology.storeSpec(store).stream())
-                                .anyMatch(store -> store.shape().kind() == StoreShape.Kind.VERSIONED));
     }
 
     /** Several sinks of a task for one topic must share their blocks. */

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.time;
 
+import io.splashdam.state.StoreShape;
 import io.splashdam.streams.engine.time.PipelineGraph.Part;
 import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import io.splashdam.streams.engine.topology.ProcessorNode;
@@ -332,6 +333,23 @@ public final class OrderPlan {
      */
     public Set<String> returningTopics(int subTopology) {
         return returning.getOrDefault(subTopology, Set.of());
+    }
+
+    /** See {@link Upstream#sourcesThatMeetBehindHolders}. */
+    public List<Set<SourceNode>> sourcesThatMeetBehindHolders() {
+        return parts.values().stream()
+                .findAny()
+                .map(part -> new Upstream(part.application().topology()).sourcesThatMeetBehindHolders(this::hasPositions))
+                .orElse(List.of());
+    }
+
+    /** Returns true for an operator of the DSL with windows, with a history, or with records that event time releases. */
+    public static boolean closesByTime(ProcessorTopology topology, ProcessorNode node) {
+        return new Upstream(topology).hasWindows(node)
+                || (!node.operator().isCustom()
+                        && node.stores().stream()
+                                .flatMap(store -> topology.storeSpec(store).stream())
+                                .anyMatch(store -> store.shape().kind() == StoreShape.Kind.VERSIONED));
     }
 
     /** Returns the topics whose readers wait for their writers. */

@@ -201,7 +201,8 @@ final class Deployment {
     /** Crashes all instances. They start again with {@code processing.order=arrival}. */
     void switchToArrival() {
         instances.stream().filter(instance -> instance.thread != null).forEach(this::crash);
-        plan = application.plan(log);
+        // Watermarks imply the order.
+        plan = application.topology().hasWatermarks() ? plan : application.plan(log);
     }
 
     private void crash(Instance instance) {

@@ -101,6 +101,11 @@ record Pipeline(
                         .toList());
     }
 
+    /** Returns the topology of an application with the sub-topologies that the planner gives it. */
+    ProcessorTopology cut(String id) {
+        return layOut(id, Map.of()).topology();
+    }
+
     private Draft layOut(String id, Map<String, ExchangeMode> exchanges) {
         return Planner.layOut(
                 applications.get(id),

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.simulation;
 
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.operator.Row;
@@ -41,12 +42,17 @@ final class Reference {
     private final Map<List<Integer>, Long> writerTimesMs = new HashMap<>();
     private long nextOffset;
 
-    private record Reader(Task task, TaskInput input) {}
+    private record Reader(Task task, TaskInput input, boolean isInserted) {}
 
     private Reference(Pipeline pipeline) {
         this.pipeline = pipeline;
         this.partitions = new HashMap<>(pipeline.partitions());
-        pipeline.applications().forEach(this::addTasks);
+        pipeline.applications().forEach((id, topology) -> addTasks(id, hasProcessor(topology) ? pipeline.cut(id) : topology));
+    }
+
+    /** The stream time of a processor advances with all sources of its task, so it depends on the cuts (ADR 139). */
+    private static boolean hasProcessor(ProcessorTopology topology) {
+        return topology.subTopologies().stream().flatMap(part -> part.nodes().stream()).anyMatch(OperatorKind.PROCESSOR::is);
     }
 
     /** @param input has the records of each partition in the order of their offsets */
@@ -91,6 +97,8 @@ final class Reference {
         Reader reader = readers.get(partition);
         if (reader == null) {
             outputs.computeIfAbsent(partition.topic(), any -> new ArrayList<>()).add(message);
+        } else if (reader.isInserted()) {
+            process(reader, partition, message);
         } else {
             waiting.add(() -> process(reader, partition, message));
         }
@@ -132,7 +140,7 @@ final class Reference {
                         .toList()) {
                     readers.put(
                             new TopicPartition(ExchangeMode.TOPIC.topic(topology, id, topic), number),
-                            new Reader(task, task.source(topic)));
+                            new Reader(task, task.source(topic), topology.isInserted(topic)));
                 }
             }
         }

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.testing;
 
+import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.DriverPlan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.cluster.TopicPartition;
@@ -213,7 +215,7 @@ class WatermarkWalkTest {
             Map<TaskId, StateBackend> kept,
             @org.jspecify.annotations.Nullable Random random) {
         ProcessorTopology topology = topology(kind).unwrap(ProcessorTopology.class);
-        TaskPlan taskPlan = TaskPlan.of(topology, log::partitionCount);
+        TaskPlan taskPlan = DriverPlan.of("app", topology, ExchangeMode.LOCAL, true, log::partitionCount).tasks();
         EngineConfig config =
                 new EngineConfig("app", new DefaultSerdes(null, null), OffsetReset.EARLIEST, 1 << 20, 1 << 20);
         TaskEngine engine = new TaskEngine(

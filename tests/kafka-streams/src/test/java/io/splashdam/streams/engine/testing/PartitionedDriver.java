@@ -60,6 +60,9 @@ public final class PartitionedDriver implements AutoCloseable {
                 .withHandlers(handlers)
                 .withExchange(exchange);
         TaskPlan taskPlan = TaskPlan.of(topology, log::partitionCount, exchange);
+        if (topology.hasWatermarks()) {
+            taskPlan = taskPlan.withOrder(OrderPlan.alone("test", exchange == ExchangeMode.LOCAL, topology), log::partitionCount);
+        }
         if (exchange == ExchangeMode.TOPIC) {
             taskPlan.repartitionPartitionCounts()
                     .forEach((topic, count) ->

@@ -1,7 +1,6 @@
-package io.splashdam.streams.engine.testing;
+package io.splashdam.streams.engine.plan;
 
-import io.splashdam.streams.engine.plan.ExchangeMode;
-import io.splashdam.streams.engine.plan.TaskPlan;
+import java.util.function.ToIntFunction;
 import io.splashdam.streams.engine.topology.WritersFirst;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.time.Upstream;
@@ -18,8 +17,8 @@ import java.util.List;
  */
 public record DriverPlan(TaskPlan tasks, ExchangeMode exchange, boolean isMerging) {
     /** @param isByTime true for {@code processing.order=time} */
-    public static DriverPlan of(String id, ProcessorTopology topology, ExchangeMode exchange, boolean isByTime, MemoryLog log) {
-        TaskPlan tasks = TaskPlan.of(topology, log::partitionCount, exchange);
+    public static DriverPlan of(String id, ProcessorTopology topology, ExchangeMode exchange, boolean isByTime, ToIntFunction<String> partitionCount) {
+        TaskPlan tasks = TaskPlan.of(topology, partitionCount, exchange);
         if (exchange != ExchangeMode.LOCAL) {
             return new DriverPlan(tasks, exchange, false);
         }
@@ -29,13 +28,14 @@ public record DriverPlan(TaskPlan tasks, ExchangeMode exchange, boolean isMergin
         // Time passes a packed topic only with the metadata of offsets, which a driver does not keep.
         boolean isTimed = topology.subTopologies().stream().anyMatch(part -> packed.isTimed(part.id()));
         if (observesPaths && !local.isExact() && packed.isExact() && !isTimed) {
-            TaskPlan separate = TaskPlan.of(topology, log::partitionCount, ExchangeMode.PACKED);
-            return new DriverPlan(separate.withOrder(packed, log::partitionCount), ExchangeMode.PACKED, true);
+            TaskPlan separate = TaskPlan.of(topology, partitionCount, ExchangeMode.PACKED);
+            return new DriverPlan(separate.withOrder(packed, partitionCount), ExchangeMode.PACKED, true);
         }
-        boolean hasHolds = !new Upstream(topology).delaysBeforeWindows(sink -> false).isEmpty()
+        boolean hasHolds = topology.hasWatermarks()
+                || !new Upstream(topology).delaysBeforeWindows(sink -> false).isEmpty()
                 || (local.hasHoldsBeforeWindows() && isByTime);
         return new DriverPlan(
-                hasHolds || observesPaths || (isByTime && local.isOrdered() && !isTimed) ? tasks.withOrder(local, log::partitionCount) : tasks,
+                hasHolds || observesPaths || (isByTime && local.isOrdered() && !isTimed) ? tasks.withOrder(local, partitionCount) : tasks,
                 exchange,
                 observesPaths && !local.mergedTopics().stream().allMatch(topology::isRepartition));
     }
