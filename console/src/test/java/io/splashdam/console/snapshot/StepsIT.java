@@ -100,6 +100,35 @@ class StepsIT {
                         "join > out");
     }
 
+    @Test
+    void cutOfACycleAddsNoStep() {
+        KTable<String, String> right = builder.table("right");
+        KTable<String, String> totals =
+                left.leftJoin(right, String::concat).groupBy((key, value) -> value).reduce(String::concat);
+        left.join(totals, String::concat).join(right, String::concat).to("out");
+
+        assertThat(edges())
+                .containsExactlyInAnyOrder(
+                        "right > table",
+                        "left > leftJoin",
+                        "table > leftJoin",
+                        "leftJoin > groupBy",
+                        "groupBy > by key",
+                        "by key > reduce",
+                        "left > join",
+                        "reduce > join",
+                        "join > join",
+                        "table > join",
+                        "join > out");
+    }
+
+    @Test
+    void inputsWithDifferentPartitionsAddNoStep() {
+        left.merge(builder.stream("wide")).groupByKey().reduce(String::concat);
+
+        assertThat(edges()).containsExactlyInAnyOrder("left > merge", "wide > merge", "merge > reduce");
+    }
+
     private List<String> edges() {
         var config = StreamsConfig.of("app")
                 .with("default.key.serde", Serdes.String())
@@ -107,6 +136,7 @@ class StepsIT {
                 .with("default.dsl.store", "in_memory");
         try (Splashdam splashdam = Splashdam.inMemory()) {
             List.of("left", "right", "out").forEach(topic -> splashdam.client().createTopic(topic, 1, Map.of()));
+            splashdam.client().createTopic("wide", 2, Map.of());
             new KafkaStreams(builder.build(), config, Embedded.on(splashdam)).start();
             JsonNode topology =
                     new Api(splashdam.console(0)).get("streams/app").json().get("topology");

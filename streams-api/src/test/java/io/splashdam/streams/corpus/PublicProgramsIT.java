@@ -42,7 +42,7 @@ class PublicProgramsIT {
 
     @TestFactory
     List<DynamicTest> somePrograms() {
-        return compare("billableUsage|favoriteColors", 0);
+        return compare("vulnerabilityScans|entityTypes|patientAlerts", 0);
     }
 
     @TestFactory
