@@ -185,6 +185,30 @@ class PlugInsKeepTheOrderIT {
     }
 
     @Test
+    void tracesPassAnInsertedRepartitioning() throws Exception {
+        rig.client.createTopic("other", PARTITIONS + 1, Map.of());
+        rig.lines.writeByKey("other", "k1", "first", 0);
+
+        run(builder -> builder.<String, String>stream("in").join(builder.<String, String>table("other"), String::concat).to("out"), tracing);
+
+        assertThat(rig.lines.headers("out")).hasSize(8).containsEntry("13first", Map.of("trace", "13", "span", "s"));
+        assertThat(seen).noneMatch(record -> record.contains("splashdam-rows"));
+    }
+
+    @Test
+    void ownTopicIsJoinedDespiteThePartitioner() throws Exception {
+        rig.client.createTopic("own", PARTITIONS, Map.of());
+
+        run(builder -> {
+            var in = builder.<String, String>stream("in");
+            in.to("own");
+            builder.<String, String>stream("own").join(in.toTable(), (a, b) -> "" + a.equals(b)).to("out");
+        }, "partitioner.class", Last.class);
+
+        assertThat(rig.lines.values("out")).hasSize(RECORDS).containsOnly("true");
+    }
+
+    @Test
     void interceptorsCanBeAddedAndRemoved() throws Exception {
         run(PlugInsKeepTheOrderIT::regroup);
         write(RECORDS, 2 * RECORDS);

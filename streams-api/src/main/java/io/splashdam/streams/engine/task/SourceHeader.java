@@ -45,13 +45,19 @@ final class SourceHeader {
     boolean take(Row row, Origin origin) {
         List<Header> headers = row.headers();
         int last = headers.size() - 1;
-        if (last < 0 || !NAME.equals(headers.get(last).key())) {
+        // Interceptors may have added headers behind it.
+        while (last >= 0 && !NAME.equals(headers.get(last).key())) {
+            last--;
+        }
+        if (last < 0) {
             return false;
         }
         ByteBuffer value = ByteBuffer.wrap(headers.get(last).value());
         long offset = value.getLong();
         origin.carry(partitions.computeIfAbsent(value, SourceHeader::partition), offset);
-        row.setHeaders(last == 0 ? List.of() : headers.subList(0, last));
+        row.setHeaders(last == headers.size() - 1
+                ? (last == 0 ? List.of() : headers.subList(0, last))
+                : headers.stream().filter(header -> !NAME.equals(header.key())).toList());
         return true;
     }
 
