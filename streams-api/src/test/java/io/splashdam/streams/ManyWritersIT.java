@@ -1,5 +1,7 @@
 package io.splashdam.streams;
 
+import static org.awaitility.Awaitility.await;
+import java.time.Duration;
 import io.splashdam.streams.kstream.Materialized;
 import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,6 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Hundreds of tasks write to one ordered stage, and the broker has its default {@code offset.metadata.max.bytes}. */
 class ManyWritersIT {
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
     @TempDir
     Path temp;
 
@@ -41,13 +45,13 @@ class ManyWritersIT {
             open.beginTransaction();
             var unused = open.send(new ProducerRecord<>("wide", writers - 1, (long) records, "key", "" + records));
             open.flush();
-            Object[] settings = {"exchange", "packed", "processing.guarantee", guarantee};
+            Object[] settings = {"exchange", "packed", "processing.guarantee", guarantee, "isolation.level", "read_committed"};
 
             KafkaStreams first = rig.start(mode, ManyWritersIT::regroup, settings);
-            Rig.eventually(() -> assertThat(rig.lines.values("out")).hasSize(writers));
+            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(rig.lines.values("out")).hasSize(writers));
             first.close();
             open.commitTransaction();
-            Rig.catchUp(rig.start(mode, ManyWritersIT::regroup, settings));
+            assertThat(rig.start(mode, ManyWritersIT::regroup, settings).awaitCaughtUp(TIMEOUT)).isTrue();
 
             assertThat(rig.lines.values("out"))
                     .isEqualTo(IntStream.rangeClosed(0, records).mapToObj(Integer::toString).toList());
@@ -77,6 +81,35 @@ class ManyWritersIT {
 
             assertThat(rig.lines.readCounts("out").values()).hasSize(20).containsOnly(2L);
             assertThat(rig.client.partitionCount("app-counts-changelog")).isEqualTo(tasks);
+        }
+    }
+
+    @Tag("soak")
+    @ParameterizedTest
+    @CsvSource({"EMBEDDED, false", "MEMBER, false", "EMBEDDED, true"})
+    void aJoinWithAVeryWideTableGets32Tasks(Rig.Mode mode, boolean isByForeignKey) throws InterruptedException {
+        try (Rig rig = new Rig(temp)) {
+            rig.client.createTopic("wide", 130, Map.of());
+            rig.client.createTopic("names", 130, Map.of());
+            IntStream.range(0, 20).forEach(i -> rig.lines.writeByKey("names", "word" + i, "name" + i, 0));
+            for (String run : List.of("first", "second")) {
+                IntStream.range(0, 20).forEach(i -> rig.lines.writeByKey("wide", run + i, "word" + i));
+                try (KafkaStreams app = rig.start(mode, builder -> join(builder, isByForeignKey))) {
+                    assertThat(app.awaitCaughtUp(TIMEOUT)).isTrue();
+                }
+            }
+
+            assertThat(rig.lines.words("out").values()).hasSize(20).containsOnly(2L);
+            assertThat(rig.client.partitionCount("app-names-changelog")).isEqualTo(32);
+        }
+    }
+
+    private static void join(StreamsBuilder builder, boolean isByForeignKey) {
+        var names = builder.<String, String>table("names", Materialized.as("names"));
+        if (isByForeignKey) {
+            builder.<String, String>table("wide").join(names, word -> word, (word, name) -> name).toStream().to("out");
+        } else {
+            builder.<String, String>stream("wide").selectKey((key, word) -> word).join(names, (word, name) -> name).to("out");
         }
     }
 

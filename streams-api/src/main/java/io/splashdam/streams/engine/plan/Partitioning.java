@@ -43,7 +43,7 @@ final class Partitioning {
     private final List<Integer> chosen;
 
     /** Is 0 while the topics are missing. */
-    private final int tasks;
+    private int tasks;
 
     private Partitioning(Draft draft, KeyGroup group, TaskPlan plain) {
         this.draft = draft;
@@ -109,10 +109,28 @@ final class Partitioning {
         }
         useOwnChangelogs();
         if (tasks > 0) {
+            tasks = isTooWide() ? TaskLimit.MAX_TASKS : tasks;
             recordKeys(HASHED);
             group.inputs().forEach(this::route);
         }
         return tasks > 0;
+    }
+
+    /** Returns true for new stores with very many tasks that would each merge many writers; see {@link TaskLimit}. */
+    private boolean isTooWide() {
+        return tasks > TaskLimit.MAX_TASKS_OF_INPUT
+                && chosen.isEmpty()
+                && !draft.isInherited()
+                && (draft.catalog().stores().isEmpty() || hasExchange())
+                && group.stores().allMatch(store -> facts.tasks(store) == 0)
+                && group.storesOfProcessors().findAny().isEmpty()
+                && group.inputs().allMatch(group::isKeyed)
+                && group.topics()
+                        .map(topic -> ExchangeMode.physical(draft.semantics().applicationId(), topic))
+                        .allMatch(topic -> draft.catalog().partitionCount().applyAsInt(topic) <= TaskLimit.MAX_TASKS)
+                && (hasExchange()
+                        || group.topics().anyMatch(group.topology()::isRepartition)
+                        || group.inputs().anyMatch(input -> !newReason(input).isEmpty()));
     }
 
     private boolean hasExchange() {

@@ -13,7 +13,10 @@ import java.util.stream.Stream;
  * (ADR 143). Numbers that the program, a joined input or an earlier run has determined stay as they are.
  */
 final class TaskLimit {
-    private static final int MAX_TASKS = 32;
+    static final int MAX_TASKS = 32;
+
+    /** Up to this number, a stage takes the tasks of an input instead, which saves an exchange for that input. */
+    static final int MAX_TASKS_OF_INPUT = 128;
 
     private TaskLimit() {}
 
