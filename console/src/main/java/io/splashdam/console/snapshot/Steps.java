@@ -82,6 +82,10 @@ public record Steps(List<Node> topology, List<Step> all, Set<Edge> edges) {
         List<Node> entries = nodes.stream()
                 .filter(node -> !node.hasInnerTopic() && Collections.disjoint(node.parents(), names))
                 .toList();
+        if (entries.isEmpty()) {
+            // The call begins with an inner topic.
+            entries = nodes.stream().filter(node -> !node.hasInnerTopic()).limit(1).toList();
+        }
         Node first = (entries.isEmpty() ? nodes : entries).get(0);
         String guessed = nodes.stream().anyMatch(CallGroups::isJoinSide) ? "join" : CallGroups.methodOf(first);
         String method = first.method().isEmpty() ? guessed : first.method();

@@ -44,6 +44,8 @@ function Details({ application, isChosen, diagnosis, calls, frames, conversions,
   const makesCalls = calls.now.limit > 0
   const showsTime = !makesCalls && (diagnosis || step.msHistory.values.some(ms => ms >= 0.2) && !topic)
   const records = step.method === 'repartition' || !topic ? inputs[0]?.topic : topic
+  // Generated names are long. The screen of the stores lists the others too.
+  const [store] = stores.toSorted((a, b) => a.length - b.length)
   return html`<aside class=${diagnosis && 'slow'}>
     ${isChosen && html`<button class="close" aria-label="Close" onClick=${() => setParams({ step: null })}>✕</button>`}
     <h2>${step.name}</h2>
@@ -71,7 +73,7 @@ function Details({ application, isChosen, diagnosis, calls, frames, conversions,
       step.streamTimeMs >= 0 && ['Stream time', timestamp(step.streamTimeMs)]]}/>
     <div class="acts">
       ${hasBroker && records && html`<a class="act" href=${href(path`topics/${records}`)}>View records</a>`}
-      ${stores.map(store => html`<a class="act" title=${store} href=${href(path`streams/${application.id}/stores`, { store })}>View store</a>`)}
+      ${store && html`<a class="act" title=${store} href=${href(path`streams/${application.id}/stores`, { store })}>View store</a>`}
     </div>
   </aside>`
 }
