@@ -1,6 +1,8 @@
 package io.splashdam.streams.engine.dsl;
 
 import io.splashdam.streams.engine.topology.OperatorKind;
+import io.splashdam.streams.engine.operator.join.RelatedChanges;
+import java.util.stream.Stream;
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.PassThrough;
 import io.splashdam.streams.engine.operator.join.TableTableJoin;
@@ -8,7 +10,6 @@ import io.splashdam.streams.engine.operator.table.TableRequirements;
 import io.splashdam.streams.engine.operator.table.TableSource;
 import io.splashdam.streams.engine.operator.table.TableView;
 import io.splashdam.streams.engine.topology.ProcessorNode;
-import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Named;
@@ -62,8 +63,8 @@ record TableTableJoins<K, V, O, R>(Graph graph, DslTable<K, V> left, DslTable<K,
         String joinThis = graph.name(named, "-join-this", "KTABLE-JOINTHIS-");
         String joinOther = graph.name(named, "-join-other", "KTABLE-JOINOTHER-");
         TableRequirements demand = new TableRequirements();
-        addSide(joinThis, true, demand, store != null);
-        addSide(joinOther, false, demand, store != null);
+        addSide(merge, joinThis, true, demand, store != null);
+        addSide(merge, joinOther, false, demand, store != null);
         Serde<K> keys =
                 materialized != null && materialized.keySerde() != null ? materialized.keySerde() : left.keySerde();
         Serde<R> values = materialized == null ? null : materialized.valueSerde();
@@ -87,27 +88,27 @@ record TableTableJoins<K, V, O, R>(Graph graph, DslTable<K, V> left, DslTable<K,
         return new DslTable<>(graph, merge, keys, values, store, origin.askingToo(joined));
     }
 
-    private void addSide(String name, boolean isLeft, TableRequirements demand, boolean isStored) {
+    private void addSide(String merge, String name, boolean isLeft, TableRequirements demand, boolean isStored) {
         TableView other = (isLeft ? right : left).origin().view();
-        boolean areRelated = isBehindStoreOf(left, right) || isBehindStoreOf(right, left);
+        List<String> common = Stream.concat(commonWriters(left, right), commonWriters(right, left))
+                .distinct()
+                .toList();
         OperatorFactory side = context -> {
-            // Each side would compute the old result with the new value of the other side.
-            if (areRelated && !isStored && demand.isOldValueRequired() && context.isOrderOfTime()) {
-                throw new TopologyException("both tables of " + context.label(name) + " are derived from"
-                        + " one table, and a later operator needs the rows that its results replace. Give the join a store"
-                        + " with Materialized, or compute its result with mapValues");
-            }
-            return TableTableJoin.of(other, join, isLeft, areRelated, demand).create(context);
+            TableTableJoin operator =
+                    new TableTableJoin(context, other, join, isLeft, demand.isOldValueRequired(), !common.isEmpty());
+            return !common.isEmpty() && !isStored && demand.isOldValueRequired() && context.isOrderOfTime()
+                    ? context.shared(merge, () -> new RelatedChanges(context, common)).addSide(context, operator)
+                    : operator;
         };
         graph.add(new ProcessorNode(
                 name, List.of((isLeft ? left : right).node()), side.as(OperatorKind.TABLE_JOIN), other.stores()));
     }
 
-    /** Returns true if a change of one table can arrive after a lookup in the other table has begun to see its cause. */
-    private boolean isBehindStoreOf(DslTable<K, ?> table, DslTable<K, ?> other) {
+    /** Returns the nodes before one table whose changes a lookup in the other table sees before they arrive. */
+    private Stream<String> commonWriters(DslTable<K, ?> table, DslTable<K, ?> other) {
         return graph.builder()
                 .edit()
-                .isBehindWriter(table.node(), other.origin().view().stores());
+                .writersBefore(table.node(), other.origin().view().stores());
     }
 
     private void addMerge(String name, String joinThis, String joinOther, OperatorFactory factory) {

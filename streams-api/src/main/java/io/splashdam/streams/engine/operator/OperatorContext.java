@@ -44,6 +44,9 @@ public interface OperatorContext {
     /** Returns the output to the downstream operators. */
     Output output();
 
+    /** Returns the output of an earlier node of the task. */
+    Output outputOf(String node);
+
     /** Returns a store that is connected to the node. */
     RawStore store(String name);
 

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator;
 
+import java.util.function.BiConsumer;
 import io.splashdam.streams.engine.metrics.OperatorMeter;
 import java.util.Arrays;
 import java.util.List;
@@ -97,6 +98,26 @@ public final class Output {
     /** Sets the receiver of everything that is forwarded from now on. */
     public void setInterceptor(Interceptor receiver) {
         interceptor = receiver;
+    }
+
+    /** Lets a function run before and after the children process a record. The function must run the action once. */
+    public void enclose(BiConsumer<Row, Runnable> around) {
+        Interceptor inner = interceptor;
+        interceptor = new Interceptor() {
+            @Override
+            public void intercept(Row row, int child) {
+                around.accept(row, inner == null ? () -> deliver(row, child) : () -> inner.intercept(row, child));
+            }
+
+            @Override
+            public void callOperator(Runnable call) {
+                if (inner == null) {
+                    call.run();
+                } else {
+                    inner.callOperator(call);
+                }
+            }
+        };
     }
 
     /** Runs code of this output's operator that may forward records, but is not called by a method of {@link Operator}. */

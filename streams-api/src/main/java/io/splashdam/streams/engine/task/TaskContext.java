@@ -152,6 +152,11 @@ final class TaskContext {
         }
 
         @Override
+        public Output outputOf(String name) {
+            return TaskContext.this.output(name);
+        }
+
+        @Override
         public String applicationId() {
             return environment.applicationId();
         }

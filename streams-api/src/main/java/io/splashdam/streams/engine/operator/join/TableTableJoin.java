@@ -5,10 +5,8 @@ import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.NextKeys;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
-import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
-import io.splashdam.streams.engine.operator.table.TableRequirements;
 import io.splashdam.streams.engine.operator.table.TableView;
 import io.splashdam.streams.engine.topology.Profile;
 import java.util.LinkedHashSet;
@@ -55,7 +53,13 @@ public final class TableTableJoin implements Operator {
         }
     }
 
-    private TableTableJoin(
+    /**
+     * Creates one side of a join.
+     *
+     * @param isLeft true for the table on which the join was called
+     * @param areRelated true if one change reaches both sides, as with a table and its filter
+     */
+    public TableTableJoin(
             OperatorContext context,
             TableView other,
             Join join,
@@ -70,18 +74,6 @@ public final class TableTableJoin implements Operator {
         this.isOldValueSent = isOldValueSent;
         boolean mayBeCached = context.isCaching() && !context.commitsEachRecord() && !context.areResultsObserved();
         this.isOtherAhead = (mayBeCached || areRelated) && (!Profile.isKafkaStreams() || context.isOrderOfTime());
-    }
-
-    /**
-     * Returns a factory for one side of the join.
-     *
-     * @param isLeft true for the table on which the join was called
-     * @param areRelated true if one change reaches both sides, as with a table and its filter
-     */
-    public static OperatorFactory of(
-            TableView other, Join join, boolean isLeft, boolean areRelated, TableRequirements requirements) {
-        return context ->
-                new TableTableJoin(context, other, join, isLeft, requirements.isOldValueRequired(), areRelated);
     }
 
     @Override
@@ -108,6 +100,14 @@ public final class TableTableJoin implements Operator {
         Field old = isOldValueSent ? Field.of(joined(key, oldValue, otherValue)) : null;
         long timestampMs = otherValue == null ? in.timestampMs() : Math.max(in.timestampMs(), found.timestampMs());
         output.forward(in.withChange(joined, old).withTimestamp(timestampMs));
+    }
+
+    /** Joins a change of this side with a simultaneous change of the other side. Both must have old values. */
+    void joinChanges(Row in, Row ofOther) {
+        Object key = in.key().get();
+        Field joined = Field.of(joined(key, in.value().get(), ofOther.value().get()));
+        Field old = Field.of(joined(key, in.oldObject(), ofOther.oldObject()));
+        output.forward(in.withChange(joined, old).withTimestamp(Math.max(in.timestampMs(), ofOther.timestampMs())));
     }
 
     /** Handles a change whose partner is no longer known. Only a deletion can have a result that does not depend on it. */

@@ -30,7 +30,7 @@ public final class TableRequirements {
 
     /** Returns true if the table may forward only the last value of each key per commit. */
     public boolean allowsCache(OperatorContext context) {
-        return hasCache(context) && !context.areResultsObserved();
+        return hasCache(context) && !context.areResultsObserved() && !(isEachChangeRequired && context.isOrderOfTime());
     }
 
     /** Returns true if the table would have a cache in Kafka Streams. */
