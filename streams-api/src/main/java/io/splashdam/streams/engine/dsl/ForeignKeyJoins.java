@@ -133,13 +133,13 @@ record ForeignKeyJoins<K, V, KO, VO, R>(
         graph.add(new ProcessorNode(
                 answer,
                 List.of(receive),
-                SubscriptionJoin.of(join, foreign).as(OperatorKind.TABLE_JOIN),
+                SubscriptionJoin.of(join, foreign, false).as(OperatorKind.TABLE_JOIN),
                 foreign.stores()));
         graph.builder().join(answer, askingSource, right.node());
         graph.add(new ProcessorNode(
                 change,
                 List.of(right.node()),
-                ForeignTableJoin.of(join).as(OperatorKind.FOREIGN_KEY_JOIN),
+                ForeignTableJoin.of(join, false).as(OperatorKind.FOREIGN_KEY_JOIN),
                 List.of(store)));
         KTable<K, R> joined = result(join, named, List.of(answer, change), materialized);
         for (String filled : List.of(store, Objects.requireNonNull(joined.queryableStoreName()))) {

@@ -20,9 +20,13 @@ public final class ForeignTableJoin implements Operator {
     private final SubscriptionStore subscriptions;
     private final Codec<?> keySerde;
     private final Codec<?> foreignValueSerde;
+    private final Codec<?> foreignKeySerde;
+    private final boolean isForward;
     private final ByteSink bytes = new ByteSink(256);
 
-    private ForeignTableJoin(OperatorContext context, ForeignKeyJoin join) {
+    private ForeignTableJoin(OperatorContext context, ForeignKeyJoin join, boolean isForward) {
+        this.isForward = isForward;
+        this.foreignKeySerde = join.foreignKeyCodec(context);
         this.output = context.output();
         this.drops = context.drops();
         this.subscriptions = new SubscriptionStore(context, join);
@@ -30,9 +34,9 @@ public final class ForeignTableJoin implements Operator {
         this.foreignValueSerde = join.foreignValueCodec(context);
     }
 
-    /** Returns a factory for the operator. */
-    public static OperatorFactory of(ForeignKeyJoin join) {
-        return context -> new ForeignTableJoin(context, join);
+    /** Returns a factory for the operator. {@code isForward} is true if it responds to a {@link ResultJoin}. */
+    public static OperatorFactory of(ForeignKeyJoin join, boolean isForward) {
+        return context -> new ForeignTableJoin(context, join, isForward);
     }
 
     @Override
@@ -42,10 +46,12 @@ public final class ForeignTableJoin implements Operator {
             return;
         }
         byte[] value = in.value().isNull() ? null : in.value().toArray(foreignValueSerde, bytes);
+        byte[] foreignKey = in.key().toArray(foreignKeySerde, bytes);
         for (SubscriptionMessage subscription : subscriptions.of(in.key())) {
-            output.forward(in.with(
-                    Field.of(subscription.primaryKey(), keySerde),
-                    Field.of(new SubscriptionResponse(subscription.hash(), value, subscription.primaryPartition()))));
+            Object response = isForward
+                    ? ResultMessage.response(ResultMessage.Kind.PARTNER, subscription, foreignKey, value)
+                    : new SubscriptionResponse(subscription.hash(), value, subscription.primaryPartition());
+            output.forward(in.with(Field.of(subscription.primaryKey(), keySerde), Field.of(response)));
         }
     }
 }

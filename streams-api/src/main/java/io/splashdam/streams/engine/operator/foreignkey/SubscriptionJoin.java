@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.foreignkey;
 
+import io.splashdam.streams.engine.operator.foreignkey.ResultMessage.Kind;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.NextKeys;
@@ -20,18 +21,27 @@ public final class SubscriptionJoin implements Operator {
     private final TableView.Lookup table;
     private final Codec<?> keySerde;
     private final Codec<?> foreignValueSerde;
+    private final Codec<?> foreignKeySerde;
+    private final boolean isForward;
     private final ByteSink bytes = new ByteSink(256);
 
-    private SubscriptionJoin(OperatorContext context, ForeignKeyJoin join, TableView table) {
+    private SubscriptionJoin(OperatorContext context, ForeignKeyJoin join, TableView table, boolean isForward) {
+        this.isForward = isForward;
+        this.foreignKeySerde = join.foreignKeyCodec(context);
         this.output = context.output();
         this.table = ForeignKeyJoin.open(table, context);
         this.keySerde = join.leftKeyCodec(context);
         this.foreignValueSerde = join.foreignValueCodec(context);
     }
 
-    /** Returns a factory for the operator. {@code table} is the right table. */
-    public static OperatorFactory of(ForeignKeyJoin join, TableView table) {
-        return context -> new SubscriptionJoin(context, join, table);
+    /**
+     * Returns a factory for the operator.
+     *
+     * @param table the right table
+     * @param isForward true if it responds to a {@link ResultJoin}, which needs a response to every message
+     */
+    public static OperatorFactory of(ForeignKeyJoin join, TableView table, boolean isForward) {
+        return context -> new SubscriptionJoin(context, join, table, isForward);
     }
 
     @Override
@@ -47,14 +57,20 @@ public final class SubscriptionJoin implements Operator {
             case DELETE_KEY_AND_PROPAGATE, PROPAGATE_NULL_IF_NO_FK_VAL_AVAILABLE -> true;
             case PROPAGATE_ONLY_IF_FK_VAL_AVAILABLE -> isFound;
         };
-        if (isAnswered) {
+        if (isAnswered || isForward) {
             byte[] value = isFound && !subscription.instruction().isDeletion()
                     ? found.value().toArray(foreignValueSerde, bytes)
                     : null;
+            Kind kind = subscription.instruction().isDeletion()
+                    ? Kind.UNSUBSCRIBED
+                    : isAnswered ? Kind.PARTNER : Kind.NO_PARTNER;
+            Object response = isForward
+                    ? ResultMessage.response(kind, subscription, in.key().toArray(foreignKeySerde, bytes), value)
+                    : new SubscriptionResponse(subscription.hash(), value, subscription.primaryPartition());
             output.forward(new Row(
                     Field.of(subscription.primaryKey(), keySerde),
-                    Field.of(new SubscriptionResponse(subscription.hash(), value, subscription.primaryPartition())),
-                    isFound ? Math.max(in.timestampMs(), found.timestampMs()) : in.timestampMs(),
+                    Field.of(response),
+                    isFound && isAnswered ? Math.max(in.timestampMs(), found.timestampMs()) : in.timestampMs(),
                     in.headers(),
                     in.origin()));
         }
