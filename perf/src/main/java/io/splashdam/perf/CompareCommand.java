@@ -48,7 +48,7 @@ import picocli.CommandLine.Spec;
             "Workloads: produce-100b, produce-1kb, produce-durable, consume-1kb, consume-prefetch, batch-1, batch-50,",
             "latency-single, latency-durable, latency-rate, transactions, memory, partitions, startup, failover-leader,",
             "failover-controller, orders, enrichment, cleanup, wordcount, map, window, tablejoin, streamjoin,",
-            "count-latency, and nexmark-q0 to nexmark-q11. perf/README.md describes them. 'streams' does not include",
+            "foreignkey, count-latency, and nexmark-q0 to nexmark-q11. perf/README.md describes them. 'streams' does not include",
             "Nexmark.",
             "The exit code is 1 if a workload has failed. The results of all others are still reported."
         })

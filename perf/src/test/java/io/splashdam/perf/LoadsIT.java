@@ -74,6 +74,7 @@ class LoadsIT {
                 "sessions",
                 "tablejoin",
                 "streamjoin",
+                "foreignkey",
                 "latency"
             })
     void topologiesAccountForEveryInput(String workload) throws Exception {

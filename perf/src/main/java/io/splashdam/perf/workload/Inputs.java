@@ -44,7 +44,8 @@ public final class Inputs {
     static List<String> topics(Workload workload, long records) {
         return switch (workload) {
             case ORDERS, CLEANUP -> List.of("perf-orders-" + records);
-            case ENRICHMENT -> List.of("perf-orders-" + records, "perf-customers-" + customers(records));
+            case ENRICHMENT, FOREIGNKEY ->
+                List.of("perf-orders-" + records, "perf-customers-" + customers(records));
             case WORDCOUNT -> List.of("perf-lines-" + records);
             case MAP, COUNT, WINDOW, SESSIONS -> List.of("perf-keyed-" + records);
             case TABLEJOIN -> List.of("perf-keyed-" + records, "perf-rows-" + rows(records));
@@ -80,7 +81,7 @@ public final class Inputs {
         SplittableRandom random = new SplittableRandom(seed);
         switch (workload) {
             case ORDERS, CLEANUP -> orders(records, random, sink);
-            case ENRICHMENT -> {
+            case ENRICHMENT, FOREIGNKEY -> {
                 for (long i = 0; i < customers(records); i++) {
                     String row = "{\"name\":\"Customer " + i + "\",\"street\":\"" + i % 200
                             + " Station Road\",\"discountPercent\":" + i % 20 + "}";

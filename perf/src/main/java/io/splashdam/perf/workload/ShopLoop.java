@@ -52,7 +52,8 @@ public final class ShopLoop {
         input.accept(
                 switch (workload) {
                     case ORDERS -> loop::aggregate;
-                    case ENRICHMENT -> loop::enrich;
+                    case ENRICHMENT, FOREIGNKEY ->
+                        (topic, timestampMs, key, value) -> loop.enrich(workload, topic, key, value);
                     case CLEANUP -> loop::clean;
                     default -> throw new IllegalArgumentException("Expected a JSON workload, but got " + workload);
                 });
@@ -69,7 +70,7 @@ public final class ShopLoop {
     }
 
     /** All customers are generated before the orders. */
-    private void enrich(int topic, long timestampMs, byte @Nullable [] key, byte[] value) {
+    private void enrich(Workload workload, int topic, byte @Nullable [] key, byte[] value) {
         if (topic == 1) {
             String id = new String(Objects.requireNonNull(key), StandardCharsets.UTF_8);
             customers.put(id, customerReader.deserialize(TOPIC, value));
@@ -77,7 +78,10 @@ public final class ShopLoop {
         }
         Order order = orderReader.deserialize(TOPIC, value);
         Shipment shipment = Shipment.of(order, Objects.requireNonNull(customers.get(order.customer())));
-        results.accept(order.customer().getBytes(StandardCharsets.UTF_8), shipmentWriter.serialize(TOPIC, shipment));
+        byte[] resultKey = workload == Workload.FOREIGNKEY
+                ? Objects.requireNonNull(key)
+                : order.customer().getBytes(StandardCharsets.UTF_8);
+        results.accept(resultKey, shipmentWriter.serialize(TOPIC, shipment));
     }
 
     private void clean(int topic, long timestampMs, byte @Nullable [] key, byte[] value) {

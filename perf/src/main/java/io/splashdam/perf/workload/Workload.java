@@ -69,6 +69,21 @@ public enum Workload {
         }
     },
 
+    /** Joins a table of orders with a table of customers by a foreign key. */
+    FOREIGNKEY {
+        @Override
+        void build(SourceStreams sources, String output) {
+            sources.builder()
+                    .table(sources.topics().get(0), Consumed.with(TEXT, Shop.ORDER))
+                    .join(
+                            sources.builder().table(sources.topics().get(1), Consumed.with(TEXT, Shop.CUSTOMER)),
+                            (Order order) -> order.customer(),
+                            Shipment::of)
+                    .toStream()
+                    .filter((id, shipment) -> shipment != null)
+                    .to(output, Produced.with(TEXT, Shop.SHIPMENT));
+        }
+    },
     /** Filters out empty orders, and changes two fields of the others. */
     CLEANUP {
         @Override
@@ -231,7 +246,7 @@ public enum Workload {
 
     /** Returns true if the values are the records of {@link Shop}. */
     public boolean isJson() {
-        return this == ORDERS || this == ENRICHMENT || this == CLEANUP;
+        return this == ORDERS || this == ENRICHMENT || this == FOREIGNKEY || this == CLEANUP;
     }
 
     /** Returns the sum of the last counts of all keys, or the number of outputs. Does not apply to JSON workloads. */

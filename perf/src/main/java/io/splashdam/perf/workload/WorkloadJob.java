@@ -48,7 +48,7 @@ public record WorkloadJob(Workload workload, long records, long seed) implements
     @Override
     public void computeResults(BiConsumer<byte[], byte[]> results) {
         switch (workload) {
-            case ORDERS, ENRICHMENT, CLEANUP -> ShopLoop.run(workload, this::generate, results);
+            case ORDERS, ENRICHMENT, FOREIGNKEY, CLEANUP -> ShopLoop.run(workload, this::generate, results);
             case WORDCOUNT -> countWords(results);
             case COUNT -> countKeys(Inputs.rows(records), results);
             case LARGESTATE -> countKeys(numberedKeys(), results);

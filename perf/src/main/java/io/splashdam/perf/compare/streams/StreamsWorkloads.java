@@ -34,6 +34,7 @@ public final class StreamsWorkloads {
         List<ComparedWorkload> all = new ArrayList<>(List.of(
                 throughput("JSON: orders by city and window", "orders", job(Workload.ORDERS, 300_000, 1_000_000)),
                 throughput("JSON: enrichment", "orders", job(Workload.ENRICHMENT, 300_000, 800_000)),
+                throughput("JSON: foreign-key join", "orders", job(Workload.FOREIGNKEY, 150_000, 400_000)),
                 throughput("JSON: clean-up", "orders", job(Workload.CLEANUP, 600_000, 1_500_000)),
                 throughput("Word count", "lines", job(Workload.WORDCOUNT, 80_000, 200_000)),
                 throughput("Filter and map", "records", job(Workload.MAP, 1_200_000, 3_000_000)),
