@@ -323,11 +323,13 @@ class ExpiredPartnerIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void foreignKeyJoinNeedsACopyOfTheWindows(boolean isCopied) throws Exception {
+    void foreignKeyJoinKeepsWindowsThatHaveExpired(boolean isCopied) throws Exception {
         try (Rig rig = new Rig(temp)) {
             rig.create("prices");
             rig.lines.writeByKey("prices", "tea", "3", 0);
             rig.lines.writeByKey("in", "k", "tea", 70_000);
+            rig.lines.writeByKey("in", "other", "coffee", 7_000_000);
+            rig.lines.writeByKey("prices", "tea", "4", 8_000_000);
 
             KafkaStreams app = rig.start(Mode.EMBEDDED, builder -> {
                 KTable<Windowed<String>, String> orders = reduce(builder, "in", "time", false);
@@ -340,12 +342,8 @@ class ExpiredPartnerIT {
                         .to("out");
             });
 
-            if (isCopied) {
-                Rig.catchUp(app);
-                assertThat(rig.lines.values("out")).containsExactly("tea 3");
-            } else {
-                assertThat(Rig.failureOf(app)).hasMessageContaining("toStream().toTable()");
-            }
+            Rig.catchUp(app);
+            assertThat(rig.lines.values("out")).containsExactly("tea 3", "tea 4");
         }
     }
 

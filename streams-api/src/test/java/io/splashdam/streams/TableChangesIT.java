@@ -1,5 +1,6 @@
 package io.splashdam.streams;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static io.splashdam.streams.Rig.catchUp;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -120,20 +121,17 @@ class TableChangesIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"filter", "mapValues", "store"})
-    void joinOfATableWithItselfNeedsAStoreToCountEachRowOnce(String how) throws Exception {
+    @CsvSource({"filter, false", "mapValues, false", "store, false", "filter, true", "mapValues, true", "store, true"})
+    void joinOfATableWithItselfCountsEachRowOnce(String how, boolean isStored) throws Exception {
         writeRows();
-        KafkaStreams refused = rig.start(Mode.EMBEDDED, builder -> {
-            KTable<String, String> rows = rows(builder);
-            countByValue(rows.join(derived(rows, how), String::concat));
-        });
-        assertThat(Rig.failureOf(refused)).hasMessageContainingAll("TableChangesIT.java", "Materialized");
-        refused.close();
 
         catchUp(rig.start(Mode.EMBEDDED, builder -> {
             KTable<String, String> rows = rows(builder);
+            KTable<String, String> other = derived(rows, how);
             countByValue(
-                    rows.join(derived(rows, how), String::concat, Materialized.with(Serdes.String(), Serdes.String())));
+                    isStored
+                            ? rows.join(other, String::concat, Materialized.with(Serdes.String(), Serdes.String()))
+                            : rows.join(other, String::concat));
         }));
 
         assertThat(counts).isEqualTo(Map.of("newnew", 3L));

@@ -39,6 +39,11 @@ class OrderSimulationTest {
     }
 
     @Test
+    void foreignKeyJoinsEndRightAlthoughProducersLag() {
+        run(Simulation.FIRST_SEED_WITH_FOREIGN_KEYS, 40);
+    }
+
+    @Test
     @Tag("soak")
     void manyMovedKeysChangeNoResult() {
         run(Simulation.FIRST_SEED_OF_MOVED_KEYS, SOAK_SEEDS / 4);
@@ -48,6 +53,12 @@ class OrderSimulationTest {
     @Tag("soak")
     void manyLaterWindowsGetAllResultsAndCloseWithoutRecords() {
         run(Simulation.FIRST_SEED_WITH_STAGES, SOAK_SEEDS / 4);
+    }
+
+    @Test
+    @Tag("soak")
+    void manyForeignKeyJoinsEndRightAlthoughProducersLag() {
+        run(Simulation.FIRST_SEED_WITH_FOREIGN_KEYS, SOAK_SEEDS / 4);
     }
 
     /** All timestamps are in the future, so tasks restart at tentative positions (ADR 134). */

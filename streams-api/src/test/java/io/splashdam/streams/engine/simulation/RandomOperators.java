@@ -200,7 +200,7 @@ final class RandomOperators {
         }
     }
 
-    /** Without a store, a join of related tables is refused if a later operator needs its old values. */
+    /** {@link RandomTableJoins} joins related tables without a store. */
     private void joinWithStore(int kind, KTable<String, String> left, KTable<String, String> right) {
         Materialized<String, String, KeyValueStore<Bytes, byte[]>> store = Materialized.as(flows.newName());
         switch (kind) {

@@ -32,6 +32,8 @@ final class Simulation {
     static final long FIRST_SEED_OF_DIAMONDS = 900_000_000;
     /** The million seeds from this one on have chains of operators that hold time. */
     static final long FIRST_SEED_WITH_STAGES = 9_000_000;
+    /** From this seed on, a million seeds are those of {@link RandomTableJoins}. */
+    static final long FIRST_SEED_WITH_FOREIGN_KEYS = 5_000_000;
 
     /** The million seeds from this one have {@link MovedKeys}. */
     static final long FIRST_SEED_OF_MOVED_KEYS = 700_000_000;
@@ -68,6 +70,8 @@ final class Simulation {
             scenario = DiamondsTest.scenario(random, calls);
         } else if (seed < 0 && seed % 2 == 0) {
             scenario = RandomItems.scenario(random, Item.Kind.number(seed / 2));
+        } else if (seed / 1_000_000 == FIRST_SEED_WITH_FOREIGN_KEYS / 1_000_000) {
+            scenario = RandomTableJoins.scenario(random);
         } else if (seed >= FIRST_SEED_WITH_TABLES) {
             scenario = RandomHolds.scenarioWithTables(random, calls, clock);
         } else if (seed >= FIRST_SEED_WITH_STAGES) {
