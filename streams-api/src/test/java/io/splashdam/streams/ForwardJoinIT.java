@@ -1,5 +1,6 @@
 package io.splashdam.streams;
 
+import java.util.HashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.kstream.Watermarks;
@@ -125,6 +126,7 @@ class ForwardJoinIT {
 
     private List<String> expected(String shape) {
         var settings = rig.settings("processing.order", "arrival", "state.dir", temp.resolve("driver").toString());
+        settings.put("statestore.cache.max.bytes", 0);
         try (var driver = new TopologyTestDriver(topology(shape), settings)) {
             inputs.forEach(input -> driver.createInputTopic(input.topic, TEXT.serializer(), TEXT.serializer())
                     .pipeInput(input.key, input.value, input.timestampMs));
@@ -133,8 +135,12 @@ class ForwardJoinIT {
         }
     }
 
+    /** Skips repeated deletions, because Kafka's layout deletes a row twice if it refers to itself. */
     private static Map<Character, List<String>> byKey(List<String> lines) {
-        return lines.stream().collect(Collectors.groupingBy(line -> line.charAt(0)));
+        Map<Character, String> last = new HashMap<>();
+        return lines.stream()
+                .filter(line -> !line.equals(last.put(line.charAt(0), line)) || !line.endsWith("=null"))
+                .collect(Collectors.groupingBy(line -> line.charAt(0)));
     }
 
     private static List<String> finalRows(List<String> lines) {
@@ -182,7 +188,7 @@ class ForwardJoinIT {
 
     @ParameterizedTest
     @Tag("soak")
-    @ValueSource(strings = {"left", "chain", "each other", "stream", "regrouped", "windows"})
+    @ValueSource(strings = {"left", "chain", "each other", "with left", "with right", "stream", "regrouped", "windows"})
     void twoInstancesShareTheTasksOfFurtherShapes(String shape) throws Exception {
         twoInstancesShareTheTasks(shape);
     }

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.app;
 
 import io.splashdam.streams.engine.operator.foreignkey.SubscriptionMessage;
-import io.splashdam.streams.engine.operator.foreignkey.SubscriptionResponse;
+import io.splashdam.streams.engine.operator.foreignkey.ForeignKeyNodes;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
@@ -45,7 +45,7 @@ record Conversions(
                 && topology.isRepartition(sink.topic())
                 && !topology.hasChangeValues(sink.topic())
                 && !(sink.valueSerde() instanceof SubscriptionMessage.MessageSerde)
-                && !(sink.valueSerde() instanceof SubscriptionResponse.MessageSerde);
+                && !ForeignKeyNodes.TO_LEFT_ROW.equals(sink.partitioner());
     }
 
     /** Other nodes, such as joins, only read the store. */

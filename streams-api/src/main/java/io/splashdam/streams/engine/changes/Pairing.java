@@ -41,7 +41,7 @@ final class Pairing {
         declared.repartitions().stream()
                 .filter(topic -> isNumberedByItself(topic) || present.stored().containsKey(topic))
                 .forEach(topic -> proposed.put(topic, pairing.storedName(topic)));
-        proposed.entrySet().removeIf(pair -> pair.getKey().equals(pair.getValue()) || pair.getKey().contains(SubTopology.COPY));
+        proposed.entrySet().removeIf(pair -> pair.getKey().equals(pair.getValue()) || pair.getKey().contains(SubTopology.PLANNED));
         return new StateNames(proposed);
     }
 

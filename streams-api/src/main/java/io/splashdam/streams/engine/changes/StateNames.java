@@ -23,7 +23,7 @@ import org.apache.kafka.common.config.ConfigException;
 public record StateNames(Map<String, String> stored) {
     static final String SETTING = "state.names";
 
-    private static final Pattern SUFFIX = Pattern.compile("(" + SubTopology.COPY + "[0-9]+)?(-repartition)?$");
+    private static final Pattern SUFFIX = Pattern.compile("(" + SubTopology.PLANNED + "(copy-[0-9]+|left|right|versions))?(-repartition)?$");
 
     /**
      * Reads the entries {@code NEW=OLD} of the setting.

@@ -145,7 +145,7 @@ public record StatePlan(
         // Naming a store changes the numbers of those behind it, so these are named too.
         return text + "\nOr, better, put the old names into the code instead:"
                 + declared.stores().stream()
-                        .filter(store -> !store.name().contains(SubTopology.COPY))
+                        .filter(store -> !store.name().contains(SubTopology.PLANNED))
                         .filter(store -> renamed.contains(store) || GeneratedNames.isGenerated(store.name()))
                         .filter(store ->
                                 MATERIALIZING.contains(store.definition().get(StoreDefinition.METHOD)))

@@ -1,12 +1,11 @@
 package io.splashdam.streams.engine.dsl;
 
+import io.splashdam.streams.engine.operator.foreignkey.ForeignKeyNodes;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
-import io.splashdam.streams.engine.operator.RowPartitioner;
 import io.splashdam.streams.engine.operator.foreignkey.ForeignKeyJoin;
 import io.splashdam.streams.engine.operator.foreignkey.ForeignTableJoin;
-import io.splashdam.streams.engine.operator.foreignkey.ResponseJoin;
 import io.splashdam.streams.engine.operator.foreignkey.SubscriptionJoin;
 import io.splashdam.streams.engine.operator.foreignkey.SubscriptionMessage;
 import io.splashdam.streams.engine.operator.foreignkey.SubscriptionReceiver;
@@ -50,10 +49,6 @@ record ForeignKeyJoins<K, V, KO, VO, R>(
     private static final String OUTPUT = "KTABLE-FK-JOIN-OUTPUT-";
     private static final String SINK = "KTABLE-SINK-";
     private static final String SOURCE = "KTABLE-SOURCE-";
-
-    /** Leads an answer to where its left row lies. */
-    private static final RowPartitioner BACK = (topic, row, partitions) ->
-            row.value().get() instanceof SubscriptionResponse response ? new int[] {response.primaryPartition()} : null;
 
     /** Adds a join, and returns its result. */
     @SuppressWarnings({"unchecked", "NullAway"}) // the user's functions take null where their operator may have none
@@ -141,28 +136,33 @@ record ForeignKeyJoins<K, V, KO, VO, R>(
                 List.of(right.node()),
                 ForeignTableJoin.of(join, false).as(OperatorKind.FOREIGN_KEY_JOIN),
                 List.of(store)));
-        KTable<K, R> joined = result(join, named, List.of(answer, change), materialized);
+        var nodes = new ForeignKeyNodes(
+                join, left.origin().view(), foreign, right.origin().windows() != null, send, answer, change);
+        KTable<K, R> joined = result(nodes, named, materialized);
         for (String filled : List.of(store, Objects.requireNonNull(joined.queryableStoreName()))) {
             graph.builder().useTable(left.origin(), filled, send, askingSink);
         }
         return joined;
     }
 
-    private KTable<K, R> result(
-            ForeignKeyJoin join, @Nullable Named named, List<String> answers, Materialized<K, R, ?> materialized) {
-        String answered = join.responseTopic();
+    private KTable<K, R> result(ForeignKeyNodes nodes, @Nullable Named named, Materialized<K, R, ?> materialized) {
+        String answered = nodes.join().responseTopic();
         String sink = graph.name(named, "-subscription-response-sink", SINK);
         String source = graph.name(named, "-subscription-response-source", SOURCE);
         graph.builder().addRepartition(new Repartition(answered, 0, false));
         graph.add(new SinkNode(
-                sink, answers, answered, left.keySerde(), SubscriptionResponse.MessageSerde.INSTANCE, BACK, null));
+                sink,
+                List.of(nodes.answer(), nodes.change()),
+                answered,
+                left.keySerde(),
+                SubscriptionResponse.MessageSerde.INSTANCE,
+                ForeignKeyNodes.TO_LEFT_ROW,
+                null));
         graph.add(new SourceNode(
                 source, List.of(answered), left.keySerde(), SubscriptionResponse.MessageSerde.INSTANCE, null));
         String resolve = graph.name(
                 named, "-subscription-response-resolver", "KTABLE-FK-JOIN-SUBSCRIPTION-RESPONSE-RESOLVER-PROCESSOR-");
-        TableView own = left.origin().view();
-        graph.add(new ProcessorNode(
-                resolve, List.of(source), ResponseJoin.of(join, own).as(OperatorKind.TABLE_JOIN), own.stores()));
+        graph.add(new ProcessorNode(resolve, List.of(source), nodes, nodes.left().stores()));
         graph.builder().join(resolve, source, left.node());
         String result = graph.name(named, "-result", OUTPUT);
         Serde<K> keys = materialized.keySerde() != null ? materialized.keySerde() : left.keySerde();

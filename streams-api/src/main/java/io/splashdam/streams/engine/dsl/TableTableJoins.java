@@ -90,7 +90,7 @@ record TableTableJoins<K, V, O, R>(Graph graph, DslTable<K, V> left, DslTable<K,
 
     private void addSide(String merge, String name, boolean isLeft, TableRequirements demand, boolean isStored) {
         TableView other = (isLeft ? right : left).origin().view();
-        List<String> common = Stream.concat(commonWriters(left, right), commonWriters(right, left))
+        List<String> common = Stream.concat(commonStores(left, right), commonStores(right, left))
                 .distinct()
                 .toList();
         OperatorFactory side = context -> {
@@ -104,11 +104,10 @@ record TableTableJoins<K, V, O, R>(Graph graph, DslTable<K, V> left, DslTable<K,
                 name, List.of((isLeft ? left : right).node()), side.as(OperatorKind.TABLE_JOIN), other.stores()));
     }
 
-    /** Returns the nodes before one table whose changes a lookup in the other table sees before they arrive. */
-    private Stream<String> commonWriters(DslTable<K, ?> table, DslTable<K, ?> other) {
-        return graph.builder()
-                .edit()
-                .writersBefore(table.node(), other.origin().view().stores());
+    /** Returns the stores before one table whose changes a lookup in the other table sees before they arrive. */
+    private Stream<String> commonStores(DslTable<K, ?> table, DslTable<K, ?> other) {
+        return other.origin().view().stores().stream()
+                .filter(store -> graph.builder().edit().isBehindWriter(table.node(), List.of(store)));
     }
 
     private void addMerge(String name, String joinThis, String joinOther, OperatorFactory factory) {

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator;
 
+import java.util.List;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.engine.metrics.CallMeter;
@@ -44,8 +45,8 @@ public interface OperatorContext {
     /** Returns the output to the downstream operators. */
     Output output();
 
-    /** Returns the output of an earlier node of the task. */
-    Output outputOf(String node);
+    /** Returns the outputs of the nodes of this task that write a store, or its copy. */
+    List<Output> outputsOfWriters(String store);
 
     /** Returns a store that is connected to the node. */
     RawStore store(String name);

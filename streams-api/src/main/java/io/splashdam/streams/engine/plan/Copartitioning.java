@@ -97,6 +97,15 @@ final class Copartitioning {
         }
     }
 
+    /** Returns a topic and all that need its number of partitions. */
+    List<String> withPartners(String topic) {
+        return groups.stream()
+                .map(Copartition::topics)
+                .filter(topics -> topics.contains(topic))
+                .findFirst()
+                .orElse(List.of(topic));
+    }
+
     /** Returns the number of partitions that the user has set, or 0 if there is none. */
     private static int chosen(ProcessorTopology topology, String topic) {
         return topology.repartitions().stream()

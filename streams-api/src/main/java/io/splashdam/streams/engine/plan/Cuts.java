@@ -76,7 +76,9 @@ final class Cuts {
     private boolean mayBegin() {
         return draft.mayRewrite()
                 && nodes.stream().noneMatch(node -> node instanceof SourceNode source && source.route() == KeyRoute.Direct.DECLARED)
-                && topics.stream().noneMatch(edge -> ((SinkNode) edge.from).partitioner() instanceof RowPartitioner)
+                && topics.stream()
+                        .map(edge -> (SinkNode) edge.from)
+                        .noneMatch(sink -> sink.partitioner() instanceof RowPartitioner && !ForwardJoins.isOwn(sink))
                 && (!draft.isInherited() || !Planner.order(draft, draft.likelyExchange(), List.of()).gaps().isEmpty());
     }
 

@@ -96,7 +96,7 @@ final class TableCopies {
         return original.type() instanceof StoreType.BuiltIn type ? copy.withType(type) : copy;
     }
 
-    private static OperatorFactory operator(AggregateStore rows) {
+    static OperatorFactory operator(AggregateStore rows) {
         TableRequirements requirements = new TableRequirements();
         requirements.requireStore();
         requirements.requireOldValues();

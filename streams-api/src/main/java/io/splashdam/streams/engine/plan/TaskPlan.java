@@ -153,7 +153,9 @@ public record TaskPlan(
             for (SinkNode sink : part.sinks()) {
                 if (topology.isRepartition(sink.topic())) {
                     Integer required = copartitioning.required(sink.topic());
-                    int wanted = required != null ? required : readBefore(topology, sink.topic(), partitions, tasks);
+                    int wanted = required != null
+                            ? required
+                            : readBefore(topology, copartitioning.withPartners(sink.topic()), partitions, tasks);
                     int present = required != null ? -1 : kept.applyAsInt(sink.topic());
                     repartitionPartitionCounts.merge(
                             sink.topic(), present > 0 ? Math.min(present, wanted) : wanted, Math::max);
@@ -167,15 +169,15 @@ public record TaskPlan(
     }
 
     /**
-     * Returns the number of partitions of a topic that flows back to an earlier sub-topology: it has as many as that
+     * Returns the number of partitions of joined topics if an earlier sub-topology reads one: as many as that
      * sub-topology has tasks. Returns {@code otherwise} for all other topics.
      */
     private static int readBefore(
-            ProcessorTopology topology, String topic, Map<Integer, Integer> partitions, int otherwise) {
+            ProcessorTopology topology, List<String> joined, Map<Integer, Integer> partitions, int otherwise) {
         return topology.subTopologies().stream()
                 .filter(part -> partitions.containsKey(part.id())
                         && part.sources().stream()
-                                .anyMatch(source -> source.topics().contains(topic)))
+                                .anyMatch(source -> source.topics().stream().anyMatch(joined::contains)))
                 .map(part -> partitions.getOrDefault(part.id(), otherwise))
                 .findFirst()
                 .orElse(otherwise);

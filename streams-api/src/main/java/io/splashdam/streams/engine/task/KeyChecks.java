@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.task;
 
 import io.splashdam.state.StoreSpec;
-import io.splashdam.streams.engine.operator.foreignkey.SubscriptionResponse;
+import io.splashdam.streams.engine.operator.foreignkey.ForeignKeyNodes;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.task.PartitionCheck.Repartitioning;
@@ -176,7 +176,7 @@ final class KeyChecks {
     private boolean hasResponses(String topic) {
         return placement
                 .sinksOf(topic)
-                .anyMatch(sink -> sink.valueSerde() instanceof SubscriptionResponse.MessageSerde);
+                .anyMatch(sink -> ForeignKeyNodes.TO_LEFT_ROW.equals(sink.partitioner()));
     }
 
     private Stream<Copartition> joinsOf(String topic) {

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.task;
 
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.store.RawStore;
@@ -411,6 +412,10 @@ public final class TaskBuilder {
         }
         if (part.sources().get(0).route() instanceof KeyRoute.Sent sent) {
             operator.sendTo(new KeyOwner(sent.hash(), serdes, RequiredSerdes.user(topology, sink.name())));
+        }
+        if (part.nodes().stream()
+                .anyMatch(node -> OperatorKind.FOREIGN_KEY_JOIN.is(node) && sink.parents().contains(node.name()))) {
+            operator.keepOrderOfNullKeys();
         }
         if (!format.hasValues()
                 && environment.handlers().deadLetterTopic() != null

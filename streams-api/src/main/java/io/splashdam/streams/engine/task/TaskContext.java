@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.task;
 
+import java.util.List;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.StreamsMetrics;
@@ -152,8 +153,11 @@ final class TaskContext {
         }
 
         @Override
-        public Output outputOf(String name) {
-            return TaskContext.this.output(name);
+        public List<Output> outputsOfWriters(String store) {
+            return part.nodes().stream()
+                    .filter(each -> each instanceof ProcessorNode user && user.mayWrite(List.of(part.storeFor(store))))
+                    .map(writer -> TaskContext.this.output(writer.name()))
+                    .toList();
         }
 
         @Override

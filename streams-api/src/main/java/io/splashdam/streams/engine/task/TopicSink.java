@@ -56,6 +56,7 @@ final class TopicSink implements Operator {
     private long bytesWithoutKey;
     private int plannedPartitions;
     private boolean carriesOrigins;
+    private boolean keepsOrderOfNullKeys;
 
     /** Null unless the parent is a source whose route is {@link KeyRoute.Sent}. */
     private @Nullable KeyOwner owner;
@@ -119,6 +120,11 @@ final class TopicSink implements Operator {
     /** Copies the bytes of each source record to the task of its key. */
     void sendTo(KeyOwner ofKeys) {
         owner = ofKeys;
+    }
+
+    /** Sends all records without a key to one partition. */
+    void keepOrderOfNullKeys() {
+        keepsOrderOfNullKeys = true;
     }
 
     /** Gives each record a {@link SourceHeader}. */
@@ -273,6 +279,9 @@ final class TopicSink implements Operator {
 
     private int partition(Row out) {
         Field bytes = out.key();
+        if (bytes.isNull() && keepsOrderOfNullKeys) {
+            return (int) (bytesWithoutKey / STICKY_BYTES % partitionCount());
+        }
         if (keyEndBytes == 0 && target.hasProducer()) {
             return SinkTarget.ANY_PARTITION;
         }

@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.topology;
 
-import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -67,12 +66,12 @@ public final class EditableGraph {
         return addWithAncestors(name, this::upstream, new LinkedHashSet<>());
     }
 
-    /** Returns those of a node and the nodes before it in the same task that may write one of some stores. */
-    public Stream<String> writersBefore(String name, List<String> stores) {
+    /** Returns true if a node, or one before it in the same task, may write one of some stores. */
+    public boolean isBehindWriter(String name, List<String> stores) {
         Function<String, List<String>> parents =
                 each -> nodes.get(each) instanceof SourceNode ? List.of() : upstream(each);
         return addWithAncestors(name, parents, new LinkedHashSet<>()).stream()
-                .filter(each -> nodes.get(each) instanceof ProcessorNode node && node.mayWrite(stores));
+                .anyMatch(each -> nodes.get(each) instanceof ProcessorNode node && node.mayWrite(stores));
     }
 
     private static Set<String> addWithAncestors(String name, Function<String, List<String>> before, Set<String> found) {
@@ -124,6 +123,11 @@ public final class EditableGraph {
     public void redirect(String from, String to) {
         List.copyOf(nodes.keySet()).forEach(child -> replaceParent(child, from, to));
         redirectJoins(from, to);
+    }
+
+    /** Replaces the inputs of a join. */
+    public void setJoin(String operator, String... inputs) {
+        joined.put(operator, new LinkedHashSet<>(List.of(inputs)));
     }
 
     /** Lets all joins of a node's records refer to another node. */

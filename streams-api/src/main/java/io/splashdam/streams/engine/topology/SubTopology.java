@@ -16,8 +16,11 @@ import java.util.stream.Stream;
  * @param stores the stores that the nodes use, sorted by name
  */
 public record SubTopology(int id, List<TopologyNode> nodes, List<StoreSpec> stores) {
+    /** Follows the name of a store in the names of the stores that the planner adds for it. */
+    public static final String PLANNED = "-planned-";
+
     /** Stands between the name of a store and a number in the name of a copy that the planner has made. */
-    public static final String COPY = "-planned-copy-";
+    public static final String COPY = PLANNED + "copy-";
 
     /** Copies the lists of nodes and stores. */
     public SubTopology {

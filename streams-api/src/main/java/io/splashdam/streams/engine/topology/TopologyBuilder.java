@@ -355,6 +355,16 @@ public final class TopologyBuilder {
         tableUses.add(0, new TableUse(store, List.of(path), table));
     }
 
+    /** Adds a child and some stores to the {@link TableUse}s whose path begins with a node. */
+    public void extendTableUses(String first, String child, List<String> further) {
+        List<TableUse> uses =
+                tableUses.stream().filter(use -> use.path().get(0).equals(first)).toList();
+        List<String> path = new ArrayList<>(uses.get(0).path());
+        path.add(1, child);
+        tableUses.replaceAll(use -> uses.contains(use) ? new TableUse(use.store(), path, use.table()) : use);
+        further.forEach(store -> tableUses.add(new TableUse(store, path, uses.get(0).table())));
+    }
+
     /** Returns the graph of everything that has been added so far. */
     public TopologyGraph graph() {
         return TopologyGraph.create(

@@ -98,7 +98,7 @@ final class RandomTableJoins {
                 value -> value == null || Values.hash(value, salt + 1, 7) == 0 ? null : Values.key(value, salt);
         TableJoined<String, String> name = TableJoined.as("j" + tables.size());
         if (endsEmpty) {
-            for (String store : List.of("", "-left", "-versions")) {
+            for (String store : List.of("", "-planned-left", "-planned-versions")) {
                 expect("app-j" + tables.size() + "-subscription-store" + store + "-changelog", Map.of());
             }
         }

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.simulation;
 
+import io.splashdam.streams.engine.plan.PlannedJoins;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.operator.RecordBatch;
@@ -47,7 +48,7 @@ final class Reference {
     private Reference(Pipeline pipeline) {
         this.pipeline = pipeline;
         this.partitions = new HashMap<>(pipeline.partitions());
-        pipeline.applications().forEach((id, topology) -> addTasks(id, hasProcessor(topology) ? pipeline.cut(id) : topology));
+        pipeline.applications().forEach((id, topology) -> addTasks(id, hasProcessor(topology) ? pipeline.cut(id) : PlannedJoins.of(topology)));
     }
 
     /** The stream time of a processor advances with all sources of its task, so it depends on the cuts (ADR 139). */

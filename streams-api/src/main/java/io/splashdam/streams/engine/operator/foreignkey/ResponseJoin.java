@@ -6,7 +6,6 @@ import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.NextKeys;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
-import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.table.TableView;
@@ -32,7 +31,7 @@ public final class ResponseJoin implements Operator {
     private final SubscriptionRetries retries;
     private final ByteSink bytes = new ByteSink(256);
 
-    private ResponseJoin(OperatorContext context, ForeignKeyJoin join, TableView table) {
+    ResponseJoin(OperatorContext context, ForeignKeyJoin join, TableView table) {
         this.output = context.output();
         this.drops = context.drops();
         this.table = ForeignKeyJoin.open(table, context);
@@ -40,11 +39,6 @@ public final class ResponseJoin implements Operator {
         this.foreignValueSerde = join.foreignValueCodec(context);
         this.join = join;
         this.retries = SubscriptionRetries.of(context, join);
-    }
-
-    /** Returns a factory for the operator. {@code table} is the left table. */
-    public static OperatorFactory of(ForeignKeyJoin join, TableView table) {
-        return context -> new ResponseJoin(context, join, table);
     }
 
     @Override

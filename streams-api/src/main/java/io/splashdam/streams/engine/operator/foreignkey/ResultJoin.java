@@ -45,7 +45,7 @@ public final class ResultJoin implements Operator {
         byte[] before = statuses.copyOfValue(slot);
         RowStatus status = new RowStatus(before);
         RowStatus.Partner partner;
-        if (message.kind() == Kind.ROW || message.kind() == Kind.ROW_WITHOUT_PARTNER) {
+        if (message.kind() == Kind.ROW) {
             putRow(key, message.value(), in.timestampMs());
             partner = status.onRow(message, in.timestampMs());
         } else {

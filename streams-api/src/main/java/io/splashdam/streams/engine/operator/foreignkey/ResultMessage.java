@@ -10,25 +10,24 @@ import org.jspecify.annotations.Nullable;
  * Represents a message to the task that computes the result for a left row (ADR 140). Its key is the left key.
  *
  * <pre>
- *   1: format 2 | 1: kind | 16: version | 4: length | foreign key | 4: length, or -1 | value
+ *   1: format 2 | 1: kind | 16: version | 4: length, or -1 | foreign key | 4: length, or -1 | value
  * </pre>
  *
  * @param version identifies one change of the left row
- * @param foreignKey empty in the messages of the left table
+ * @param foreignKey that of the subscription, or null if there is none
  * @param value the left or the right value, or null if there is none
  * @param partition the partition of the left row, to which the message is sent; it is not part of the bytes
  */
 // The arrays are compared only by their content.
 @SuppressWarnings("ArrayRecordComponent")
-public record ResultMessage(Kind kind, ValueHash version, byte[] foreignKey, byte @Nullable [] value, int partition) {
+public record ResultMessage(
+        Kind kind, ValueHash version, byte @Nullable [] foreignKey, byte @Nullable [] value, int partition) {
     private static final byte FORMAT = 2;
 
     /** The ordinals are part of the format. */
     public enum Kind {
-        /** A change of the left row, to which the right table responds. */
+        /** A change of the left row. */
         ROW,
-        /** A change of the left row that needs no response, because it has no foreign key. */
-        ROW_WITHOUT_PARTNER,
         /** The right value for a version of the left row. */
         PARTNER,
         /** Says that the partner is missing. Unlike {@link #PARTNER}, it deletes only a result that exists. */
@@ -39,7 +38,8 @@ public record ResultMessage(Kind kind, ValueHash version, byte[] foreignKey, byt
         private static final Kind[] ALL = values();
     }
 
-    static ResultMessage response(Kind kind, SubscriptionMessage to, byte[] foreignKey, byte @Nullable [] value) {
+    static ResultMessage response(
+            Kind kind, SubscriptionMessage to, byte @Nullable [] foreignKey, byte @Nullable [] value) {
         return new ResultMessage(kind, Objects.requireNonNull(to.hash()), foreignKey, value, to.primaryPartition());
     }
 
@@ -47,11 +47,14 @@ public record ResultMessage(Kind kind, ValueHash version, byte[] foreignKey, byt
         into.writeByte(FORMAT);
         into.writeByte(kind.ordinal());
         SubscriptionMessage.writeHash(version, into);
-        into.writeInt(foreignKey.length);
-        into.write(foreignKey, 0, foreignKey.length);
-        into.writeInt(value == null ? -1 : value.length);
-        if (value != null) {
-            into.write(value, 0, value.length);
+        writeArray(foreignKey, into);
+        writeArray(value, into);
+    }
+
+    private static void writeArray(byte @Nullable [] array, ByteSink into) {
+        into.writeInt(array == null ? -1 : array.length);
+        if (array != null) {
+            into.write(array, 0, array.length);
         }
     }
 
@@ -59,12 +62,14 @@ public record ResultMessage(Kind kind, ValueHash version, byte[] foreignKey, byt
         SubscriptionMessage.readHead(FORMAT, bytes);
         Kind kind = Kind.ALL[bytes.get()];
         ValueHash version = new ValueHash(bytes.getLong(), bytes.getLong());
-        byte[] foreignKey = read(bytes, bytes.getInt());
-        int length = bytes.getInt();
-        return new ResultMessage(kind, version, foreignKey, length < 0 ? null : read(bytes, length), -1);
+        return new ResultMessage(kind, version, readArray(bytes), readArray(bytes), -1);
     }
 
-    private static byte[] read(ByteBuffer bytes, int length) {
+    private static byte @Nullable [] readArray(ByteBuffer bytes) {
+        int length = bytes.getInt();
+        if (length < 0) {
+            return null;
+        }
         byte[] array = new byte[length];
         bytes.get(array);
         return array;

@@ -51,39 +51,42 @@ public final class RowSender implements Operator {
         }
         Field before = foreignKey(in, in.oldObject());
         Field now = foreignKey(in, in.value().get());
-        boolean hasRow = !(join.isLeft() ? in.value() : now).isNull();
-        if (!hasRow && !in.value().isNull()) {
+        if (now == null && !in.value().isNull()) {
             context.drops().add(Cause.NULL_FOREIGN_KEY, in);
         }
-        if (hasRow || (join.isLeft() ? in.oldObject() != null : !before.isNull())) {
-            send(in, hasRow ? in.value().toArray(valueSerde, bytes) : null, before, now);
+        if (before != null || now != null) {
+            send(in, before, now);
         }
     }
 
-    private Field foreignKey(Row in, @Nullable Object value) {
-        return Field.of(value == null ? null : join.extractor().apply(in.key().get(), value));
+    /** Returns null if the row has no subscription. A left join subscribes to {@link Field#NULL} too. */
+    private @Nullable Field foreignKey(Row in, @Nullable Object value) {
+        Object key = value == null ? null : join.extractor().apply(in.key().get(), value);
+        return key != null || (value != null && join.isLeft()) ? Field.of(key) : null;
     }
 
-    private void send(Row in, byte @Nullable [] value, Field before, Field now) {
+    private void send(Row in, @Nullable Field before, @Nullable Field now) {
         byte[] key = in.key().toArray(keySerde, bytes);
-        boolean unsubscribes = !before.isNull()
-                && (now.isNull()
-                        || !Arrays.equals(before.toArray(foreignKeySerde, bytes), now.toArray(foreignKeySerde, bytes)));
-        Kind kind = (value == null ? before : now).isNull() ? Kind.ROW_WITHOUT_PARTNER : Kind.ROW;
-        var row = new ResultMessage(kind, new ValueHash(run, ++changes), new byte[0], value, context.partition());
+        byte[] value = now == null ? null : in.value().toArray(valueSerde, bytes);
+        boolean isMoved = before != null && now != null && !Arrays.equals(bytesOf(before), bytesOf(now));
+        var row = new ResultMessage(Kind.ROW, new ValueHash(run, ++changes), null, value, context.partition());
         BiConsumer<Field, Instruction> subscribe = (foreignKey, instruction) -> output.forward(in.with(
                 foreignKey, Field.of(new SubscriptionMessage(row.version(), instruction, key, row.partition()))));
         output.forwardToExcluded(in.with(Field.of(key, keySerde), Field.of(row)));
-        if (unsubscribes) {
+        if (before != null && (now == null || isMoved)) {
             subscribe.accept(
                     before, join.isLeft() ? Instruction.DELETE_KEY_NO_PROPAGATE : Instruction.DELETE_KEY_AND_PROPAGATE);
         }
-        if (!now.isNull()) {
+        if (now != null) {
             subscribe.accept(
                     now,
-                    join.isLeft() || unsubscribes
+                    join.isLeft() || isMoved
                             ? Instruction.PROPAGATE_NULL_IF_NO_FK_VAL_AVAILABLE
                             : Instruction.PROPAGATE_ONLY_IF_FK_VAL_AVAILABLE);
         }
+    }
+
+    private byte @Nullable [] bytesOf(Field foreignKey) {
+        return foreignKey.isNull() ? null : foreignKey.toArray(foreignKeySerde, bytes);
     }
 }

@@ -55,8 +55,8 @@ final class RowStatus {
     Partner onRow(ResultMessage row, long timestampMs) {
         version = row.value() == null ? null : row.version();
         // A deletion waits for its response if it can, because that has the timestamp of the partner.
-        if (row.kind() == Kind.ROW_WITHOUT_PARTNER || (version == null && !isSubscribed)) {
-            return withoutPartner(timestampMs);
+        if (version == null && !isSubscribed) {
+            return deletion(timestampMs);
         }
         for (Response early : kept) {
             if (early.message.version().equals(version)) {
@@ -73,7 +73,7 @@ final class RowStatus {
         if (response.kind() == Kind.UNSUBSCRIBED) {
             boolean isDeleted = isSubscribed && version == null;
             isSubscribed = false;
-            return isDeleted ? withoutPartner(timestampMs) : null;
+            return isDeleted ? deletion(timestampMs) : null;
         }
         if (!response.version().equals(version)) {
             kept.add(new Response(timestampMs, response));
@@ -85,8 +85,7 @@ final class RowStatus {
         return isChange ? new Partner(response.value(), timestampMs) : null;
     }
 
-    private Partner withoutPartner(long timestampMs) {
-        isSubscribed = false;
+    private Partner deletion(long timestampMs) {
         hasPartner = false;
         return new Partner(null, timestampMs);
     }

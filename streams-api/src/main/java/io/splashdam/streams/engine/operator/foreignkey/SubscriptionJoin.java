@@ -64,8 +64,9 @@ public final class SubscriptionJoin implements Operator {
             Kind kind = subscription.instruction().isDeletion()
                     ? Kind.UNSUBSCRIBED
                     : isAnswered ? Kind.PARTNER : Kind.NO_PARTNER;
+            byte[] foreignKey = !isForward || in.key().isNull() ? null : in.key().toArray(foreignKeySerde, bytes);
             Object response = isForward
-                    ? ResultMessage.response(kind, subscription, in.key().toArray(foreignKeySerde, bytes), value)
+                    ? ResultMessage.response(kind, subscription, foreignKey, value)
                     : new SubscriptionResponse(subscription.hash(), value, subscription.primaryPartition());
             output.forward(new Row(
                     Field.of(subscription.primaryKey(), keySerde),

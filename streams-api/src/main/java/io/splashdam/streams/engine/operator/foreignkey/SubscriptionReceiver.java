@@ -32,7 +32,9 @@ public final class SubscriptionReceiver implements Operator {
             throw new IllegalStateException("Expected a subscription, but found none");
         }
         boolean hasKey = !in.key().isNull();
-        if (!hasKey && subscription.instruction() != Instruction.PROPAGATE_NULL_IF_NO_FK_VAL_AVAILABLE) {
+        if (!hasKey
+                && subscription.instruction() != Instruction.PROPAGATE_NULL_IF_NO_FK_VAL_AVAILABLE
+                && subscription.instruction() != Instruction.DELETE_KEY_NO_PROPAGATE) {
             drops.addIncomplete(in);
             return;
         }

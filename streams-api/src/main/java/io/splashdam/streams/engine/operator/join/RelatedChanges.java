@@ -46,9 +46,9 @@ public final class RelatedChanges {
         }
     }
 
-    /** @param common the nodes that write the stores of the common tables */
+    /** @param common the stores of the common tables */
     public RelatedChanges(OperatorContext context, List<String> common) {
-        common.forEach(node -> context.outputOf(node).enclose(this::forward));
+        common.forEach(store -> context.outputsOfWriters(store).forEach(output -> output.enclose(this::forward)));
     }
 
     /** Returns the operator that replaces one side of the join. */
