@@ -1,5 +1,6 @@
 package io.splashdam.streams;
 
+import static org.assertj.core.api.Assertions.catchThrowable;
 import java.util.HashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.streams.Rig.Mode;
@@ -213,10 +214,8 @@ class ForwardJoinIT {
         write(10);
         run(Mode.EMBEDDED, "inner", "processing.order", secondOrder);
         write(10);
-        String refusal;
-        try (var app = rig.start(Mode.EMBEDDED, topology("shifted"), rig.settings("processing.order", secondOrder))) {
-            refusal = Rig.failureOf(app).getMessage();
-        }
+        String refusal = catchThrowable(() -> run(Mode.EMBEDDED, "shifted", "processing.order", secondOrder))
+                .getMessage();
         Matcher names = Pattern.compile("state[.]names=(\\S+)").matcher(refusal);
         assertThat(names.find()).as(refusal).isTrue();
 

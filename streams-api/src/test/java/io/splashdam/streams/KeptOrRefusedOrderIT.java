@@ -76,14 +76,20 @@ class KeptOrRefusedOrderIT {
     }
 
     @Test
-    void observedForeignKeyJoinRefusesAPackedExchange() throws Exception {
-        expectRefusal(
+    void observedForeignKeyJoinRunsWithAPackedExchange() throws Exception {
+        rig.lines.writeByKey("own", "b", "c", 1);
+        rig.lines.writeByKey("rows", "k", "b", 2);
+        rig.lines.writeByKey("in", "k", "a", 3);
+
+        rig.start(
+                Mode.MEMBER,
                 builder -> builder.<String, String>stream("in")
                         .join(byForeignKey(builder), String::concat)
                         .to("out"),
                 "exchange",
-                "packed",
-                "exchange=local");
+                "packed");
+
+        Rig.eventually(() -> assertThat(rig.lines.values("out")).containsExactly("abc"));
     }
 
     @Test
@@ -192,6 +198,10 @@ class KeptOrRefusedOrderIT {
                 .toStream((key, value) -> key.key())
                 .to("out");
         rig.lines.writeByKey("in", "k", "a", 1);
+        try (KafkaStreams first = rig.start(Mode.STANDALONE, topology)) {
+            // Later starts keep its local exchange.
+            catchUp(first);
+        }
         KafkaStreams active = rig.start(Mode.MEMBER, topology);
         catchUp(active);
         KafkaStreams standby = rig.start(Mode.MEMBER, topology, "state.dir", other.toString());

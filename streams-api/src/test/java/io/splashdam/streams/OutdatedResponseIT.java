@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A row of an inner foreign-key join changes twice before the response to the first change has arrived. */
+/** A row of an inner foreign-key join in Kafka's layout changes twice before the first response has arrived. */
 class OutdatedResponseIT {
     /** The foreign key is the part of a value before the colon. Only customer {@code a} exists. */
     @ParameterizedTest
@@ -41,6 +41,8 @@ class OutdatedResponseIT {
                             .toStream()
                             .mapValues(result -> String.valueOf(result))
                             .to("out"),
+                    "processing.order",
+                    "arrival",
                     "statestore.cache.max.bytes",
                     0);
             Rig.eventually(() -> assertThat(rig.lines.values("out")).endsWith("a:0 Ann"));
@@ -73,6 +75,8 @@ class OutdatedResponseIT {
                                     builder.<String, String>table("customers"),
                                     (String order) -> order.split(":")[0],
                                     (order, name) -> name),
+                    "processing.order",
+                    "arrival",
                     "statestore.cache.max.bytes",
                     0));
 

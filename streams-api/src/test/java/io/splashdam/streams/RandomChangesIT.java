@@ -82,9 +82,8 @@ class RandomChangesIT {
             return new Change(seed, random.nextBoolean(), before, new Version(operators, time));
         }
 
-        /** The responses of a foreign-key join keep their order only in memory. */
         String exchange() {
-            return seed % 3 == 0 && !hasForeignKeyJoin() ? "packed" : "local";
+            return seed % 3 == 0 ? "packed" : "local";
         }
 
         boolean hasForeignKeyJoin() {

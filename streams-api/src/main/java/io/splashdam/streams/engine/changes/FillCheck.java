@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.changes;
 
+import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StoreShape;
 import io.splashdam.streams.engine.changes.StateChange.Outcome;
@@ -177,6 +178,7 @@ record FillCheck(
             boolean hasPredecessor = wasInUse(store)
                     || compared.stream()
                             .anyMatch(other -> other.outcome() == Outcome.GIVEN_UP
+                                    && !other.name().contains(SubTopology.PLANNED)
                                     && entry(other.name()).signature().equals(signature));
             if (step.kind() == Kind.INPUT) {
                 return hasPredecessor

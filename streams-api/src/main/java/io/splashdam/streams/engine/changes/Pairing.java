@@ -27,6 +27,9 @@ final class Pairing {
         this.stored = stored;
         this.declaredLeft = new ArrayList<>(declared.stores());
         this.storedLeft = new ArrayList<>(stored.stores());
+        // These follow the stores after which they are named.
+        declaredLeft.removeIf(store -> store.name().contains(SubTopology.PLANNED));
+        storedLeft.removeIf(store -> store.contains(SubTopology.PLANNED));
     }
 
     /** Returns a complete value of {@code state.names}, which replaces {@code present}. */

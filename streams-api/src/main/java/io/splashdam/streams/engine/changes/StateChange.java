@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.changes;
 
+import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.Collection;
 
 /**
@@ -11,6 +12,11 @@ import java.util.Collection;
  * @param confirmation the entry of {@code state.changes.accept} that confirms the problem; empty if none can
  */
 public record StateChange(String name, String label, Outcome outcome, String problem, String confirmation) {
+    /** Lets the confirmation for a foreign-key join cover the stores that the planner has added to it. */
+    public StateChange {
+        confirmation = confirmation.replaceFirst(SubTopology.PLANNED + "[a-z]+$", "");
+    }
+
     /** Lists what can happen to state. */
     public enum Outcome {
         /** It is used as before. */

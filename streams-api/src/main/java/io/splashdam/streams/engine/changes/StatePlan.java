@@ -105,6 +105,7 @@ public record StatePlan(
         return conflicts(changes, List.of()).stream()
                 .map(StateChange::confirmation)
                 .filter(entry -> !entry.isEmpty())
+                .distinct()
                 .collect(Collectors.joining(",", ACCEPT + "=", ""));
     }
 

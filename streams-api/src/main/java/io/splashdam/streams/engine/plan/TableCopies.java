@@ -1,5 +1,9 @@
 package io.splashdam.streams.engine.plan;
 
+import java.util.stream.Stream;
+import java.util.Set;
+import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.Reachable;
 import io.splashdam.streams.engine.operator.table.TableView;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -73,10 +77,10 @@ final class TableCopies {
         Repartition exchange = new Repartition(storedName + "-repartition", 0, false, reason);
         draft.edit(builder -> builder.onBehalfOf(writer.name(), () -> {
             EditableGraph graph = builder.edit();
+            String previous = lastUnaffectedChild(topology, graph, writer.name(), users);
             builder.addStore(copyOf(original, copy).withStoredName(storedName), serdes);
             builder.add(new ProcessorNode(copy, List.of(writer.name()), operator(rows), List.of(copy)));
-            // Like the original, the copy has a row before any result of that row arrives.
-            graph.moveBehind(writer.name(), List.of(copy));
+            graph.moveBehind(previous, List.of(copy));
             String source = builder.insertExchange(exchange, writer.name(), List.of(copy), serdes.key(), serdes.value());
             builder.useTableFirst(new Rows(TableView.ofStore(rows)), copy, graph.upstream(source).get(0));
             for (String user : users) {
@@ -89,6 +93,22 @@ final class TableCopies {
                 }
             }
         }));
+    }
+
+    /**
+     * Returns the node behind which the copy is written. The copy must have a row before its users get any result of that
+     * row, but the earlier children of the table keep their turn.
+     */
+    private static String lastUnaffectedChild(
+            ProcessorTopology topology, EditableGraph graph, String writer, List<String> users) {
+        Set<String> affected = Reachable.from(
+                users,
+                node -> graph.node(node) instanceof SinkNode sink && !topology.isInserted(sink.topic())
+                        ? Stream.empty()
+                        : graph.upstream(node).stream());
+        return graph.childrenOf(writer).stream()
+                .takeWhile(child -> !affected.contains(child))
+                .reduce(writer, (earlier, later) -> later);
     }
 
     private static StoreSpec copyOf(StoreSpec original, String name) {
