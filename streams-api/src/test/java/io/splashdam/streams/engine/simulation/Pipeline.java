@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.simulation;
 
+import io.splashdam.streams.engine.plan.PlannedJoins;
 import io.splashdam.streams.engine.plan.Draft;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.plan.ExecutionPlan;
@@ -81,7 +82,7 @@ record Pipeline(
         try {
             ExecutionPlan plan = plan(id, Map.of(id, exchange));
             // The reference has the tasks of the declared topology. MovedKeys adds unequal inputs later.
-            TaskPlan declared = TaskPlan.of(applications.get(id), this::partitionCount);
+            TaskPlan declared = TaskPlan.of(PlannedJoins.of(applications.get(id)), this::partitionCount);
             return plan.tasks().order().isExact()
                     && plan.topology().subTopologies().stream().noneMatch(SubTopology::isSender)
                     && plan.tasks().repartitionPartitionCounts().entrySet().containsAll(declared.repartitionPartitionCounts().entrySet());
