@@ -44,7 +44,9 @@ final class RandomTableJoins {
     }
 
     static Scenario scenario(Random random) {
-        return new RandomTableJoins(random).create();
+        Scenario scenario = new RandomTableJoins(random).create();
+        // A deployment rejects the few plans in which a cut changes a number of tasks.
+        return scenario.pipeline().canStart() ? scenario : scenario(random);
     }
 
     private Scenario create() {
