@@ -26,6 +26,9 @@ public final class PipelineGraph {
     private final Map<String, List<Part>> readers = new HashMap<>();
     private final Map<Part, Set<Part>> upstream = new HashMap<>();
 
+    /** The parts, each moved behind those that repartition into it. A loop is thus cut at a topic of the user. */
+    private final List<Part> forward;
+
     /** A sub-topology of an application. Each exists once. */
     public static final class Part {
         private final Application application;
@@ -96,6 +99,12 @@ public final class PipelineGraph {
             }
         }
         parts.forEach(part -> upstream.put(part, Reachable.from(List.of(part), this::writersOf)));
+        Map<Part, List<Integer>> before = new HashMap<>();
+        parts.forEach(part -> before.put(part, repartitionedInto(part).stream().map(parts::indexOf).toList()));
+        Comparator<List<Integer>> byLast = Comparator.comparing(indexes -> Collections.max(indexes));
+        this.forward = parts.stream()
+                .sorted(Comparator.comparing(part -> before.getOrDefault(part, List.of()), byLast.thenComparing(List::size)))
+                .toList();
     }
 
     private static void add(Map<String, List<Part>> byTopic, String topic, Part part) {
@@ -199,7 +208,7 @@ public final class PipelineGraph {
     List<Part> writersBefore(String topic, Part reader) {
         boolean closesCycle = writers(topic).stream()
                 .anyMatch(
-                        writer -> upstream(writer).contains(reader) && parts.indexOf(reader) <= parts.indexOf(writer));
+                        writer -> upstream(writer).contains(reader) && forward.indexOf(reader) <= forward.indexOf(writer));
         return closesCycle ? List.of() : writers(topic);
     }
 
