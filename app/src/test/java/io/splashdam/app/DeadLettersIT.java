@@ -289,7 +289,7 @@ class DeadLettersIT {
         runTwoSteps(0);
         awaitLetters(1);
         CommandRun.withInput(
-                "@format=2\n",
+                "@format=3\n",
                 "produce",
                 "--bootstrap",
                 bootstrap,
@@ -298,10 +298,10 @@ class DeadLettersIT {
                 "--key-separator",
                 "=");
 
-        assertThat(letters("--replay", "dead", "--execute").err()).contains("format version 2");
+        assertThat(letters("--replay", "dead", "--execute").err()).contains("format version 3");
         assertThat(CommandRun.of("stores", "--application-id", "shop", "--bootstrap", bootstrap)
                         .err())
-                .contains("format version 2");
+                .contains("format version 3");
         awaitLetters(1);
     }
 

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.Broker;
 import io.splashdam.streams.Rig.Mode;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.log.CompactedTopic;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.time.CommitMetadata;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An application refuses what a newer release has written, and leaves it as it is. */
 class NewerFormatIT {
-    private static final String[] REFUSAL = {"format version 2", "reads up to 1", "use the newer version"};
+    private static final String[] REFUSAL = {"format version 3", "reads up to 2", "use the newer version"};
 
     @TempDir
     Path temp;
@@ -55,7 +58,8 @@ class NewerFormatIT {
         Path store = Files.writeString(
                 Files.createDirectories(temp.resolve("app/0_0")).resolve("CURRENT"), "another database");
 
-        assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, NewerFormatIT::count)).hasMessageContainingAll(REFUSAL);
+        assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, NewerFormatIT::count))
+                .hasMessageContainingAll("format version 2", "reads up to 1", "use the newer version");
 
         assertThat(format).hasContent("2");
         assertThat(logId).hasContent("another layout");
@@ -69,7 +73,7 @@ class NewerFormatIT {
     @ValueSource(strings = {"app-store-definitions", "app-splashdam-reset"})
     void newerTopicIsRefused(String topic) {
         rig.create(topic);
-        rig.lines.writeByKey(topic, "@format", "2");
+        rig.lines.writeByKey(topic, "@format", "3");
 
         assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, NewerFormatIT::count))
                 .hasMessageContaining(topic)
@@ -78,6 +82,19 @@ class NewerFormatIT {
         assertThat(rig.client.endOffset(topic, 0)).isEqualTo(1);
         assertThat(Broker.of(rig.splashdam).image().topics())
                 .noneMatch(each -> each.name().endsWith("-changelog"));
+    }
+
+    /** Release 0.1.0 would take some of the later entries for stores. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void versionPrecedesAllOtherEntries(boolean hasStore) throws Exception {
+        try (KafkaStreams app = rig.start(Mode.EMBEDDED, hasStore ? NewerFormatIT::count : Rig::copy)) {
+            Rig.catchUp(app);
+        }
+
+        var entries =
+                CompactedTopic.read(Embedded.on(rig.splashdam).unwrap(LogClient.class), "app-store-definitions", 0);
+        assertThat(entries.entrySet()).hasSizeGreaterThan(1).first().isEqualTo(Map.entry("@format", "2"));
     }
 
     @Test
@@ -94,7 +111,7 @@ class NewerFormatIT {
     void newerOffsetIsNotOverwritten(Mode mode) throws Exception {
         var offsets = Map.of(
                 new TopicPartition("in", 0),
-                new OffsetAndMetadata(1, CommitMetadata.NONE.with("@format", 2).encode()));
+                new OffsetAndMetadata(1, CommitMetadata.NONE.with("@format", 3).encode()));
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", rig.bootstrap()))) {
             admin.alterConsumerGroupOffsets("app", offsets).all().get();
 

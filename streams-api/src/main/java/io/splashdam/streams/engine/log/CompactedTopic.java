@@ -26,13 +26,17 @@ public final class CompactedTopic {
         return values;
     }
 
-    /** Writes some values, and creates the topic if necessary. An empty value deletes its key. */
+    /** Writes the format version and some values, and creates the topic if necessary. An empty value deletes its key. */
     public static void write(
             LogClient logClient, String applicationId, String topic, Map<String, ?> values, long nowMs) {
         logClient.createTopicIfAbsent(topic, 1, Map.of("cleanup.policy", "compact"));
         // A transaction would fence other instances that start at the same time. They write the same records.
         try (OutputTransaction writer =
                 logClient.transaction(applicationId, "definitions", ProcessingGuarantee.AT_LEAST_ONCE)) {
+            // The version must be stored before anything that an earlier release would misread.
+            String version = String.valueOf(FormatVersion.APPLICATION.current());
+            writer.topic(topic).append(0, row(FormatVersion.KEY, version, nowMs));
+            writer.commit();
             Outputs.TopicOutput output = writer.topic(topic);
             values.forEach((key, value) -> output.append(0, row(key, value.toString(), nowMs)));
             writer.commit();

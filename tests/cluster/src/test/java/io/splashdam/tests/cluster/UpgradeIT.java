@@ -24,7 +24,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /**
- * Upgrades three nodes and two instances of an application one at a time under load, and goes back. The steps are those of
+ * Upgrades three nodes one at a time under load, and two instances of an application. The nodes go back. The steps are those of
  * "Upgrades" in docs/operations.md. Clients have default settings.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "The test uses several loopback addresses.")
@@ -62,7 +62,7 @@ class UpgradeIT extends ClusterFixture {
     }
 
     @Test
-    void nodesAndInstancesAreUpgradedAndGoBack() throws Exception {
+    void nodesAndInstancesAreUpgradedAndTheNodesGoBack() throws Exception {
         var earlier = new Build("earlier", EarlierRelease.install(directory.resolve("installation")));
         var current = new Build(
                 "current",
@@ -79,7 +79,6 @@ class UpgradeIT extends ClusterFixture {
         assertThat(features())
                 .as("the features, whose levels decide whether there is a way back")
                 .isEqualTo(features);
-        replaceInstances(earlier);
         replaceNodes(earlier);
 
         sums.stopAndVerify();
@@ -89,6 +88,11 @@ class UpgradeIT extends ClusterFixture {
         for (NodeProcess instance : instances.brokers()) {
             instance.stop();
         }
+        NodeProcess refused = instances.node(1);
+        launchInstance(refused, earlier);
+        Eventually.holds(
+                "the earlier release refuses the newer format",
+                () -> assertThat(refused.log()).contains("sums-store-definitions has format version 2"));
         load.stopAndVerify();
         for (NodeProcess node : cluster.brokers()) {
             assertThat(node.log()).doesNotContain("damaged", "repaired", "set.aside");
@@ -139,10 +143,12 @@ class UpgradeIT extends ClusterFixture {
         assertThat(load.takeFailures()).isEmpty();
     }
 
+    /** The format of applications has changed since the earlier release, so the two must not run together. */
     private void replaceInstances(Build build) throws Exception {
         for (NodeProcess instance : instances.brokers()) {
             instance.stop();
-            awaitProgress("instance " + instance.id() + " is down");
+        }
+        for (NodeProcess instance : instances.brokers()) {
             startInstance(instance, build);
             awaitProgress("instance " + instance.id() + " runs the " + build.name() + " build");
         }
@@ -157,6 +163,11 @@ class UpgradeIT extends ClusterFixture {
     }
 
     private void startInstance(NodeProcess instance, Build build) throws Exception {
+        launchInstance(instance, build);
+        awaitReady(instance, build);
+    }
+
+    private void launchInstance(NodeProcess instance, Build build) throws Exception {
         Path application = Path.of(
                 Sums.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         List<String> arguments = List.of(
@@ -170,7 +181,6 @@ class UpgradeIT extends ClusterFixture {
                 "--set=state.flush.interval.ms=2000");
         install(instance, build, "127.29.4." + instance.id(), command -> arguments);
         instance.launch();
-        awaitReady(instance, build);
     }
 
     /** Lets the next process run a command of a build, and list its classes. */
