@@ -1,7 +1,10 @@
 package io.splashdam.connect;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.zip.CRC32C;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
@@ -32,10 +35,23 @@ public record SinkRecord(
     }
 
     /**
-     * Returns an identifier that is the same each time the record is read, such as {@code orders-3-17-TOPIC_ID}. No
-     * record of a later topic with the same name has it.
+     * Returns an identifier that is the same each time the record is read, such as
+     * {@code orders-3-17-TOPIC_ID-CHECKSUM}. The topic id distinguishes the records of a later topic with the same name.
+     * The checksum of timestamp, key and value distinguishes a record that gets the same offset after a restore.
      */
     public String id() {
-        return partition + "-" + offset + (topicId.isEmpty() ? "" : "-" + topicId);
+        CRC32C checksum = new CRC32C();
+        checksum.update(ByteBuffer.allocate(Long.BYTES + Integer.BYTES)
+                .putLong(timestampMs)
+                .putInt(key == null ? -1 : key.length)
+                .flip());
+        if (key != null) {
+            checksum.update(key);
+        }
+        if (value != null) {
+            checksum.update(value);
+        }
+        return partition + "-" + offset + (topicId.isEmpty() ? "" : "-" + topicId) + "-"
+                + HexFormat.of().toHexDigits((int) checksum.getValue());
     }
 }

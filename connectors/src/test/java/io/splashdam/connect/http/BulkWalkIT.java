@@ -5,8 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.process.Soak;
 import io.splashdam.broker.record.BatchBuilder;
+import io.splashdam.connect.SinkRecord;
 import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.connect.runtime.ConnectSettings;
 import io.splashdam.streams.embedded.Embedded;
@@ -36,6 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class BulkWalkIT {
     private static final int PARTITIONS = 3;
+    private static final long TIMESTAMP_MS = 1_700_000_000_000L;
     private static final ConnectSettings SETTINGS = ConnectSettings.parse(Map.of(
             "commit.max.bytes", "8000",
             "commit.interval.ms", "5",
@@ -50,7 +53,7 @@ class BulkWalkIT {
         BatchBuilder batch = new BatchBuilder(1 << 20);
         batch.begin(ByteBuffer.allocate(1024));
         batch.append(
-                1_700_000_000_000L,
+                TIMESTAMP_MS,
                 key == null ? null : ByteBuffer.wrap(key),
                 value == null ? null : ByteBuffer.wrap(value.getBytes(StandardCharsets.UTF_8)),
                 List.of());
@@ -103,7 +106,15 @@ class BulkWalkIT {
                                 : PartitionHash.partition(key, 0, key.length, PARTITIONS);
                         append(splashdam, key, value, partition);
                         String id = key == null || isDataStream
-                                ? "rows-" + partition + "-" + offsets[partition] + "-" + topicId
+                                ? new SinkRecord(
+                                                new TopicPartition("rows", partition),
+                                                offsets[partition],
+                                                TIMESTAMP_MS,
+                                                key,
+                                                value == null ? null : value.getBytes(StandardCharsets.UTF_8),
+                                                List.of(),
+                                                topicId)
+                                        .id()
                                 : DocumentId.of(key);
                         offsets[partition]++;
                         if (value == null) {

@@ -123,7 +123,7 @@ class HttpSinkIT {
         List<SinkRecord> records = List.of(record(7, "{\"a\": 1}"), record(8, "{\"a\":\n2}"));
         open(HttpSink.single(url())).write(records, Map.of());
         assertThat(bodies).containsExactly("{\"a\": 1}", "{\"a\":\n2}");
-        assertThat(ids).containsExactly("rows-0-7", "rows-0-8");
+        assertThat(ids).containsExactly("rows-0-7-8b3e2282", "rows-0-8-29a31dc7");
         bodies.clear();
         open(HttpSink.lines(url())).write(records.subList(0, 1), Map.of());
         assertThat(bodies).containsExactly("{\"a\": 1}\n");
@@ -131,8 +131,8 @@ class HttpSinkIT {
         open(HttpSink.bulk(url(), "orders")).write(records, Map.of());
         assertThat(bodies.get(0)
                         .replaceAll("\"_index\":\"orders\",\"_id\":\"(.*?)\"", "\"_id\":\"$1\",\"_index\":\"orders\""))
-                .isEqualTo("{\"index\":{\"_id\":\"rows-0-7\",\"_index\":\"orders\"}}\n{\"a\": 1}\n"
-                        + "{\"index\":{\"_id\":\"rows-0-8\",\"_index\":\"orders\"}}\n{\"a\":2}\n");
+                .isEqualTo("{\"index\":{\"_id\":\"rows-0-7-8b3e2282\",\"_index\":\"orders\"}}\n{\"a\": 1}\n"
+                        + "{\"index\":{\"_id\":\"rows-0-8-29a31dc7\",\"_index\":\"orders\"}}\n{\"a\":2}\n");
         assertThat(open(HttpSink.lines(url())).positions()).isEqualTo(Map.of(ZERO, 7L));
     }
 
@@ -181,7 +181,7 @@ class HttpSinkIT {
         answer = answer.replace("400", "429");
         assertThatThrownBy(() -> open(HttpSink.bulk(url(), "i")).write(records, Map.of()))
                 .isInstanceOf(RetriableFailure.class)
-                .hasMessageContaining("rows-0-1: 429");
+                .hasMessageContaining(records.get(1).id() + ": 429");
         answer = "";
         RejectedRecords noJson = catchThrowableOfType(
                 RejectedRecords.class, () -> open(HttpSink.bulk(url(), "i")).write(List.of(record(0, "no")), Map.of()));

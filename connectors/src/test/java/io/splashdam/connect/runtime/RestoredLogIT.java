@@ -3,18 +3,22 @@ package io.splashdam.connect.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.connect.SinkConnector;
 import io.splashdam.connect.file.FileSink;
+import io.splashdam.connect.http.HttpSink;
 import io.splashdam.connect.jdbc.Database;
 import io.splashdam.connect.jdbc.JdbcSink;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.log.LogClient;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -115,6 +120,34 @@ class RestoredLogIT {
 
         assertThat(lines("moved")).containsExactlyInAnyOrder(json("a1"), json("b1"), json("e3"), json("f4"));
         assertThat(lines("old")).hasSize(5);
+    }
+
+    @Test
+    void aServerThatDropsRepeatedIdsGetsEachRecordOnce() throws Exception {
+        Map<String, String> byId = new ConcurrentHashMap<>();
+        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.createContext("/", exchange -> {
+            String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            byId.putIfAbsent(exchange.getRequestHeaders().getFirst("Idempotency-Key"), body);
+            exchange.sendResponseHeaders(200, -1);
+            exchange.close();
+        });
+        server.start();
+        try {
+            HttpSink sink = HttpSink.single(
+                    URI.create("http://127.0.0.1:" + server.getAddress().getPort()));
+            writeAndRestore(sink);
+            append("e3 d2");
+
+            assertThat(run("out", sink)).isNull();
+        } finally {
+            server.stop(0);
+        }
+
+        assertThat(byId.values())
+                .containsExactlyInAnyOrderElementsOf(Stream.of("a1", "b1", "a2", "c2", "d2", "e3", "d2")
+                        .map(RestoredLogIT::json)
+                        .toList());
     }
 
     private void refuse(SinkConnector sink) throws IOException {
