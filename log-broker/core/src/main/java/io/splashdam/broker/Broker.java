@@ -138,7 +138,7 @@ public final class Broker implements AutoCloseable {
         clusterClient = startup.createClusterClient(loaded, this::image);
         client = startup.createClient(this::image, ring, topics, coordinators, security, clusterClient);
         startup.startLogCleaner(storage, groups().admin()::lowestPermanentOffset, monitoring);
-        maintenance = startup.startMaintenance(storage);
+        maintenance = startup.startMaintenance(storage, groups().admin()::lowestPermanentOffset);
         startup.compareClocks(loaded, this::image, maintenance, monitoring);
         startup.startScrubber(directory, monitoring);
         startup.createNewUsers(controller, security);

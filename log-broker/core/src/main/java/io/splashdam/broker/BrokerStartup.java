@@ -37,6 +37,7 @@ import io.splashdam.broker.maintenance.LogCleanerThread;
 import io.splashdam.broker.maintenance.Maintenance;
 import io.splashdam.broker.maintenance.PeerClocks;
 import io.splashdam.broker.maintenance.Scrubber;
+import io.splashdam.broker.maintenance.ShutdownRetention;
 import io.splashdam.broker.maintenance.SnapshotRequests;
 import io.splashdam.broker.metrics.CleanerMetrics;
 import io.splashdam.broker.metrics.LimitMetrics;
@@ -386,18 +387,17 @@ final class BrokerStartup {
     }
 
     /** Starts the thread for retention and backups, and returns it. */
-    ScheduledExecutorService startMaintenance(LocalStorage storage) {
+    ScheduledExecutorService startMaintenance(LocalStorage storage, LogCleanerThread.Readers readers) {
         var timer = supervisor.add(
                 new SupervisedExecutor("splashdam-maintenance", Trait.LONG_STEPS, Trait.NOT_NEEDED_TO_FOLLOW));
         toClose.push(timer::stop);
         LongSupplier producerExpirationMs = () -> config.current().storage().producerIdExpirationMs();
-        new Maintenance(
-                        partitions,
-                        storage.ring(),
-                        storage.directory().writeOutage(),
-                        expiryClock,
-                        producerExpirationMs)
-                .every(initial.storage().retentionCheckIntervalMs(), timer);
+        var maintenance = new Maintenance(
+                partitions, storage.ring(), storage.directory().writeOutage(), expiryClock, producerExpirationMs);
+        maintenance.every(initial.storage().retentionCheckIntervalMs(), timer);
+        if (mode.controlPlane() == null) {
+            toClose.push(new ShutdownRetention(partitions, maintenance, readers, expiryClock));
+        }
         long intervalMs = initial.storage().retentionCheckIntervalMs();
         Runnable expire = () ->
                 storage.directory().removal().expire(initial.storage().setAsideRetentionMs(), expiryClock.earliestMs());

@@ -10,8 +10,12 @@ import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.local.LocalTransactionalProducer;
 import io.splashdam.broker.log.PartitionLog;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -48,6 +52,55 @@ class AgeIT {
                             .groups(any -> true)
                             .join())
                     .containsExactlyInAnyOrder("without-time", "with-time", "connect-sink");
+        }
+    }
+
+    /** Each run writes one segment, whose record has expired at once. */
+    @Test
+    void shortRunsDeleteWhatHasExpiredUnlessItIsRecentOrUnread() throws IOException {
+        appendInShortRun(0);
+        appendInShortRun(1);
+        appendInShortRun(2);
+        assertThat(segments()).as("recent segments").hasSize(3);
+
+        for (Path segment : segments()) {
+            Files.setLastModifiedTime(segment, FileTime.from(Instant.now().minus(Duration.ofDays(2))));
+        }
+        Splashdam.open(data).close();
+        assertThat(segments()).as("after a run that only reads").hasSize(3);
+
+        appendInShortRun(1);
+        assertThat(segments())
+                .as("unread segments")
+                .hasSize(3)
+                .first()
+                .asString()
+                .endsWith("01.log");
+
+        appendInShortRun(5);
+        assertThat(segments()).hasSize(2).first().asString().endsWith("03.log");
+        try (Splashdam splashdam = Splashdam.open(data)) {
+            assertThat(Broker.of(splashdam).client().beginningOffset("in", 0)).isEqualTo(3);
+        }
+        assertThat(data.resolve("logs/in-0")).isDirectoryNotContaining("glob:**00[012].*");
+    }
+
+    private void appendInShortRun(long readTo) {
+        try (Splashdam splashdam = Splashdam.open(data)) {
+            LocalClient client = Broker.of(splashdam).client();
+            client.createTopicIfAbsent("in", 1, Map.of("retention.ms", "0", "internal.segment.bytes", "100"));
+            client.append("in", 0, TimeLapse.batch("key", "value"));
+            client.groupOffsets()
+                    .commitWithMetadata("app", Map.of(IN, new Committed(readTo, "Av//////////")))
+                    .join();
+        }
+    }
+
+    private List<Path> segments() throws IOException {
+        try (var files = Files.list(data.resolve("logs/in-0"))) {
+            return files.filter(file -> file.toString().endsWith(".log"))
+                    .sorted()
+                    .toList();
         }
     }
 

@@ -52,7 +52,16 @@ public final class Maintenance {
 
     public void run() {
         clock.check();
-        startRound(unfinished, partition -> true, partition -> maintain(partition, clock.earliestMs()));
+        startRound(unfinished, partition -> true, partition -> maintain(partition, Long.MAX_VALUE));
+    }
+
+    /** Maintains one partition, but deletes no record from {@code keptFrom} on. */
+    void runBelow(Partition partition, long keptFrom) {
+        ring.runAndWait(wallMs -> {
+            if (!partition.isClosed() && !partition.log().isFailed()) {
+                maintain(partition, keptFrom);
+            }
+        });
     }
 
     private void expireProducersEarly() {
@@ -87,11 +96,15 @@ public final class Maintenance {
         }
     }
 
-    private void maintain(Partition partition, long nowMs) {
+    private void maintain(Partition partition, long keptFrom) {
+        long nowMs = clock.earliestMs();
         try {
             // First, because a failure of the retention must not keep producers from expiring.
             partition.writer().expireProducers(nowMs, producerExpirationMs.getAsLong());
-            partition.log().retention().maintain(nowMs, partition.highWatermark(), partition.isLeader());
+            partition
+                    .log()
+                    .retention()
+                    .maintain(nowMs, Math.min(keptFrom, partition.highWatermark()), partition.isLeader());
         } catch (IOException e) {
             // The next round retries.
             writeOutage.begin("retention of " + partition, e);
