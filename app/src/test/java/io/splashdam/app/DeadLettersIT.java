@@ -272,15 +272,28 @@ class DeadLettersIT {
         assertThatThrownBy(() -> runTwoSteps(filters)).hasMessageContaining("KSTREAM-RETRY-");
     }
 
-    @Test
-    void theLettersOfAStepThatWasGivenUpStayOpen() throws InterruptedException {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theLettersOfAStepThatWasGivenUpStayOpenUntilItIsRestoredOrTheyAreDismissed(boolean isRestored)
+            throws InterruptedException {
         produce(1);
         runTwoSteps(0);
         awaitLetters(1);
         runTwoSteps(1, "state.changes", "warn");
 
-        assertThat(letters("--replay", "dead", "--execute").err()).contains("No application has the retry");
+        assertThat(letters("--replay", "dead", "--execute").err())
+                .contains("No application has the retry", "state.changes=warn");
         awaitLetters(1);
+
+        isDown = false;
+        if (isRestored) {
+            runTwoSteps(0, "state.changes", "warn");
+        }
+        CommandRun handled = letters(isRestored ? "--replay" : "--dismiss", "dead", "--execute");
+        runTwoSteps(isRestored ? 0 : 1);
+
+        assertThat(handled.out()).as(handled.err()).contains("1 dead letter");
+        assertThat(times("sums")).isEqualTo(isRestored ? times("orders") : "");
     }
 
     @Test

@@ -7,8 +7,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.controller.NewUsers;
 import io.splashdam.broker.log.LogDamage;
 import io.splashdam.broker.log.SkipRequest;
+import io.splashdam.broker.log.disk.FileDisk;
 import io.splashdam.broker.record.BatchBuilder;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -20,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A single node finds damage, says so, and skips it with {@code splashdam repair}. */
 class RepairIT {
@@ -86,6 +90,95 @@ class RepairIT {
             assertThat(splashdam.client().endOffset("orders", 0)).isEqualTo(3);
         }
         assertThat(repair("").out()).contains("no damage");
+    }
+
+    @Test
+    void topicsWithoutMetadataAreCopiedToANewNode() throws IOException {
+        writeAndStop();
+        try (var disk = new FileDisk(data)) {
+            disk.deleteTree("metadata");
+        }
+        assertThatThrownBy(this::open).hasMessageContainingAll("restore-log", "users are lost");
+
+        try (TestBroker fresh = TestBroker.start()) {
+            fresh.run("topics --create --topic orders --partitions 1");
+            fresh.run("restore-log --topic orders " + segment().getParent());
+
+            assertThat(fresh.run("consume --topic orders --from-beginning -e").out())
+                    .isEqualTo("first\nsecond\nthird\n");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void directoryOfAnotherTopicIsMovedAway(boolean hasRightOne, @TempDir Path away) throws IOException {
+        writeAndStop();
+        try (Splashdam other = Splashdam.open(away.resolve("other"))) {
+            write(other);
+        }
+        Path log = segment().getParent();
+        Files.move(log, away.resolve("right"));
+        Files.move(away.resolve("other/logs/orders-0"), log);
+        assertThatThrownBy(this::open).hasMessageContaining("move it out of the data directory");
+
+        Files.move(log, away.resolve("wrong"));
+        if (hasRightOne) {
+            Files.move(away.resolve("right"), log);
+            expectAllRecords();
+        } else {
+            assertThatThrownBy(this::open).hasMessageContaining("splashdam repair --data");
+            assertThat(repair(" --execute").out()).containsPattern("orders +0 +0 +3 ");
+            try (Splashdam splashdam = open()) {
+                assertThat(splashdam.client().endOffset("orders", 0)).isEqualTo(3);
+            }
+        }
+    }
+
+    @Test
+    void identityIsRestoredFromAnOlderBackup(@TempDir Path backup) throws IOException {
+        open().close();
+        CommandRun.of("backup", "--data", data.toString(), backup.toString());
+        writeAndStop();
+        Path file = Files.writeString(data.resolve("splashdam.properties"), "damaged");
+        assertThatThrownBy(this::open).hasMessageContaining("Restore the file from a backup");
+
+        Files.write(file, Files.readAllBytes(backup.resolve("splashdam.properties")));
+
+        expectAllRecords();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void damagedFileOfNewUsersIsDeleted(boolean isAddedAgain) throws IOException {
+        writeAndStop();
+        String[] add = {"users", "--add", "ann", "--data", data.toString()};
+        assertThat(CommandRun.of(add).exitCode()).isZero();
+        Path file = Files.writeString(data.resolve(NewUsers.FILE), "damaged");
+        assertThatThrownBy(this::open).hasMessageContaining("delete it, and repeat splashdam users --add");
+
+        Files.delete(file);
+        if (isAddedAgain) {
+            assertThat(CommandRun.of(add).exitCode()).isZero();
+        }
+
+        expectAllRecords();
+        try (Splashdam splashdam = open()) {
+            assertThat(Broker.of(splashdam).image().security().users().containsKey("ann"))
+                    .isEqualTo(isAddedAgain);
+        }
+    }
+
+    private void writeAndStop() {
+        try (Splashdam splashdam = open()) {
+            write(splashdam);
+        }
+    }
+
+    private void expectAllRecords() {
+        try (Splashdam splashdam = open()) {
+            assertThat(read(splashdam, 0)).containsSubsequence("first", "second", "third");
+            assertThat(splashdam.client().endOffset("orders", 0)).isEqualTo(3);
+        }
     }
 
     @Test

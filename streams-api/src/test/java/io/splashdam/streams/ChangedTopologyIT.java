@@ -388,6 +388,53 @@ class ChangedTopologyIT {
         assertThat(results).containsEntry("count", 1L);
     }
 
+    /** The records stay in their topic, and a later repartitioning with its name gets them after another confirmation. */
+    @Test
+    void confirmationGivesUpOnlyTheUnreadRecordsOfARepartitionTopic() throws Exception {
+        Consumer<StreamsBuilder> first =
+                builder -> filtered(builder, 0).repartition().to("out");
+        run(1, first, "exchange", "topic");
+        rig.lines.writeByKey("app-KSTREAM-REPARTITION-0000000001-repartition", "k", "unread");
+        String accept = "state.changes.accept";
+
+        String removed = refusal(Rig::copy, "exchange", "topic");
+        run(1, Rig::copy, "exchange", "topic", accept, proposed(accept, removed));
+        assertThat(removed).contains("unread records, which would be lost");
+        assertThat(rig.lines.values("out")).containsExactly("2", "2");
+
+        String added = refusal(first, "exchange", "topic");
+        run(1, first, "exchange", "topic", accept, proposed(accept, added));
+        assertThat(added).contains("may be those of another operator");
+        assertThat(rig.lines.values("out")).containsExactly("2", "2", "unread", "2");
+    }
+
+    @Test
+    void movedStoreWithoutAChangelogStartsEmptyAfterItsConfirmation() throws Exception {
+        Consumer<StreamsBuilder> first = builder -> filtered(builder, 0)
+                .groupByKey()
+                .count(Materialized.<String, Long, StateStore>as("counts").withLoggingDisabled())
+                .toStream()
+                .foreach((key, count) -> results.put("count", count));
+        Consumer<StreamsBuilder> moved = builder -> {
+            builder.stream("out").foreach((key, value) -> {});
+            first.accept(builder);
+        };
+        run(5, first, "default.dsl.store", "rocksDB");
+        String refusal = refusal(moved, "default.dsl.store", "rocksDB");
+
+        run(
+                1,
+                moved,
+                "default.dsl.store",
+                "rocksDB",
+                "state.changes.accept",
+                proposed("state.changes.accept", refusal));
+        run(1, moved, "default.dsl.store", "rocksDB");
+
+        assertThat(refusal).contains("would lose the data in its local files");
+        assertThat(results).containsEntry("count", 2L);
+    }
+
     @Test
     void unreadRecordsOfARepartitionTopicAreNotLeftBehind() throws Exception {
         run(1, builder -> filtered(builder, 0).repartition().to("out"), "exchange", "topic");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.streams.Rig.Mode;
+import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.JoinWindows;
@@ -11,6 +12,7 @@ import io.splashdam.streams.kstream.KGroupedStream;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Repartitioned;
 import io.splashdam.streams.kstream.SessionWindows;
 import io.splashdam.streams.kstream.Suppressed;
 import io.splashdam.streams.kstream.TimeWindows;
@@ -20,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -173,6 +176,38 @@ class FollowedAdviceIT {
                         ? in.toTable()
                         : in.toTable().suppress(Suppressed.untilTimeLimit(TEN, Suppressed.BufferConfig.unbounded()));
         };
+    }
+
+    /**
+     * A source gives many lines of a file the same timestamp. A repartitioning orders these by partition, and an
+     * extractor behind it comes too late.
+     */
+    @ParameterizedTest
+    @CsvSource({"false, 11", "true, 20"})
+    void timeIsExtractedBeforeTheFirstRepartitioning(boolean isFollowed, int windows) throws Exception {
+        rig.client.createTopic("lines", 2, Map.of());
+        for (int line = 0; line < 20; line++) {
+            rig.lines.writeByKey("lines", line % 2 == 0 ? "a" : "d", "" + line * 3_600_000, 1);
+        }
+        Consumed<String, String> plain = Consumed.with(Serdes.String(), Serdes.String());
+        Consumed<String, String> extracted =
+                Consumed.with((record, previous) -> Long.parseLong((String) record.value()));
+
+        try (LogCapture log = new LogCapture()) {
+            run("", builder -> {
+                builder.stream("lines", isFollowed ? extracted : plain)
+                        .repartition(Repartitioned.numberOfPartitions(1))
+                        .to("in");
+                return builder.stream("in", extracted)
+                        .groupByKey()
+                        .windowedBy(TimeWindows.ofSizeWithNoGrace(TEN))
+                        .count()
+                        .toStream();
+            });
+
+            assertThat(results).hasSize(windows);
+            assertThat(log.text().contains("before the first repartitioning")).isEqualTo(!isFollowed);
+        }
     }
 
     /** With its old name, the derived table would count the key twice. */

@@ -11,7 +11,9 @@ import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.embedded.TopicReader;
 import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.Repartitioned;
+import io.splashdam.streams.kstream.TimeWindows;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks that an application continues exactly after a quiet time or a stop, or says what has been lost. */
@@ -90,6 +93,72 @@ class QuietApplicationIT {
             assertThat(run(rig, mode)).isEmpty();
             assertThat(counts(rig)).containsExactlyInAnyOrder("a=11", "d=11");
         }
+    }
+
+    /** The window waits for all tasks that write its topic, and their offsets tell how far they have come. */
+    @ParameterizedTest
+    @EnumSource(names = {"EMBEDDED", "MEMBER"})
+    @Tag("soak")
+    void windowBehindAnOwnTopicOutlastsTheRetentionOfAQuietOffset(Mode mode) throws Exception {
+        try (Rig rig =
+                new Rig(temp, Map.of("offsets.retention.minutes", "1", "offsets.retention.check.interval.ms", "20"))) {
+            rig.client.createTopic("events", 2, Map.of());
+            rig.client.createTopic("own", 2, Map.of());
+            rig.lines.writeByKey("events", "d", "event", 1);
+            rig.lines.writeByKey("events", "a", "event", 2);
+            Rig.catchUp(rig.start(mode, builder -> {
+                builder.stream("events").selectKey((key, value) -> "all").to("own");
+                countByDay(builder, "own");
+            }));
+            var offsets = rig.client.groupOffsets();
+            offsets.commit("control", offsets.committed("app").join()).join();
+            await().atMost(Duration.ofMinutes(3))
+                    .during(Duration.ofSeconds(3))
+                    .until(() -> offsets.committed("control").join().isEmpty());
+
+            rig.lines.writeByKey("events", "a", "event", 3);
+
+            Rig.eventually(() -> assertThat(counts(rig)).containsExactly("all=3"));
+        }
+    }
+
+    /** Kafka Streams has created the changelog. The store is in memory, so each start restores it. */
+    @ParameterizedTest
+    @CsvSource({"true, k=2", "false, k=1"})
+    void windowOfOldEventsSurvivesWithTheRecommendedRetention(boolean isFollowed, String count) throws Exception {
+        String changelog = "app-days-changelog";
+        try (Rig rig = open(Map.of());
+                LogCapture log = new LogCapture()) {
+            rig.client.createTopic(changelog, 1, Map.of("cleanup.policy", "compact,delete", "retention.ms", "2d"));
+            rig.lines.writeByKey("in", "k", "event", 1);
+            Rig.catchUp(
+                    rig.start(Mode.EMBEDDED, builder -> countByDay(builder, "in"), "repartition.purge.interval.ms", 0));
+            Rig.eventually(() -> assertThat(log.text()).contains(changelog, "Set retention.ms=-1"));
+            if (isFollowed) {
+                Broker.of(rig.splashdam)
+                        .topics()
+                        .replaceConfigs(
+                                changelog, Map.of("cleanup.policy", "compact,delete", "retention.ms", "-1"), false)
+                        .join();
+            }
+        }
+        TimeLapse.pass(temp.resolve("data"), MONTH);
+
+        try (Rig rig = open(Map.of())) {
+            rig.lines.writeByKey("in", "k", "event", 2);
+            Rig.catchUp(rig.start(Mode.EMBEDDED, builder -> countByDay(builder, "in")));
+            assertThat(counts(rig)).containsExactly(count);
+        }
+    }
+
+    private static void countByDay(StreamsBuilder builder, String topic) {
+        builder.<String, String>stream(topic)
+                .groupByKey()
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofDays(1)))
+                .count(Materialized.as("days"))
+                .toStream((window, count) -> window.key())
+                .mapValues((key, count) -> key + "=" + count)
+                .to("out", Produced.with(Serdes.String(), Serdes.String()));
     }
 
     @ParameterizedTest

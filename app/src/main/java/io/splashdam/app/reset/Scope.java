@@ -69,7 +69,9 @@ final class Scope {
         if (!requested.contains(topic) && mayHaveInput(topic)) {
             throw CommandFailure.usage(
                     "topic " + topic + " has results, but may also have the only copy of some input",
-                    "add --empty-topic " + topic + " or --keep-topic " + topic);
+                    "add --empty-topic " + topic
+                            + ", which loses the input that no source reads again, or --keep-topic " + topic
+                            + ", whose readers then get the results twice");
         }
         emptied.add(topic);
     }

@@ -54,6 +54,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Resets a pipeline: file ─► raw ─► p ─► words ─► p-sum ─► sums ─► table. The first id is a prefix of the second. */
 class ResetIT {
@@ -162,6 +163,27 @@ class ResetIT {
 
         ok("reset FILE --execute" + option);
         assertThat(run()).isEqualTo(ONCE);
+    }
+
+    /** A second source writes to the topic between the applications. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anOutputThatAlsoHasInputIsEmptiedOrKept(boolean isEmptied) throws Exception {
+        Path more = Files.writeString(temp.resolve("more"), "{\"word\":\"z\"}\n");
+        edit(
+                "source.in.type",
+                String.join("\nsource.more.", "", "type=file", "path=" + more, "format=json", "key=word", "topic=words")
+                        + "\nsource.in.type");
+        Map<String, Long> first = run();
+        assertThat(first).containsAllEntriesOf(ONCE).containsEntry("z", 1L);
+        assertThat(command("reset FILE --execute").err())
+                .contains(
+                        "--empty-topic words, which loses",
+                        "--keep-topic words, whose readers then get the results twice");
+
+        ok("reset FILE --execute " + (isEmptied ? "--empty-topic" : "--keep-topic") + " words");
+
+        assertThat(run()).isEqualTo(isEmptied ? first : Map.of("a", 6L, "b", 4L, "c", 2L, "z", 1L));
     }
 
     @Test

@@ -82,6 +82,39 @@ class ExpiredOffsetsIT {
 
     @Test
     @Tag("soak")
+    void sinkWithAnotherNameSendsAllRecordsAgain() throws Exception {
+        try (Splashdam broker = Splashdam.inMemory()) {
+            String bootstrap = broker.listen(0);
+            run(bootstrap);
+            CommandRun.of("groups", "--delete", "--group", "sums-web", "--bootstrap", bootstrap);
+            assertThat(run(bootstrap).err()).contains("use another connector name");
+            received.clear();
+
+            Files.writeString(Path.of(file), Files.readString(Path.of(file)).replace("sink.web.", "sink.new."));
+
+            assertThat(run(bootstrap).exitCode()).isZero();
+            assertThat(received).isEqualTo(Files.readAllLines(temp.resolve("in.json")));
+        }
+    }
+
+    @Test
+    void serverThatIsEmptiedAfterAResetGetsEachResultOnce() throws Exception {
+        String embedded = "--embedded=" + temp.resolve("data");
+        CommandRun.of("run", file, embedded, "--exit-at-end");
+        assertThat(received).hasSize(10);
+        assertThat(CommandRun.of("reset", file, embedded, "--execute").out())
+                .contains("empty it, or it gets these results twice", "Emptying loses");
+
+        received.clear();
+        Files.move(temp.resolve("out"), temp.resolve("old"));
+
+        assertThat(CommandRun.of("run", file, embedded, "--exit-at-end").exitCode())
+                .isZero();
+        assertThat(received).isEqualTo(Files.readAllLines(temp.resolve("in.json")));
+    }
+
+    @Test
+    @Tag("soak")
     void runningConnectorsOutlastTheirTransactionalIds() throws Exception {
         try (Splashdam broker = Splashdam.inMemory(Map.of(
                 "transactional.id.expiration.ms",

@@ -57,7 +57,8 @@ record InboxPosition(Stamp file, long position, long line, Fingerprint fingerpri
         } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
             throw new IOException(
                     "the source offset '" + text + "' does not have the format of a directory; if another source or an"
-                            + " unreleased build has used the connector's name, choose a new name",
+                            + " unreleased build has used the connector's name, choose a new name,"
+                            + " with which the source starts over and can repeat records",
                     e);
         }
     }

@@ -62,7 +62,8 @@ record TailPosition(Version file, long position, long line, State state, Fingerp
         } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
             throw new IOException(
                     "the source offset '" + text + "' does not have the format of a followed file; if another source or"
-                            + " an unreleased build has used the connector's name, choose a new name",
+                            + " an unreleased build has used the connector's name, choose a new name,"
+                            + " with which the source starts over and can repeat records",
                     e);
         }
     }

@@ -23,7 +23,8 @@ record JdbcPosition(@Nullable String timestamp, String incrementing) {
             return new JdbcPosition(matcher.group(1), matcher.group(2));
         }
         throw new IOException("the source offset '" + text + "' was written with another configuration of the columns"
-                + " incrementing and timestamp; choose a new connector name to read the table from its beginning");
+                + " incrementing and timestamp; choose a new connector name to read the table from its beginning,"
+                + " which can repeat records");
     }
 
     @Override

@@ -178,7 +178,8 @@ final class JdbcSourceReader implements Source {
             if (text.endsWith("Z") && !timestamp.column().hasTimeZone() && databaseTable.dialect() != Dialect.SQLITE) {
                 throw new IOException("the source offset '" + from + "' has a time zone, but the column "
                         + timestamp.column().name()
-                        + " has none; choose a new connector name to read the table from its beginning");
+                        + " has none; choose a new connector name to read the table from its beginning,"
+                        + " which can repeat records");
             }
             bindText(select, index++, text);
             bindText(select, index++, text);

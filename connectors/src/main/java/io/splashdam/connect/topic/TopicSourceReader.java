@@ -115,7 +115,8 @@ final class TopicSourceReader implements Source {
         } catch (NumberFormatException e) {
             throw new IOException(
                     "the source offset '" + offset + "' of " + partition + " is not a number;"
-                            + " if the connector's name was used for another source before, choose a new name",
+                            + " if the connector's name was used for another source before, choose a new name,"
+                            + " with which the source starts over and can repeat records",
                     e);
         }
     }

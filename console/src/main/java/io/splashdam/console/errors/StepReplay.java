@@ -71,7 +71,9 @@ final class StepReplay extends Replay {
         }
         if (changelog == null || isGivenUp) {
             throw Refusal.conflict("No application has the retry with the store " + step
-                    + " any more. Restore its name in the topology, or dismiss the letters.");
+                    + " any more. Restore its name in the topology, and start once with"
+                    + " state.changes=warn, which gives up the records that wait under a newer name."
+                    + " Or dismiss the letters, which are then never processed.");
         }
         return changelog;
     }

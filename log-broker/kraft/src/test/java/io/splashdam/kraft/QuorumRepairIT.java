@@ -52,6 +52,27 @@ class QuorumRepairIT {
     }
 
     @Test
+    @Tag("soak")
+    void metadataThatCannotBeOpenedIsDeletedAndCopiedAgain() throws Exception {
+        try (var cluster = new LocalCluster(root, 3, Map.of()).startAll()) {
+            createTopic(cluster, "t", 3);
+            cluster.stop(1);
+            Files.createFile(cluster.directory(1).resolve(MetadataFiles.LOG).resolve("stray.index"));
+            assertThatThrownBy(() -> cluster.start(1, Map.of())).hasMessageContaining("delete that directory");
+
+            try (var disk = new FileDisk(cluster.directory(1))) {
+                disk.deleteTree(MetadataFiles.LOG);
+            }
+            cluster.start(1);
+
+            assertThat(cluster.broker(1).image().topic("t").id())
+                    .isEqualTo(cluster.broker(2).image().topic("t").id());
+            assertThat(voterIds(cluster)).hasSize(3);
+            assertThat(cluster.directory(1).resolve("set-aside")).doesNotExist();
+        }
+    }
+
+    @Test
     void onlyVoterIsRefusedUntilItsQuorumIsRebuilt() throws Exception {
         try (var cluster = new LocalCluster(root, 1, CRASHING).startAll()) {
             createTopic(cluster, "kept", 1);

@@ -119,11 +119,11 @@ public final class LocalQuorum implements MetadataQuorum {
         end = sound.all().limit();
         // The first entry is committed before the first checkpoint is written.
         if (!sound.canRestore(other) || (end == 0 && disk.exists(CheckpointFile.PATH))) {
-            throw new DirectoryUnusableException(
-                    FILES.get(0) + " is damaged or missing at position "
-                            + contents.get(0).valid().limit() + ", and its copy at position "
-                            + contents.get(1).valid().limit()
-                            + ": restore a backup (later writes are lost), or start with another data directory and copy the topics with splashdam restore-log");
+            throw new DirectoryUnusableException(FILES.get(0) + " is damaged or missing at position "
+                    + contents.get(0).valid().limit() + ", and its copy at position "
+                    + contents.get(1).valid().limit()
+                    + ": restore a backup (later writes are lost), or start with another data directory and copy the topics with splashdam restore-log"
+                    + " (offsets of groups, settings and users are lost)");
         }
         if (end > 0) {
             // A killed process may have left its last entry in the page cache only.

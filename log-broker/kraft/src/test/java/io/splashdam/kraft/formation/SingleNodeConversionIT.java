@@ -130,7 +130,7 @@ class SingleNodeConversionIT {
     }
 
     @Test
-    void refusedDirectoryRemainsThatOfASingleNode() throws IOException {
+    void refusedDirectoryRemainsThatOfASingleNodeUntilItsUnknownLogIsMoved(@TempDir Path away) throws IOException {
         cluster.startSingleNode().close();
         String twoVoters = "1@" + cluster.controllerAddress(1) + ",2@" + cluster.controllerAddress(2);
         Files.createDirectory(cluster.directory(1).resolve("logs/unknown-0"));
@@ -141,7 +141,13 @@ class SingleNodeConversionIT {
         assertThatThrownBy(() -> cluster.start(1, Map.of())).hasMessageContaining("logs/unknown-0");
         try (Splashdam running = cluster.startSingleNode()) {
             assertThatThrownBy(() -> cluster.start(1, Map.of())).hasMessageContaining("in use");
+            running.client().createTopic("t", 1, Map.of());
+            Broker.of(running).client().append("t", 0, batch());
         }
+
+        Files.move(cluster.directory(1).resolve("logs/unknown-0"), away.resolve("unknown-0"));
+
+        assertThat(cluster.start(1, Map.of()).client().highWatermark("t", 0)).isOne();
     }
 
     /** Leaves a second transaction in the segment, but not in the journal. Returns the end of the first one. */

@@ -97,7 +97,7 @@ public final class InputContext implements PartitionClock.WallClock {
                 "The record at topic {}, partition {}, offset {} has the timestamp {}, which is {} s ahead of the records"
                         + " after it. They wait until the other partitions have reached that time, so they can be late or be"
                         + " joined with rows of another time. If the timestamp is wrong, correct it with a timestamp extractor"
-                        + " and process the input again",
+                        + " and process the input again. If it is right, extract it before the first repartitioning of the pipeline",
                 partition.topic(),
                 partition.partition(),
                 offset,

@@ -47,7 +47,7 @@ class PostgresSampleIT {
 
     @Test
     @Tag("soak")
-    void theTablesAreEqualAtTheEndOfARun() throws Exception {
+    void theTablesAreEqualAtTheEndOfARunAndAfterAReset() throws Exception {
         run(0, true);
     }
 
@@ -123,8 +123,23 @@ class PostgresSampleIT {
                     machine.start(run + " --exit-at-end --set source.shop.end.quiet.ms=5000")
                             .awaitExit(0);
                     assertThat(rows(reports, REPORT)).isEqualTo(rows(shop, JOIN));
+                    resetAsAdvised(machine, shop, reports);
+                    machine.start(run + " --exit-at-end --set source.shop.end.quiet.ms=5000")
+                            .awaitExit(0);
+                    assertThat(rows(reports, REPORT)).as("after a reset").isEqualTo(rows(shop, JOIN));
                 }
             }
+        }
+    }
+
+    private void resetAsAdvised(Machine machine, Connection shop, Connection reports) throws Exception {
+        change(shop);
+        String reset = "reset samples/postgres/orders.properties --embedded data --reread-sources --execute";
+        assertThat(machine.start(reset).awaitExit(0)).contains("such as a replication slot", "empty its target");
+        assertThat(rows(shop, "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots"))
+                .hasSize(1);
+        try (Statement sql = reports.createStatement()) {
+            sql.execute("TRUNCATE report");
         }
     }
 

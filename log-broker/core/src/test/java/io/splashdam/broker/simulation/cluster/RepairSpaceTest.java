@@ -16,6 +16,8 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Repairs replica 2 on a disk that has no space for a second copy of its log (ADR 105). */
 class RepairSpaceTest {
@@ -197,6 +199,25 @@ class RepairSpaceTest {
         assertThat(script.asideFilesOn(2)).hasSize(1);
         assertThat(script.replica(2).endOffset()).isBetween(1L, KEYS.length - 1L);
         script.heal();
+        assertThat(script.keysOn(2)).containsExactly(KEYS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aWaitingCopyContinuesWhenItsFilesAreMovedAwayOrSpaceIsFreed(boolean isMoved) throws IOException {
+        create(List.of(1, 2), "delete", 100_000);
+        script.commit(KEYS);
+        script.replica(2).log().damage().report(0, "test");
+        script.cluster.time.runFor(10_000);
+        assertThat(script.replica(2).endOffset()).isLessThan(KEYS.length);
+
+        if (isMoved) {
+            script.cluster.machine(2).disk().delete(script.asideFilesOn(2).get(0));
+        } else {
+            script.cluster.machine(2).capacity.setFreeBytes(DiskCapacity.MARGIN_BYTES + 100_000);
+        }
+
+        script.awaitIsr(1, 2);
         assertThat(script.keysOn(2)).containsExactly(KEYS);
     }
 

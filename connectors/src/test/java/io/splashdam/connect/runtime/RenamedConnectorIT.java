@@ -1,0 +1,164 @@
+package io.splashdam.connect.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.connect.SinkConnector;
+import io.splashdam.connect.SourceConnector;
+import io.splashdam.connect.file.DirectoryWatch;
+import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.format.TextLines;
+import io.splashdam.connect.jdbc.Database;
+import io.splashdam.connect.jdbc.JdbcSink;
+import io.splashdam.connect.jdbc.JdbcSource;
+import io.splashdam.connect.jdbc.Tables;
+import io.splashdam.connect.topic.TopicSource;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.embedded.TopicWriter;
+import io.splashdam.streams.engine.log.CompactedTopic;
+import io.splashdam.streams.engine.log.LogClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Gives connectors the new name that their errors recommend, and compares the results. */
+class RenamedConnectorIT {
+    private static final String URL = "jdbc:h2:mem:renamed";
+    private static final Database DATABASE = Database.at(URL, "", "");
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final ConnectSettings SETTINGS = ConnectSettings.parse(
+            Map.of("commit.interval.ms", "10", "poll.interval.ms", "10", "errors.retry.timeout.ms", "0"));
+
+    private final Splashdam splashdam = Splashdam.inMemory();
+    private final LogClient log = Embedded.on(splashdam).unwrap(LogClient.class);
+    private Connection connection;
+
+    @TempDir
+    Path temp;
+
+    @BeforeEach
+    void open() throws SQLException {
+        connection = DriverManager.getConnection(URL);
+        sql("CREATE TABLE items (\"n\" INT)");
+        splashdam.client().createTopic("origin", 1, Map.of());
+        write(1, 2);
+    }
+
+    @AfterEach
+    void close() throws SQLException {
+        splashdam.close();
+        connection.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"file", "directory", "jdbc", "topic"})
+    void aSourceWithUnreadablePositionsRepeatsItsInput(String type) throws Exception {
+        Path file = Files.write(temp.resolve("items"), json(1, 2));
+        sql("INSERT INTO items VALUES (1), (2)");
+        SourceConnector source = switch (type) {
+            case "file" -> FileTail.of(file);
+            case "directory" -> DirectoryWatch.of(temp).as(new TextLines(false)).withSettleMs(0);
+            case "jdbc" -> JdbcSource.of(DATABASE, "items", "n");
+            default -> new TopicSource(() -> Embedded.on(splashdam), "origin");
+        };
+        assertThat(copy("old", source, "in", 2)).isNull();
+        if (!Files.exists(file)) {
+            Files.move(temp.resolve("done/items"), file);
+        }
+        Map<String, String> positions = new HashMap<>(Map.of("old\titems", "unreadable"));
+        // The ids of both topics stay.
+        CompactedTopic.read(log, SourceOffsets.topicOf("app")).keySet().stream()
+                .filter(key -> !key.endsWith("\t") && !key.endsWith("\torigin"))
+                .forEach(key -> positions.put(key, "unreadable"));
+        CompactedTopic.write(log, "app", SourceOffsets.topicOf("app"), positions, System.currentTimeMillis());
+        String error = copy("old", source, "in", 1);
+
+        assertThat(copy("new", source, "in", 2)).isNull();
+
+        assertThat(TopicRecords.values(log, "in", 4)).isEqualTo(json(1, 2, 1, 2));
+        assertThat(error).contains("choose a new", "can repeat records");
+    }
+
+    @Test
+    void aTopicThatHasLostRecordsIsCopiedIntoANewTopic() {
+        var source = new TopicSource(() -> Embedded.on(splashdam), "origin");
+        copy("old", source, "first", 2);
+
+        // The source has copied further records, which the origin no longer has.
+        Map<String, String> positions = Map.of("old\torigin-0", "99");
+        CompactedTopic.write(log, "app", SourceOffsets.topicOf("app"), positions, System.currentTimeMillis());
+        write(3);
+        assertThat(copy("old", source, "first", 1)).contains("a new connector name into a new topic");
+
+        assertThat(copy("new", source, "second", 3)).isNull();
+
+        assertThat(TopicRecords.values(log, "second", 3)).isEqualTo(json(1, 2, 3));
+        assertThat(TopicRecords.values(log, "first", 2)).isEqualTo(json(1, 2));
+    }
+
+    @Test
+    void aSinkThatWasTakenOverWritesAllRecordsAgain() throws Exception {
+        JdbcSink sink = JdbcSink.into(DATABASE, "items");
+        try (ConnectRunner runner = new ConnectRunner("app", log)) {
+            runner.sink("old", List.of("origin"), sink, SETTINGS);
+            assertThat(awaitRecords(runner, "old", 2)).isNull();
+            var partitions = List.of(new TopicPartition("origin", 0));
+            sink.open(new SinkConnector.Context("app-old", partitions, Map.of(), Map.of()))
+                    .close();
+            write(3);
+            assertThat(awaitRecords(runner, "old", 3)).contains("another name, with which it writes all records again");
+
+            runner.sink("new", List.of("origin"), sink, SETTINGS);
+
+            assertThat(awaitRecords(runner, "new", 3)).isNull();
+        }
+        assertThat(Tables.rows(connection, "SELECT * FROM items ORDER BY 1")).containsExactly("1", "1", "2", "2", "3");
+    }
+
+    private String copy(String name, SourceConnector source, String topic, int records) {
+        splashdam.client().createTopicIfAbsent(topic, 1, Map.of());
+        try (ConnectRunner runner = new ConnectRunner("app", log)) {
+            runner.source(name, topic, source, SETTINGS);
+            return awaitRecords(runner, name, records);
+        }
+    }
+
+    /** Returns the error of the connector, or null. */
+    private static String awaitRecords(ConnectRunner runner, String name, int records) {
+        return await().atMost(TIMEOUT)
+                .until(
+                        () -> runner.status(name),
+                        status -> status.state() == ConnectorState.FAILED || status.records() >= records)
+                .error();
+    }
+
+    private void write(int... numbers) {
+        try (var writer = TopicWriter.of(splashdam, "origin", Serdes.String(), Serdes.String())) {
+            json(numbers).forEach(value -> writer.write("key", value, System.currentTimeMillis()));
+        }
+    }
+
+    private static List<String> json(int... numbers) {
+        return IntStream.of(numbers).mapToObj(n -> "{\"n\":" + n + "}").toList();
+    }
+
+    private void sql(String statement) throws SQLException {
+        connection.createStatement().execute(statement);
+    }
+}
