@@ -1,5 +1,10 @@
 package io.splashdam.streams;
 
+import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.serialization.Serde;
+import io.splashdam.streams.kstream.Consumed;
+import org.junit.jupiter.params.provider.ValueSource;
+import io.splashdam.streams.errors.LogAndContinueProcessingExceptionHandler;
 import io.splashdam.streams.kstream.ValueJoiner;
 import org.junit.jupiter.params.provider.EnumSource;
 import io.splashdam.streams.kstream.KStream;
@@ -100,6 +105,55 @@ class ForwardResultsIT {
         run(mode, ForwardResultsIT::joinBothAccounts);
 
         assertThat(rig.lines.values("out")).containsExactlyInAnyOrderElementsOf(each(i -> account(i + 1) + " " + account(i) + account(i + 1)));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"EMBEDDED", "MEMBER"})
+    void secondJoinCanBeRemovedAndAddedAgain(Mode mode) throws Exception {
+        IntStream.range(0, ACCOUNTS).forEach(i -> rig.lines.writeByKey("accounts", account(i), account(i), 0));
+        run(mode, ForwardResultsIT::joinBothAccounts);
+        rig.lines.writeByKey("accounts", "a1", "new", 0);
+        rig.lines.writeByKey("accounts", "a2", null, 0);
+        run(mode, builder -> joinSender(builder, builder.table("accounts")).to("out"));
+        run(mode, ForwardResultsIT::joinBothAccounts);
+        writeTransfers(0, 2);
+
+        run(mode, ForwardResultsIT::joinBothAccounts);
+
+        assertThat(rig.lines.values("out")).containsExactly("a1 a0new");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"EMBEDDED", "MEMBER"})
+    void deadLetterBehindACutHasTheValueOfItsSourceRecord(Mode mode) throws Exception {
+        writeTransfers(0, 1);
+        Consumer<StreamsBuilder> program = builder -> {
+            KStream<String, String> parsed = builder.<String, String>stream("requests").mapValues(value -> "parsed");
+            parsed.leftJoin(parsed.groupBy((key, value) -> value).reduce(String::concat), String::concat);
+        };
+
+        Rig.catchUp(rig.start(mode, program, "errors.dead.letter.queue.topic.name", "out",
+                "processing.exception.handler", LogAndContinueProcessingExceptionHandler.class));
+
+        assertThat(rig.lines.values("out")).containsExactly("a1");
+        assertThat(rig.lines.headers("out").get("a1")).containsValue("requests");
+        assertThat(rig.lines.headers("out").get("a1").keySet()).noneMatch(name -> name.startsWith("splashdam.source"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void serdeOfACutInputNeedNotWrite(boolean isThrowing) throws Exception {
+        writeTransfers(0, 2);
+        Serde<String> readOnly = Serdes.serdeFrom((topic, value) -> {
+            if (isThrowing) {
+                throw new UnsupportedOperationException();
+            }
+            return null;
+        }, Serdes.String().deserializer());
+
+        run(Mode.EMBEDDED, builder -> joinWithCounts(builder.stream("requests", Consumed.with(Serdes.String(), readOnly))));
+
+        assertThat(rig.lines.values("out")).containsExactly("a0 0", "a1 1");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.splashdam.streams;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.embedded.Embedded;
@@ -321,6 +322,78 @@ class PartitioningIT {
 
             Rig.eventually(() -> assertThat(rig.lines.values("out")).endsWith("123456789"));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EMBEDDED", "TWO_THREADS", "TWO_INSTANCES"})
+    void loopFindsTheRowsThatAnotherClientHasWritten(Setup setup) throws Exception {
+        likeLibrdkafka("b", 1, "first");
+        likeJava("a", 2);
+
+        run(setup, builder -> {
+            var updated = builder.stream("a").leftJoin(builder.table("b"), (event, state) -> state + " " + event);
+            updated.to("b");
+            updated.to("out");
+        });
+
+        assertResults("first 2");
+    }
+
+    @Test
+    void tableOfLibrdkafkaGetsAJoinWithARepartitionedStream() throws Exception {
+        List.of("a", "b").forEach(topic -> likeLibrdkafka(topic, 1, "1"));
+        run(Setup.EMBEDDED, PartitioningIT::join);
+        stop();
+        KEYS.forEach(key -> rig.lines.writeByKey("in", "any", key, 2));
+
+        run(Setup.EMBEDDED, builder -> {
+            var a = builder.stream("a");
+            var rows = builder.table("b");
+            a.leftJoin(rows, (left, right) -> left + " " + right).to("out");
+            builder.stream("in").selectKey((key, value) -> value).join(rows, (value, row) -> row).to("out");
+        });
+
+        assertResults("1 1", "1");
+    }
+
+    @Test
+    void newTableIsNotFilledWithTheKeysOfOtherTasks() throws Exception {
+        List.of("a", "b").forEach(topic -> likeLibrdkafka(topic, 1, "1"));
+        run(Setup.EMBEDDED, builder -> {
+            countA(builder);
+            builder.stream("b").to("in");
+        });
+        stop();
+        Consumer<StreamsBuilder> joined = builder -> countAndJoin(builder, "rows");
+
+        assertThatThrownBy(() -> run(Setup.EMBEDDED, joined)).hasMessageContaining("state.changes.accept=rows");
+
+        List.of("b", "a").forEach(topic -> likeLibrdkafka(topic, 2, "2"));
+        run(Setup.EMBEDDED, joined, "state.changes.accept", "rows");
+        assertResults("22");
+    }
+
+    @Test
+    void stateOfProducersIsNotJoinedWithHashedState() throws Exception {
+        List.of("a", "b").forEach(topic -> likeLibrdkafka(topic, 1, "1"));
+        run(Setup.EMBEDDED, builder -> {
+            countA(builder);
+            builder.table("b", Consumed.with(TEXT, TEXT).withProducerPartitioning(), Materialized.as("rows"));
+        });
+        stop();
+
+        assertThatThrownBy(() -> run(Setup.EMBEDDED, builder -> countAndJoin(builder, "rows")))
+                .hasMessageContainingAll("Store rows", "partitions of its producers");
+
+        List.of("b", "a").forEach(topic -> likeLibrdkafka(topic, 2, "2"));
+        run(Setup.EMBEDDED, builder -> countAndJoin(builder, "renamed"), "state.changes.accept", "renamed");
+        assertResults("22");
+    }
+
+    private static void countAndJoin(StreamsBuilder builder, String store) {
+        KStream<String, String> a = builder.stream("a");
+        count(a);
+        a.join(builder.<String, String>table("b", Materialized.as(store)), String::concat).to("out");
     }
 
     private static void join(StreamsBuilder builder) {

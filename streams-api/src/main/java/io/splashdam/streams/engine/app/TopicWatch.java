@@ -217,7 +217,7 @@ final class TopicWatch implements AutoCloseable {
             separate.record(next.tasks(), clock.millis());
             next.topology().repartitions().stream()
                     .filter(each -> !plan.topology().isRepartition(each.topic()))
-                    .forEach(each -> log.warn("Application {} now repartitions an input, because {}. The state is kept."
+                    .forEach(each -> log.warn("Application {} now repartitions an input, because {}. Stores with a changelog keep their state."
                             + " Records that other tasks have overtaken can be late (docs/scaling.md)", config.applicationId(), each.reason()));
             plan = next;
             log.info(

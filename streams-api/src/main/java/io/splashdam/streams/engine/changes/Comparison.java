@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.changes;
 
+import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.dsl.GeneratedNames;
 import io.splashdam.streams.engine.plan.TaskCountChange;
 import java.util.ArrayList;
@@ -39,8 +40,8 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
     List<String> movedKeys(DeclaredState.Store store) {
         String name = names.storedName(store.name());
         StoreDefinition before = stored.definition(name);
-        // The planner now hashes the bytes of the store, but a removed repartitioning may have hashed others.
-        if (store.isRoutedByKey() && !Placement.hasHashOfOtherBytes(before)) {
+        // The planner now hashes the bytes of the store, but a removed or added repartitioning may hash others.
+        if (store.isRoutedByKey() && Stream.of(before, store.definition()).noneMatch(Placement::hasHashOfOtherBytes)) {
             return List.of();
         }
         String entries = store.definition().get(StoreDefinition.PLACEMENT);
@@ -213,6 +214,10 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
         StoreDefinition definition = stored.definition(store);
         boolean isBuffer = definition.get(StoreDefinition.KIND).equals(StoreDefinition.BUFFER);
         String problem = "";
+        if (store.contains(SubTopology.COPY)) {
+            // The original has the same rows.
+            return new StateChange(store, "store " + store, StateChange.Outcome.GIVEN_UP, "", store);
+        }
         DeclaredState.Store twin = keptTwin(store, definition);
         if (twin != null) {
             problem = "is no longer in the topology, or has become " + twin.label() + ", which has the same definition";

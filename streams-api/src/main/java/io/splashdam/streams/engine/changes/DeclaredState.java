@@ -189,7 +189,9 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
                         part.storesByKey().contains(spec.name()),
                         settings.serdes()),
                 part.storesByKey().contains(spec.name())
-                        && part.sources().stream().noneMatch(source -> source.route() instanceof KeyRoute.Direct)
+                        && part.sources().stream().anyMatch(source -> !(source.route() instanceof KeyRoute.Direct))
+                        && !fields.getOrDefault(StoreDefinition.LOOKUPS, "").contains(Placement.PARTITIONER)
+                        && !fields.getOrDefault(StoreDefinition.PLACEMENT, "").contains(Placement.PARTITIONER)
                         && writers.stream().noneMatch(node -> node.operator().isCustom()));
     }
 

@@ -32,6 +32,8 @@ record Placement(String storeKeys, Supplier<Keys> ofEntries, Function<String, Ke
     /** Begins a pattern, to tell it from a topic. */
     static final String PATTERN = "pattern ";
 
+    static final String PARTITIONER = "a partitioner";
+
     private static final String AND = " and ";
     private static final String HASH = "hash";
     private static final String WITH = " with ";
@@ -72,7 +74,7 @@ record Placement(String storeKeys, Supplier<Keys> ofEntries, Function<String, Ke
                 .filter(sink -> sink.topic().equals(topic))
                 .toList();
         if (sinks.stream().anyMatch(sink -> sink.partitioner() instanceof RowPartitioner)) {
-            return Stream.of("a partitioner");
+            return Stream.of(PARTITIONER);
         }
         return topology.isRepartition(topic)
                 ? sinks.stream().map(sink -> HASH + keys.apply(sink.keySerde()))

@@ -80,6 +80,11 @@ public final class SampledKeys implements KeyFacts {
     }
 
     @Override
+    public boolean isGivenUp(String store) {
+        return earlier.entry(store).isGivenUp();
+    }
+
+    @Override
     public synchronized Sample unread(SourceNode source, KeyRoute.Hash hash) {
         Sample found = once(unread, source.name(), Sample.PLACED, () -> new Sampler(source, hash).read(true));
         return found == Sample.PLACED && reported.contains(source.name()) ? Sample.OTHER_HASH : found;

@@ -30,12 +30,16 @@ public final class Origin {
     private int row = -1;
     private boolean isCarried;
 
+    /** The value of the source record, if an inserted exchange has delivered another one. */
+    private @Nullable Field sourceValue;
+
     private Origin(Origin position, @Nullable Field key, @Nullable Field value, @Nullable String id) {
         this(position.partition, key, value, id);
         this.read = position.read;
         this.readOffset = position.readOffset;
         this.row = position.row;
         this.isCarried = position.isCarried;
+        this.sourceValue = position.sourceValue;
     }
 
     private Origin(TopicPartition partition, @Nullable Field key, @Nullable Field value, @Nullable String id) {
@@ -72,6 +76,11 @@ public final class Origin {
         moveTo(source, offset == NO_OFFSET ? read : source, offset == NO_OFFSET ? readOffset : offset);
         row = -1;
         isCarried = true;
+    }
+
+    /** Sets what {@link #rawValue} returns. With null, that is the value that the task has read. */
+    public void setSourceValue(@Nullable Field carried) {
+        sourceValue = carried;
     }
 
     /** Returns true if the task is known to commit an offset for the record. */
@@ -162,7 +171,8 @@ public final class Origin {
 
     /** Returns a copy of the value's bytes, or null if there are none. */
     public byte @Nullable [] rawValue() {
-        return value == null ? null : value.copyOfBytes();
+        Field raw = sourceValue != null ? sourceValue : value;
+        return raw == null ? null : raw.copyOfBytes();
     }
 
     /** Returns the same position and record with another id. */

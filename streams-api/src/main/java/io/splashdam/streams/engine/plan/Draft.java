@@ -18,6 +18,7 @@ public final class Draft {
     private ProcessorTopology topology;
     private Layout layout;
     private final List<String> findings = new ArrayList<>();
+    private final List<String> conflicts = new ArrayList<>();
 
     Draft(ProcessorTopology topology, Semantics semantics, Catalog catalog) {
         this.topology = topology;
@@ -75,10 +76,10 @@ public final class Draft {
         topology = topology.edited(change);
     }
 
-    /** Appends the first number to a prefix with which no repartition topic begins. */
+    /** Appends the first number to a prefix with which no repartition topic begins, and which names no outdated store. */
     String unusedName(String prefix) {
         int number = 1;
-        while (topology.isRepartition(prefix + number + "-repartition")) {
+        while (topology.isRepartition(prefix + number + "-repartition") || catalog.keys().isGivenUp(prefix + number)) {
             number++;
         }
         return prefix + number;
@@ -92,6 +93,15 @@ public final class Draft {
     /** Adds to {@link ExecutionPlan#findings}. */
     void addFinding(String finding) {
         findings.add(finding);
+    }
+
+    /** Adds a reason for which {@link Planner#plan} refuses the application. */
+    void addConflict(String message) {
+        conflicts.add(message);
+    }
+
+    List<String> conflicts() {
+        return conflicts;
     }
 
     List<String> findings() {

@@ -24,6 +24,11 @@ public interface KeyFacts {
         return 0;
     }
 
+    /** Returns true if an earlier run has stopped updating the store with this stored name. */
+    default boolean isGivenUp(String store) {
+        return false;
+    }
+
     /** Samples the unread records of a source. */
     default Sample unread(SourceNode source, KeyRoute.Hash hash) {
         return Sample.PLACED;

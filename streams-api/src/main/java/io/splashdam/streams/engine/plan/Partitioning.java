@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.plan;
 
+import io.splashdam.state.StateException;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.engine.topology.OperatorKind;
@@ -110,8 +111,9 @@ final class Partitioning {
         useOwnChangelogs();
         if (tasks > 0) {
             tasks = isTooWide() ? TaskLimit.MAX_TASKS : tasks;
-            recordKeys(HASHED);
+            misplacedStores().filter(store -> facts.tasks(store) > 0).forEach(this::refuse);
             group.inputs().forEach(this::route);
+            recordKeys(HASHED);
         }
         return tasks > 0;
     }
@@ -150,12 +152,27 @@ final class Partitioning {
                 || Stream.concat(group.storesWithRecordKeys(), group.storesOfProcessors()).filter(store -> !recordedKeys(store).equals(HASHED)).anyMatch(this::hasMisplacedEntries);
     }
 
+    /** Returns the stores that have, or would be filled with, keys of other tasks, although an exchange is already in use. */
+    private Stream<StoreSpec> misplacedStores() {
+        return group.storesWithRecordKeys().filter(store -> !recordedKeys(store).equals(HASHED)).filter(this::hasMisplacedEntries);
+    }
+
+    private void refuse(StoreSpec store) {
+        draft.addConflict("Store " + group.topology().storeLabel(store.name()) + " has its keys in the partitions of its producers,"
+                + " but now shares its tasks with a repartitioned input, so its entries would not be found. Give it a new name"
+                + " to let it start empty, or use " + StateException.RESET);
+    }
+
     private boolean hasMisplacedEntries(StoreSpec store) {
-        List<SourceNode> written = group.sourcesBefore(node -> node instanceof ProcessorNode user && user.mayWrite(List.of(store.name())));
+        List<SourceNode> written = writersOf(store);
         // Only a new table is filled with the records that have been processed.
         boolean hasOldRecords = facts.tasks(store) > 0 || group.users(store).anyMatch(OperatorKind.TABLE_SOURCE::is);
         List<SourceNode> inputs = group.inputs().filter(input -> hasOldRecords && written.contains(input)).toList();
         return tasks > 1 && facts.hasMisplacedEntries(store, inputs, hash(written.get(0)));
+    }
+
+    private List<SourceNode> writersOf(StoreSpec store) {
+        return group.sourcesBefore(node -> node instanceof ProcessorNode user && user.mayWrite(List.of(store.name())));
     }
 
     /** A processor may rely on related keys being together. Its input is moved only to meet another one, and only from a plain hash. */
@@ -203,7 +220,8 @@ final class Partitioning {
                 return "topic " + topic + " has " + count + " partitions, and its stores have " + tasks;
             }
         }
-        return sample(input) == KeyFacts.Sample.PLACED
+        boolean hadMisplacedKeys = misplacedStores().flatMap(store -> writersOf(store).stream()).anyMatch(input::equals);
+        return !hadMisplacedKeys && sample(input) == KeyFacts.Sample.PLACED
                 ? ""
                 : "keys of " + String.join(", ", input.topics()) + " are in other partitions than Kafka's Java client would choose";
     }

@@ -48,6 +48,9 @@ public final class Planner {
                 .withOrder(order, partitionCount);
         ExecutionPlan plan = new ExecutionPlan(
                 semantics, draft.topology(), draft.layout(), exchange, tasks, Stream.concat(draft.findings().stream(), order.warnings().stream()).toList());
+        if (!draft.conflicts().isEmpty()) {
+            throw new StartFailure(StartFailure.Kind.CHANGED_STATE, draft.conflicts().get(0));
+        }
         Validation.checkPartitioner(draft, exchange);
         Validation.check(plan, draft.catalog());
         return plan;

@@ -1,5 +1,9 @@
 package io.splashdam.streams.engine.task;
 
+import io.splashdam.streams.engine.serde.StandardCodecs;
+import io.splashdam.streams.engine.operator.Field;
+import java.util.stream.Stream;
+import java.util.Arrays;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.operator.Origin;
@@ -17,11 +21,13 @@ import org.jspecify.annotations.Nullable;
  * They never see the header. Each source has an instance, which is owned by the task's thread.
  *
  * <pre>
- *   splashdam.source    offset:8  partition:4  topic
+ *   splashdam.source         offset:8  partition:4  topic
+ *   splashdam.source.value   for exception handlers, if operators have changed the value
  * </pre>
  */
 final class SourceHeader {
     private static final String NAME = "splashdam.source";
+    private static final String VALUE = NAME + ".value";
     private static final int TOPIC_AT = Long.BYTES + Integer.BYTES;
 
     private final Map<ByteBuffer, TopicPartition> partitions = new HashMap<>();
@@ -41,8 +47,19 @@ final class SourceHeader {
         return List.of(all);
     }
 
+    /** Adds the value of the source record to a serialized row, unless the row still has it. */
+    static void addValue(Row row, @Nullable Origin origin) {
+        if (origin != null && origin.hasRecord()) {
+            byte[] read = origin.rawValue();
+            if (!Arrays.equals(read, row.value().copyOfBytes())) {
+                row.setHeaders(Stream.concat(row.headers().stream(), Stream.of(new RecordHeader(VALUE, read))).toList());
+            }
+        }
+    }
+
     /** Removes the header of a row, and moves the origin to its position. Returns false if the row has none. */
     boolean take(Row row, Origin origin) {
+        takeValue(row, origin);
         List<Header> headers = row.headers();
         int last = headers.size() - 1;
         // Interceptors may have added headers behind it.
@@ -59,6 +76,16 @@ final class SourceHeader {
                 ? (last == 0 ? List.of() : headers.subList(0, last))
                 : headers.stream().filter(header -> !NAME.equals(header.key())).toList());
         return true;
+    }
+
+    private static void takeValue(Row row, Origin origin) {
+        origin.setSourceValue(null);
+        for (Header header : row.headers()) {
+            if (VALUE.equals(header.key())) {
+                origin.setSourceValue(Field.of(header.value(), StandardCodecs.BYTE_ARRAY));
+                row.setHeaders(row.headers().stream().filter(each -> !VALUE.equals(each.key())).toList());
+            }
+        }
     }
 
     private static TopicPartition partition(ByteBuffer value) {

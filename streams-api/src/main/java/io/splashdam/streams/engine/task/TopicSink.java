@@ -146,6 +146,10 @@ final class TopicSink implements Operator {
             return;
         }
         if (carriesOrigins) {
+            if (owner == null && (policy.failureHandler() != null || policy.handlesRefusals())) {
+                // A dead letter names the source topic, and may be written to it again.
+                SourceHeader.addValue(out, in.origin());
+            }
             out.setHeaders(SourceHeader.add(out.headers(), in.origin()));
         }
         advancePosition();
@@ -213,8 +217,27 @@ final class TopicSink implements Operator {
             changes.encode(in, format.value(), value);
             out.value().wrap(value.array(), 0, value.size(), format.value());
         } else if (!keepsObjects || !target.keepsObjects() || !keep(in.value())) {
-            serialize(in.value(), format.value(), value, out.value());
+            if (carriesOrigins && !in.value().isNull() && in.value().length() >= 0) {
+                serializeOrCopy(in.value());
+            } else {
+                serialize(in.value(), format.value(), value, out.value());
+            }
         }
+    }
+
+    /** The program has not asked for an inserted exchange, so the serde of its input may only be able to read. */
+    private void serializeOrCopy(Field read) {
+        try {
+            serialize(read, format.value(), value, out.value());
+            if (!out.value().isNull()) {
+                return;
+            }
+        } catch (RuntimeException e) {
+            if (SerdeOutage.ofSerde(e) != null || read.object() == null) {
+                throw e;
+            }
+        }
+        out.value().wrap(read.bytes(), read.at(), read.length(), format.value());
     }
 
     /** Passes on the object of a value instead of its bytes, unless it has only bytes or that would change something. */
