@@ -1,5 +1,7 @@
 package io.splashdam.streams;
 
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.admin.Admin;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.streams.kstream.Aggregator;
@@ -195,20 +197,128 @@ class LaterWindowsIT {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"leftJoin, false", "suppress, false", "suppress, true"})
+    void idleOperatorFollowsAnotherInputBehindAProcessorOrExtractor(String holder, boolean hasExtractor) {
+        try (TopologyTestDriver driver = driver(builder -> {
+            KStream<String, String> results = held(builder, holder);
+            if (hasExtractor) {
+                results.to("own");
+                results = builder.stream("own", PLAIN.withTimestampExtractor((record, last) -> record.timestamp()));
+            } else {
+                results = results.process(shifted(0));
+            }
+            sums(results.merge(builder.stream("busy")), Duration.ofHours(1), 0).to("out");
+        })) {
+            pipe(driver, "orders", "k", 1_000);
+            pipe(driver, "busy", "k", 2_000);
+            pipe(driver, "busy", "k", 2 * HOUR_MS);
+
+            driver.advanceWallClockTime(Duration.ofMinutes(1));
+
+            assertThat(results(driver)).containsExactly("2");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"leftJoin", "suppress"})
+    void idleOperatorDoesNotFollowItsOwnResultsWithLaterTimestamps(String holder) {
+        try (TopologyTestDriver driver = driver(builder -> {
+            KStream<String, String> results = held(builder, holder);
+            results.to("out");
+            sums(results.process(shifted(10 * HOUR_MS)), Duration.ofHours(1), 0);
+        })) {
+            pipe(driver, "orders", "closed", 0);
+            pipe(driver, "orders", "open", HOUR_MS);
+
+            driver.advanceWallClockTime(Duration.ofMinutes(1));
+
+            assertThat(results(driver)).containsExactly("1");
+        }
+    }
+
+    @Test
+    void quietSideOfJoinedWindowsBecomesIdleWhileTheOtherIsBusy() {
+        try (TopologyTestDriver driver = driver(builder -> {
+            var rates = minutes(builder.stream("orders")).join(minutes(builder.stream("errors")), (all, bad) -> bad);
+            sums(suppressed(rates).merge(builder.stream("busy")), Duration.ofHours(1), 0).to("out");
+        })) {
+            pipe(driver, "orders", "k", 0);
+            pipe(driver, "errors", "k", 0);
+            pipe(driver, "busy", "k", 2 * HOUR_MS);
+
+            for (int i = 0; i < 3; i++) {
+                pipe(driver, "orders", "k", 2 * HOUR_MS + i);
+                driver.advanceWallClockTime(Duration.ofSeconds(30));
+            }
+
+            assertThat(results(driver)).containsExactly("1");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"EMBEDDED", "MEMBER"})
+    void windowsDoNotWaitForAWeekThatTheirRecordsOnlyLookUp(Mode mode) {
+        try (Rig rig = rig()) {
+            writeHours(rig, 1, 0, 2);
+
+            start(rig, mode, builder -> {
+                KStream<String, String> orders = builder.stream("orders");
+                KStream<String, String> weeks = sums(orders, Duration.ofDays(7), 0);
+                sums(weeks, Duration.ofDays(28), 0);
+                sums(orders.leftJoin(weeks.toTable(), (order, week) -> order), Duration.ofHours(1), 0).to("out");
+            });
+
+            Rig.eventually(() -> assertThat(rig.lines.values("out")).containsExactly("1", "1"));
+        }
+    }
+
+    /** Neither Kafka Streams nor a tool that sets offsets commits the time of {@code suppress}. */
+    @Test
+    @Tag("soak")
+    void operatorWithRecordsButWithoutACommittedTimeBecomesIdle() throws Exception {
+        try (Rig rig = rig();
+                Admin admin = Admin.create(Map.of("bootstrap.servers", rig.bootstrap()))) {
+            Consumer<StreamsBuilder> topology =
+                    builder -> sums(held(builder, "suppress"), Duration.ofHours(1), 0).to("out");
+            rig.lines.writeByKey("orders", keyOf(0), "1", 10);
+            try (KafkaStreams first = rig.start(Mode.EMBEDDED, topology)) {
+                Rig.catchUp(first);
+            }
+            var partition = new org.apache.kafka.common.TopicPartition("orders", 0);
+            admin.alterConsumerGroupOffsets("app", Map.of(partition, new OffsetAndMetadata(1))).all().get();
+            rig.lines.writeByKey("orders", keyOf(1), "1", 2 * HOUR_MS);
+
+            rig.start(Mode.EMBEDDED, topology);
+
+            await().atMost(Duration.ofSeconds(100))
+                    .untilAsserted(() -> assertThat(rig.lines.values("out")).containsExactly("1"));
+        }
+    }
+
     @Test
     void timeDoesNotPassAProcessorThatSetsEarlierTimestamps() {
-        ProcessorSupplier<String, String, String, String> earlier = () -> new ContextualProcessor<>() {
-            @Override
-            public void process(Record<String, String> record) {
-                context().forward(record.withTimestamp(record.timestamp() - 10 * HOUR_MS));
-            }
-        };
         try (TopologyTestDriver driver = driver(builder ->
-                sums(held(builder, "suppress").process(earlier), Duration.ofHours(1), 0).to("out"))) {
+                sums(held(builder, "suppress").process(shifted(-10 * HOUR_MS)), Duration.ofHours(1), 0).to("out"))) {
             List.of(10, 11, 12, 13).forEach(hour -> pipe(driver, "orders", "k", hour * HOUR_MS));
 
             assertThat(results(driver)).containsExactly("1", "1");
         }
+    }
+
+    private static ProcessorSupplier<String, String, String, String> shifted(long byMs) {
+        return () -> new ContextualProcessor<>() {
+            @Override
+            public void process(Record<String, String> record) {
+                context().forward(record.withTimestamp(record.timestamp() + byMs));
+            }
+        };
+    }
+
+    private static KTable<Windowed<String>, String> minutes(KStream<String, String> numbers) {
+        return numbers.groupByKey()
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMinutes(1)))
+                .reduce(LaterWindowsIT::add);
     }
 
     private static KStream<String, String> held(StreamsBuilder builder, String holder) {

@@ -30,6 +30,8 @@ import java.util.stream.Stream;
  *   a reader         yes        no
  * </pre>
  *
+ * <p>The join of a stream with a plain table {@linkplain #ignoresTime does not wait} for that table.
+ *
  * <p>A hold that runs in a circle would never end. If the wait for a node would close a circle, the waits for the parents
  * of that node replace it. Immutable.
  */
@@ -47,7 +49,7 @@ final class HoldGraph {
     /** One user of a store and another one, or the same one twice. */
     private record Users(Part part, StoreSpec store, ProcessorNode waiting, ProcessorNode other) {
         boolean isWait() {
-            return writes(other) || (writes(waiting) && hasResultsByTime(store));
+            return !ignoresTime(waiting, store) && (writes(other) || (writes(waiting) && hasResultsByTime(store)));
         }
 
         boolean writes(ProcessorNode user) {
@@ -80,6 +82,14 @@ final class HoldGraph {
     /** Returns the nodes that a processor or sink waits for. All of them belong to its part. */
     Stream<String> awaitedBy(Part part, String node) {
         return awaitedBy(new Node(part, node)).map(Node::name);
+    }
+
+    /** Returns true if a node only looks up the present rows of a store, whose timestamps do not affect its results. */
+    static boolean ignoresTime(ProcessorNode user, StoreSpec store) {
+        return user.operator().joinsWithTable()
+                && !user.mayWrite(List.of(store.name()))
+                && store.shape().kind() == StoreShape.Kind.KEY_VALUE
+                && !hasResultsByTime(store);
     }
 
     static Stream<ProcessorNode> usersOf(SubTopology part, StoreSpec store) {

@@ -19,11 +19,12 @@ public final class IdleOperator {
 
     private final EventClock clock;
     private final Map<String, Set<String>> entries;
-    private final PendingTime time = new PendingTime();
+    private PendingTime time = new PendingTime();
 
     /** The times of the others since the last record, for up to {@link #IDLE_AFTER_MS}. */
     private final Deque<Sample> samples = new ArrayDeque<>();
 
+    private List<EventClock> followers = List.of();
     private long received;
     private boolean wasActive = true;
 
@@ -37,7 +38,7 @@ public final class IdleOperator {
 
     /** Returns the applications whose commits are needed: none if a record has arrived since the last call. */
     public Set<String> takeNeededApplications() {
-        boolean isQuiet = !wasActive && clock.ownTimeMs() >= 0;
+        boolean isQuiet = !wasActive && holdsTime();
         wasActive = false;
         return isQuiet ? entries.keySet() : Set.of();
     }
@@ -50,7 +51,7 @@ public final class IdleOperator {
                 .filter(entry -> awaiting.contains(
                         entry.getKey().substring(Math.max(0, entry.getKey().indexOf(OperatorTimes.PREFIX)))))
                 .mapToLong(entry -> Math.min(maxMs, entry.getValue()))
-                .filter(timeMs -> clock.ownTimeMs() >= 0 && timeMs > clock.passedMs)
+                .filter(timeMs -> timeMs > clock.passedMs && holdsTime())
                 .filter(timeMs -> samples.isEmpty() || timeMs > samples.getLast().timeMs)
                 .max()
                 .ifPresent(timeMs -> samples.add(new Sample(timeMs, nowMs)));
@@ -58,17 +59,17 @@ public final class IdleOperator {
 
     /** Returns true if the time still waits for the inputs; see {@link PendingTime}. */
     boolean advance(long nowMs, long nextRound, LongUnaryOperator frontierMs) {
-        // A window has to close before suppress forwards it.
-        List<EventClock> followers = clock.windows.isEmpty() ? List.of(clock) : clock.windows;
-        long count = 0;
-        for (EventClock each : followers) {
+        List<EventClock> slowest = slowest();
+        long count = clock.received;
+        for (EventClock each : slowest) {
             count += each.received;
         }
-        if (count != received) {
+        if (count != received || !slowest.equals(followers)) {
+            followers = slowest;
             received = count;
             wasActive = true;
             samples.clear();
-            time.cancel();
+            time = new PendingTime();
         }
         long dueMs = WatermarkInput.NONE;
         while (!time.isPending() && !samples.isEmpty() && Math.abs(nowMs - samples.getFirst().readAtMs) >= IDLE_AFTER_MS) {
@@ -78,5 +79,17 @@ public final class IdleOperator {
         time.advance(frontierMs);
         followers.forEach(each -> each.followedMs = Math.max(each.followedMs, time.reachedMs()));
         return time.isPending();
+    }
+
+    /** Restored records hold time even if the operator has none, as after a takeover from Kafka Streams. */
+    private boolean holdsTime() {
+        return clock.ownHoldMs() != HeldTimes.NOTHING;
+    }
+
+    /** Returns the clocks that keep the operator back. A window has to close before suppress forwards it. */
+    private List<EventClock> slowest() {
+        return clock.windows.isEmpty()
+                ? List.of(clock)
+                : clock.windows.stream().filter(each -> each.unheldMs() <= clock.passedMs).toList();
     }
 }

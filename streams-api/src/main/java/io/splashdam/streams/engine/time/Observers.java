@@ -94,7 +94,7 @@ final class Observers {
             if (found instanceof ProcessorNode processor
                     && !processor.stores().isEmpty()
                     && (node.equals(holder) || closesByTime(node))
-                    && withSameTimestamps(node).contains(holder)) {
+                    && (withSameTimestamps(node).contains(holder) || combinesWithOtherInput(node, holder))) {
                 Application application = node.part.application();
                 entries.computeIfAbsent(application.id(), any -> new HashSet<>())
                         .addAll(OperatorTimes.postponedEntries(
@@ -102,6 +102,18 @@ final class Observers {
             }
         });
         return entries;
+    }
+
+    /**
+     * Returns true if a window gets the results of a holder and also other records. Their timestamps are then comparable,
+     * even behind a processor. Otherwise the holder could follow its own results, which may have got later timestamps.
+     */
+    private boolean combinesWithOtherInput(Node window, Node holder) {
+        List<Node> sides = writersOfStores(holder).toList();
+        Set<Node> upstream = Reachable.from(
+                Stream.concat(Stream.of(window), writersOfStores(window)).toList(),
+                node -> sides.contains(node) ? Stream.empty() : before(node));
+        return upstream.contains(holder) && upstream.stream().anyMatch(node -> before(node).findAny().isEmpty());
     }
 
     /** Returns the sources from which the records of a source have their timestamps, or none if that is unknown. */
@@ -119,10 +131,11 @@ final class Observers {
         return origins;
     }
 
-    /** Returns the inputs of a part that can affect an output, also through stores. All are topics of the log. */
+    /** Returns the inputs of a part whose holds reach an output, also through stores. All are topics of the log. */
     Stream<String> inputsBefore(Part part, String output) {
         List<Node> sinks = part.sinksOf(output).map(name -> new Node(part, name)).toList();
         return Reachable.from(sinks, node -> Stream.concat(parents(node), stores(node)
+                        .filter(store -> !(nodes.get(node) instanceof ProcessorNode user && HoldGraph.ignoresTime(user, store)))
                         .flatMap(store -> HoldGraph.usersOf(part.subTopology(), store))
                         .map(user -> new Node(part, user.name()))))
                 .stream()

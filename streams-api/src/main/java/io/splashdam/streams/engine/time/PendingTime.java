@@ -32,10 +32,6 @@ final class PendingTime {
         }
     }
 
-    void cancel() {
-        targetMs = reachedMs;
-    }
-
     boolean isPending() {
         return targetMs > reachedMs;
     }
