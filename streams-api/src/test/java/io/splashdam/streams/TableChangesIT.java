@@ -55,7 +55,7 @@ class TableChangesIT {
         rig.lines.write(new TopicPartition("rows", 0), "a", "first", 20_000);
         rig.lines.write(new TopicPartition("rows", 0), "b", "later", 20_001);
         rig.lines.write(new TopicPartition("rows", 1), "c", "later", 20_002);
-        Consumed<String, String> plain = Consumed.as("source");
+Consumed<String, String> plain = Consumed.<String, String>as("source").withProducerPartitioning();
 
         catchUp(rig.start(
                 Mode.EMBEDDED,
@@ -82,8 +82,8 @@ class TableChangesIT {
 
         KafkaStreams app = rig.start(
                 Mode.EMBEDDED,
-                builder -> builder.<String, String>stream("rows")
-                        .mapValues(value -> large)
+                builder -> builder.stream("rows", Consumed.<String, String>as("source").withProducerPartitioning())
+.mapValues(value -> large)
                         .toTable(expiring().withLoggingDisabled())
                         .toStream()
                         .filter((key, value) -> value == null)

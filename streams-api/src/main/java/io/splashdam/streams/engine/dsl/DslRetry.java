@@ -102,6 +102,8 @@ final class DslRetry<K, V> implements RetriedKStream<K, V> {
                     null,
                     null));
         }
-        return new DslStream<>(graph, name, held.keySerde(), held.valueSerde(), hasNewKeys);
+        KStream<K, V> guarded = new DslStream<>(graph, name, held.keySerde(), held.valueSerde(), hasNewKeys);
+        graph.builder().continueCall(name);
+        return guarded;
     }
 }

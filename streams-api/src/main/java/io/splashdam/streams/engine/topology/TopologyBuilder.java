@@ -108,6 +108,11 @@ public final class TopologyBuilder {
         return lastCall;
     }
 
+    /** Notes that the call that has added a node adds further ones. */
+    public void continueCall(String node) {
+        lastCall = callSites.nodes().get(node);
+    }
+
     /** Notes that a call of the DSL has added all its nodes and stores. */
     public void endCall() {
         lastCall = null;

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.testing;
 
+import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.StoreSpec;
