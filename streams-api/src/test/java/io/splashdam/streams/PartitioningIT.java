@@ -1,5 +1,8 @@
 package io.splashdam.streams;
 
+import io.splashdam.streams.engine.changes.StoreDefinitions;
+import org.apache.kafka.common.utils.Bytes;
+import io.splashdam.streams.state.KeyValueStore;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.broker.cluster.TopicPartition;
@@ -388,6 +391,83 @@ class PartitioningIT {
         List.of("b", "a").forEach(topic -> likeLibrdkafka(topic, 2, "2"));
         run(Setup.EMBEDDED, builder -> countAndJoin(builder, "renamed"), "state.changes.accept", "renamed");
         assertResults("22");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EMBEDDED, in_memory", "TWO_THREADS, rocksDB"})
+    void storeWithoutAChangelogSurvivesAnotherPartitioner(Setup setup, String type) throws Exception {
+        likeJava("a", 1);
+        run(setup, PartitioningIT::countUnlogged, "default.dsl.store", type);
+
+        likeLibrdkafka("a", 2, "v");
+
+        assertCounts(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"TWO_THREADS", "TWO_INSTANCES"})
+    void largeRecordsAreRepartitioned(Setup setup) throws Exception {
+        rig.client.createTopic("large", 2, Map.of("max.message.bytes", "3000000"));
+        run(setup, builder -> builder.<String, String>stream("large")
+                .leftJoin(builder.table("b"), (value, row) -> String.valueOf(value.length()))
+                .to("out"));
+
+        Map<String, Object> settings = Map.of("bootstrap.servers", rig.bootstrap(), "max.request.size", 3_000_000);
+        try (var producer = new KafkaProducer<>(settings, TEXT.serializer(), TEXT.serializer())) {
+            for (int partition = 0; partition < 2; partition++) {
+                producer.send(new ProducerRecord<>("large", partition, 1L, "k", "x".repeat(2_000_000))).get();
+            }
+        }
+
+        Rig.eventually(() -> assertThat(rig.lines.values("out")).containsExactly("2000000", "2000000"));
+    }
+
+    @Test
+    void joinsOnOneLineContinueWithTheDefinitionOfTheFirstRelease() throws Exception {
+        Consumer<StreamsBuilder> topology = builder -> {
+            KStream<String, String> a = builder.stream("a");
+            var b = builder.<String, String>table("b");
+            var out = a.join(b.join(b, value -> "key0", String::concat, Materialized.as("f")), String::concat);
+            out.to("out");
+        };
+        likeJava("b", 1);
+        run(Setup.EMBEDDED, topology, "exchange", "topic");
+        stop();
+        String recorded = rig.lines.values(StoreDefinitions.topic("app")).stream()
+                .filter(text -> text.contains("table.join.count") && text.contains("partitioning.of.joins"))
+                .findFirst()
+                .orElseThrow();
+        String old = recorded.replace("table.join.count=1\n", "")
+                .replace("inputs=b", "inputs=a,b")
+                .replace("\npartitioning.of.joins=", " and ");
+        rig.lines.writeByKey(StoreDefinitions.topic("app"), "f", old);
+        likeJava("a", 2);
+
+        run(Setup.EMBEDDED, topology, "exchange", "topic");
+
+        assertResults("211");
+    }
+
+    @Test
+    void inheritedStoreWithoutAChangelogKeepsThePartitionsOfItsProducers() throws Exception {
+        run(Setup.EMBEDDED, PartitioningIT::countUnlogged, "processing.order", "arrival");
+        stop();
+        run(Setup.EMBEDDED, PartitioningIT::countUnlogged);
+
+        for (int partition = 0; partition < 2; partition++) {
+            rig.lines.write(new TopicPartition("a", partition), "k", "v", 1);
+            Rig.catchUp(apps.get(0));
+        }
+
+        var request = StateQueryRequest.inStore("counts").withQuery(KeyQuery.<String, Long>withKey("k"));
+        assertThat(apps.get(0).query(request).getPartitionResults().values())
+                .extracting(QueryResult::getResult)
+                .containsExactly(1L, 1L);
+    }
+
+    private static void countUnlogged(StreamsBuilder builder) {
+        Materialized<Object, Long, KeyValueStore<Bytes, byte[]>> counts = Materialized.as("counts");
+        builder.stream("a").groupByKey().count(counts.withLoggingDisabled());
     }
 
     private static void countAndJoin(StreamsBuilder builder, String store) {

@@ -217,17 +217,19 @@ final class TopicWatch implements AutoCloseable {
             separate.record(next.tasks(), clock.millis());
             next.topology().repartitions().stream()
                     .filter(each -> !plan.topology().isRepartition(each.topic()))
-                    .forEach(each -> log.warn("Application {} now repartitions an input, because {}. Stores with a changelog keep their state."
+                    .forEach(each -> log.warn("Application {} now repartitions an input, because {}. Its tasks continue from their last commit."
                             + " Records that other tasks have overtaken can be late (docs/scaling.md)", config.applicationId(), each.reason()));
+            if (!partitions.equals(plan.sourcePartitions())) {
+                log.info(
+                        "Application {}: the source topics now have these partitions: {}",
+                        config.applicationId(),
+                        partitions);
+            }
             plan = next;
-            log.info(
-                    "Application {}: the source topics now have these partitions: {}",
-                    config.applicationId(),
-                    partitions);
             onChange.accept(plan);
         } else {
             // Records in additional partitions of a repartition topic would never be read.
-            createRepartitionTopics(plan.tasks());
+            createRepartitionTopics(plan.execution());
         }
         growth.setPlanned(plan, upstream);
         checkedChanges = changes;
@@ -250,7 +252,7 @@ final class TopicWatch implements AutoCloseable {
         if (!recorded.entries().equals(execution.layout().entries())) {
             EarlierRuns.record(recorded, execution, logClient, clock.millis());
         }
-        createRepartitionTopics(tasks);
+        createRepartitionTopics(execution);
         tasks.repartitionPartitionCounts()
                 .forEach((name, planned) ->
                         partitions.put(ExchangeMode.physical(config.applicationId(), name), planned));
@@ -277,9 +279,10 @@ final class TopicWatch implements AutoCloseable {
         return added;
     }
 
-    private void createRepartitionTopics(TaskPlan tasks) {
+    private void createRepartitionTopics(ExecutionPlan execution) {
         if (exchange.hasTopics()) {
-            new RepartitionTopics(config.applicationId(), logClient, config.topicSettings()).create(tasks);
+            new RepartitionTopics(config.applicationId(), logClient, config.topicSettings())
+                    .create(execution.tasks(), execution.topology());
         }
     }
 

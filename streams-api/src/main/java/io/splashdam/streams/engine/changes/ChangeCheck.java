@@ -73,6 +73,10 @@ public final class ChangeCheck {
         exchange = new ExchangeCheck(execution, earlier, logClient);
         Map<Integer, Integer> tasks = execution.tasks().partitions();
         declared = DeclaredState.of(execution, settings);
+        declared.stores().stream()
+                .filter(store -> DeclaredState.isReadOnItsLine(topology, store.name()))
+                .forEach(store -> definitions.computeIfPresent(
+                        topology.storedName(store.name()), (name, old) -> old.withWritersOf(store.definition())));
         FillCheck fillCheck =
                 new FillCheck(topology, logClient, part -> tasks.getOrDefault(part, 0), Map.copyOf(definitions));
         definitions.keySet().removeIf(key -> key.startsWith(StoreDefinitions.FILL));

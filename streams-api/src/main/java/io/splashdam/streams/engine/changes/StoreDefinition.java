@@ -215,6 +215,19 @@ public record StoreDefinition(Map<String, String> fields) {
                 .toList();
     }
 
+    /** Corrects a definition of version 0.1.0, which took a reader on the line of a table join for a writer. */
+    StoreDefinition withWritersOf(StoreDefinition now) {
+        if (fields.containsKey(TABLE_JOIN_COUNT)
+                || !get(METHOD).matches("join|leftJoin|outerJoin")
+                || !get(METHOD).equals(now.get(METHOD))
+                || !inputs().containsAll(now.inputs())) {
+            return this;
+        }
+        Map<String, String> kept = new HashMap<>(fields);
+        kept.keySet().removeAll(Set.of(PLACEMENT, LOOKUPS));
+        return new StoreDefinition(kept).with(INPUTS, now.get(INPUTS));
+    }
+
     private Set<String> kindsOfJoins() {
         return Set.copyOf(List.of(get(TABLE_JOINS).split(",")));
     }

@@ -70,7 +70,7 @@ public final class KafkaCluster implements LogClient {
     /** Limits a thread to 100 transactions a second (ADR 91). */
     private static final long IDLE_COMMIT_INTERVAL_MS = 10;
 
-    private final ClientSettings settings;
+    private volatile ClientSettings settings;
     private final SharedAdminClient admin;
     private final Map<String, String> firstTopicIds = new ConcurrentHashMap<>();
     private final Set<String> slowTransactionalIds = ConcurrentHashMap.newKeySet();
@@ -256,6 +256,11 @@ public final class KafkaCluster implements LogClient {
                     InvalidPartitionsException.class);
             admin.backOff(sinceMs, what);
         }
+    }
+
+    @Override
+    public synchronized void allowRecordsOf(int bytes) {
+        settings = settings.withDefaults(Map.of(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, bytes));
     }
 
     @Override

@@ -108,6 +108,9 @@ public interface LogClient extends LogConnection {
         throw new UnsupportedOperationException("Expected a log that can add partitions to " + topic);
     }
 
+    /** Lets later transactions write records of this size, unless the user has set a limit. */
+    default void allowRecordsOf(int bytes) {}
+
     /** Returns the settings in effect for an existing topic and its {@link #REPLICATION_FACTOR}, as far as they are known. */
     default Map<String, String> topicSettings(String topic) {
         return Map.of();

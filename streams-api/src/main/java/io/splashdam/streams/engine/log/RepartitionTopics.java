@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.log;
 
+import io.splashdam.streams.engine.topology.Repartition;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.state.StateException;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.StartFailure;
@@ -19,6 +21,15 @@ public final class RepartitionTopics {
             "segment.bytes", "52428800",
             "message.timestamp.type", "CreateTime");
 
+    /** Kafka's default of {@code max.message.bytes}. */
+    private static final int DEFAULT_RECORD_BYTES = 1_048_588;
+
+    /** The default size of a producer's buffer. */
+    private static final int MAX_RECORD_BYTES = 32 << 20;
+
+    /** Leaves room for the position and the origin of a record. */
+    private static final int ADDED_BYTES = 1024;
+
     private final String applicationId;
     private final LogClient logClient;
     private final Map<String, String> settings = new HashMap<>(SETTINGS);
@@ -35,18 +46,36 @@ public final class RepartitionTopics {
     }
 
     /**
-     * Creates the missing repartition topics.
+     * Creates the missing repartition topics. Inserted ones accept records as large as those of the inputs.
      *
      * @throws StartFailure if a topic exists with a different number of partitions
      */
-    public void create(TaskPlan taskPlan) {
+    public void create(TaskPlan taskPlan, ProcessorTopology topology) {
+        Map<String, String> ofInserted = new HashMap<>(settings);
+        int inputBytes = topology.repartitions().stream().anyMatch(Repartition::isInserted) ? maxBytes(topology) : 0;
+        if (inputBytes > DEFAULT_RECORD_BYTES) {
+            int bytes = Math.min(inputBytes, MAX_RECORD_BYTES) + ADDED_BYTES;
+            ofInserted.putIfAbsent("max.message.bytes", String.valueOf(bytes));
+            logClient.allowRecordsOf(bytes);
+        }
         taskPlan.repartitionPartitionCounts().forEach((name, partitions) -> {
             // There are none if the writer reads a pattern that matches no topic yet.
             if (partitions > 0) {
-                logClient.createTopicIfAbsent(ExchangeMode.physical(applicationId, name), partitions, settings);
+                logClient.createTopicIfAbsent(ExchangeMode.physical(applicationId, name), partitions,
+                        topology.isInserted(name) ? ofInserted : settings);
             }
         });
         check(taskPlan);
+    }
+
+    private int maxBytes(ProcessorTopology topology) {
+        return topology.subTopologies().stream()
+                .flatMap(part -> part.sources().stream())
+                .flatMap(source -> source.topics().stream())
+                .filter(topic -> !topology.isRepartition(topic))
+                .map(topic -> logClient.topicSettings(topic).getOrDefault("max.message.bytes", "0"))
+                .mapToInt(Integer::parseInt)
+                .reduce(0, Math::max);
     }
 
     /** Checks the topics that exist, like {@link #create}. */

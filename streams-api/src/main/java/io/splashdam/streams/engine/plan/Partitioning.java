@@ -101,7 +101,7 @@ final class Partitioning {
                 recordKeys(UNCHECKED);
                 return false;
             }
-            if (tasks > 0 && (hasMisplacedEntries() || processorMayNeedProducers())) {
+            if (tasks > 0 && (hasMisplacedEntries() || processorMayNeedProducers() || staysAsItIs())) {
                 useOwnChangelogs();
                 recordKeys(OF_PRODUCERS);
                 warnOfSeveralInputs();
@@ -183,6 +183,23 @@ final class Partitioning {
                 && group.inputs().map(this::sample).anyMatch(found -> found == KeyFacts.Sample.CUSTOM || (isAlone && found != KeyFacts.Sample.PLACED));
     }
 
+    /** Returns true if the decision cannot wait for a misplaced key, because all tasks would then be restored. */
+    private boolean mustDecideNow() {
+        return tasks > 1
+                && draft.mayRewrite()
+                && group.topology().subTopologies().stream()
+                        .flatMap(part -> part.stores().stream())
+                        .anyMatch(store -> !store.isLogged());
+    }
+
+    /** Inherited state and processors may depend on the producers, so their inputs are not moved as a precaution. */
+    private boolean staysAsItIs() {
+        return mustDecideNow()
+                && (draft.isInherited() || group.storesOfProcessors().findAny().isPresent())
+                && group.inputs().anyMatch(group::isKeyed)
+                && group.inputs().allMatch(input -> newReason(input).isEmpty());
+    }
+
     private void warnOfSeveralInputs() {
         List<String> topics = group.inputs().filter(group::isKeyed).flatMap(input -> input.topics().stream()).toList();
         if (topics.size() > 1) {
@@ -198,6 +215,9 @@ final class Partitioning {
 
     private void route(SourceNode input) {
         String reason = recordedReason(input).isEmpty() ? newReason(input) : recordedReason(input);
+        if (reason.isEmpty() && group.isKeyed(input) && mustDecideNow()) {
+            reason = "a store without a changelog would lose its entries if this became necessary later";
+        }
         if (input.route() == KeyRoute.Direct.DECLARED) {
             draft.addFinding("withProducerPartitioning() has no effect for " + input.topicsOrPattern()
                     + " until the application is reset, because its state is already partitioned by key");
@@ -205,7 +225,8 @@ final class Partitioning {
         if (!reason.isEmpty()) {
             draft.record(EXCHANGE + exchangeOf(input), reason);
             var route = new KeyRoute.Sent(hash(input), group.parts().stream().anyMatch(part -> part.isReadAsTable(input)));
-            draft.edit(graph -> graph.routeByKey(input, route, new Repartition(exchangeOf(input), tasks, false, reason), senderId(input)));
+            var exchange = new Repartition(exchangeOf(input), tasks, false, reason);
+            draft.edit(graph -> graph.routeByKey(input, route, exchange, senderId(input)));
         } else if (group.isKeyed(input)) {
             draft.edit(graph -> graph.edit().replace(input.withRoute(new KeyRoute.Checked(hash(input)))));
         }

@@ -207,7 +207,7 @@ public final class StreamThread {
             engine.finishWorkers();
             engine.commitIfNeeded();
             if (!isClosing) {
-                log.info("{}: the source topics have changed; the tasks are created again", thread.getName());
+                log.info("{}: the inputs of the tasks have changed; they are created again", thread.getName());
                 return false;
             }
             if (isKeepingMembership) {

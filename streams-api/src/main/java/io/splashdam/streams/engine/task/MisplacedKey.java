@@ -8,8 +8,9 @@ public final class MisplacedKey extends RuntimeException {
 
     private final String source;
 
-    MisplacedKey(String source, Origin origin, int owner) {
-        super("the key at offset " + origin.offset() + " of " + origin.partition() + " belongs to partition " + owner);
+    MisplacedKey(String source, Origin origin) {
+        super("a producer partitions its keys differently than this application (first seen at offset "
+                + origin.offset() + " of " + origin.partition() + ")");
         this.source = source;
     }
 

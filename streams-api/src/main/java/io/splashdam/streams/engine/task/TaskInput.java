@@ -442,7 +442,7 @@ public final class TaskInput {
             throw new OperatorFailure(source.name(), origin, e);
         }
         if (task != partition) {
-            throw new MisplacedKey(source.name(), origin, task);
+            throw new MisplacedKey(source.name(), origin);
         }
     }
 
