@@ -1,5 +1,8 @@
 package io.splashdam.streams.engine.commit;
 
+import io.splashdam.streams.engine.log.LogAccessFailure;
+import org.apache.kafka.common.errors.InterruptException;
+import java.util.concurrent.TimeUnit;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LogClient;
@@ -33,6 +36,9 @@ public final class ProgressTopic {
     private static final String ENTRY = CommitMetadata.OF_INPUT + "progress";
     private static final int PARTITIONS = 16;
     private static final long RETRY_PAUSE_NS = 10_000_000;
+
+    /** A broker looks for expired transactions only from time to time. */
+    private static final long ABORT_DELAY_MS = 30_000;
 
     /** A start reads all that has not been compacted, so the segments are small. */
     private static final Map<String, String> SETTINGS = Map.of("cleanup.policy", "compact", "segment.bytes", "52428800");
@@ -86,11 +92,23 @@ public final class ProgressTopic {
 
     private Map<String, String> read(TopicPartition input) {
         var partition = new TopicPartition(topic, input.partition() % PARTITIONS);
+        awaitTransactions(logClient, partition, logClient.transactionTimeoutMs() + ABORT_DELAY_MS);
+        return CompactedTopic.read(logClient, topic, partition.partition());
+    }
+
+    /** The open transaction of another thread can hide a record until it ends or times out. */
+    static void awaitTransactions(LogClient logClient, TopicPartition partition, long timeoutMs) {
+        long startNs = System.nanoTime();
         long end = logClient.logEndOffsets(Set.of(partition)).getOrDefault(partition, 0L);
-        // The open transaction of another thread can hide the record until it ends or times out.
         while (logClient.endOffset(partition) < end) {
+            if (Thread.currentThread().isInterrupted()) {
+                throw new InterruptException("Interrupted while a transaction in " + partition + " was open");
+            }
+            if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs) >= timeoutMs) {
+                throw LogAccessFailure.timeout(
+                        "A transaction in " + partition + " is open after " + timeoutMs + " ms", null);
+            }
             LockSupport.parkNanos(RETRY_PAUSE_NS);
         }
-        return CompactedTopic.read(logClient, topic, partition.partition());
     }
 }
