@@ -1,5 +1,6 @@
 package io.splashdam.app.run;
 
+import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.app.CommandRun;
@@ -320,5 +321,15 @@ class PipelineFileIT {
         assertThat(run.out())
                 .as(run.err())
                 .contains("source.in", "file in.json", "app.a", "sums-1", "partitions=4", "app.b", "sink.out");
+    }
+
+    @Test
+    @Timeout(60)
+    void endsAlthoughEachCatchUpOutlastsAStep() throws IOException {
+        TestPipelines.appendMinutes(temp, 0, 2);
+
+        succeed("a>hours:raw:t1,copy:t1:t2,copy:t2:t3,copy:t3:t4,copy:t4:result,slow:result:none");
+
+        assertThat(TestPipelines.results(temp)).containsExactlyInAnyOrderElementsOf(TestPipelines.sumsOfHours(2));
     }
 }

@@ -1,5 +1,11 @@
 package io.splashdam.app.run;
 
+import io.splashdam.streams.kstream.Watermarks;
+import io.splashdam.streams.processor.api.Record;
+import io.splashdam.streams.processor.api.ProcessorContext;
+import io.splashdam.streams.processor.api.Processor;
+import io.splashdam.streams.processor.PunctuationType;
+import java.util.concurrent.locks.LockSupport;
 import io.splashdam.streams.Application;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
@@ -44,6 +50,18 @@ public final class TestPipelines {
         }
     }
 
+    /** Delays each iteration of its thread, like an overloaded machine. */
+    private static final class SlowPunctuator implements Processor<String, String, Void, Void> {
+        @Override
+        public void init(ProcessorContext<Void, Void> context) {
+            context.schedule(
+                    Duration.ofMillis(1), PunctuationType.WALL_CLOCK_TIME, nowMs -> LockSupport.parkNanos(250_000_000));
+        }
+
+        @Override
+        public void process(Record<String, String> record) {}
+    }
+
     private static void add(StreamsBuilder builder, String kind, String from, String to) {
         var input = Consumed.with(TEXT, TEXT);
         var output = Produced.with(TEXT, TEXT);
@@ -53,6 +71,8 @@ public final class TestPipelines {
             case "copy" -> builder.stream(from, input).to(to, output);
             case "delay" ->
                 builder.stream(from, input).delay(Duration.ofSeconds(1)).to(to, output);
+            case "slow" ->
+                builder.stream(from, input.withWatermarks(Watermarks.ascending())).process(SlowPunctuator::new);
             case "global" -> builder.globalTable(from, input);
             case "join" ->
                 builder.stream(from, input)

@@ -91,6 +91,7 @@ public final class PipelineEnd implements AutoCloseable {
                 // Tasks that return to this instance may have missed the steps so far.
                 closed = 0;
                 closing = null;
+                catchingUp = null;
                 drained = 0;
                 return isLeftToAnother();
             }
@@ -163,13 +164,14 @@ public final class PipelineEnd implements AutoCloseable {
     }
 
     private boolean closeWindows(Stage stage) throws InterruptedException {
+        KafkaStreams app = Objects.requireNonNull(stage.app());
         if (closing == null) {
             closing = new EndOfInput(
-                    Objects.requireNonNull(stage.app()).unwrap(Lifecycle.class),
+                    app.unwrap(Lifecycle.class),
                     List.of(Objects.requireNonNull(stage.part())),
                     sink -> stage.leadsToOtherWindows(sink, stages));
         }
-        if (!closing.run(null, STEP_TIMEOUT)) {
+        if (!closing.advance(STEP_TIMEOUT, () -> awaitCaughtUp(app))) {
             return false;
         }
         closing = null;

@@ -62,6 +62,12 @@ public final class EndOfInput {
 
     private record OpenStep(Step step, Set<TaskId> tasks) {}
 
+    /** Waits until the application has processed the results of a step. */
+    public interface Drain {
+        /** Returns false on timeout. */
+        boolean isDone() throws InterruptedException;
+    }
+
     /**
      * Creates the steps for some sub-topologies of a started application.
      *
@@ -105,7 +111,20 @@ public final class EndOfInput {
     public boolean run(@Nullable GroupLayout group, Duration timeout) throws InterruptedException {
         deadlineNs = Lifecycle.deadlineNs(timeout);
         try {
-            return group == null ? runAlone() : runInGroup(group);
+            return group == null ? runAlone(this::catchUp) : runInGroup(group);
+        } catch (TimeoutException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Like {@link #run} with all tasks, for a short timeout. Each call of {@code drain} must continue the wait that has
+     * timed out, because a new one may never finish in time.
+     */
+    public boolean advance(Duration timeout, Drain drain) throws InterruptedException {
+        deadlineNs = Lifecycle.deadlineNs(timeout);
+        try {
+            return runAlone(drain);
         } catch (TimeoutException e) {
             return false;
         }
@@ -136,7 +155,7 @@ public final class EndOfInput {
         if (!app.started().hasAllTasks()) {
             return false;
         }
-        if (!runAlone()) {
+        if (!runAlone(this::catchUp)) {
             throw new TimeoutException();
         }
         boolean hasMarked = onThreads(engine -> {
@@ -149,7 +168,7 @@ public final class EndOfInput {
         return hasMarked;
     }
 
-    private boolean runAlone() throws InterruptedException, TimeoutException {
+    private boolean runAlone(Drain drain) throws InterruptedException, TimeoutException {
         for (; next < steps.size(); next++) {
             Step step = steps.get(next);
             if (step.isAwaited()) {
@@ -157,7 +176,7 @@ public final class EndOfInput {
             } else if (futures.isEmpty()) {
                 request(engine -> engine.endInput(step.tasks(), step.node()));
             }
-            if ((awaitThreads() || step.isAwaited()) && !catchUp()) {
+            if ((awaitThreads() || step.isAwaited()) && !drain.isDone()) {
                 return false;
             }
             futures.clear();
