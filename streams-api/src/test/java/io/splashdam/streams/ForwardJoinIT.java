@@ -1,5 +1,9 @@
 package io.splashdam.streams;
 
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.serde.JsonSerde;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import java.util.HashMap;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -204,6 +208,54 @@ class ForwardJoinIT {
         run(mode, after);
 
         assertThat(finalRows(rig.lines.values("out"))).isNotEmpty().isEqualTo(finalRows(expected(after)));
+    }
+
+    public record Item(String partner) {}
+
+    /** Writes any object, and reads a map. */
+    public static final class AnyJson extends Serdes.WrapperSerde<Object> {
+        private static final Serde<Object> JSON = JsonSerde.of(Object.class);
+
+        public AnyJson() {
+            super(JSON.serializer(), JSON.deserializer());
+        }
+    }
+
+    public static final class WriteOnly extends Serdes.WrapperSerde<Object> {
+        public WriteOnly() {
+            super(AnyJson.JSON.serializer(), (topic, bytes) -> Map.of());
+        }
+    }
+
+    public static final class ItemJson extends Serdes.WrapperSerde<Item> {
+        private static final Serde<Item> JSON = JsonSerde.of(Item.class);
+
+        public ItemJson() {
+            super(JSON.serializer(), JSON.deserializer());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {AnyJson.class, WriteOnly.class, ItemJson.class})
+    void computedLeftTableIsCopiedOnlyIfTheDefaultSerdeReadsItsType(Class<?> serde) throws Exception {
+        rig.lines.writeByKey("a", "item", "partner", 0);
+        for (Mode mode : List.of(Mode.EMBEDDED, Mode.STANDALONE)) {
+            StreamsBuilder builder = new StreamsBuilder();
+            builder.table("a", Consumed.with(TEXT, TEXT))
+                    .mapValues(value -> new Item(value))
+                    .join(builder.table("b", Consumed.with(TEXT, TEXT)), Item::partner, (item, b) -> item.partner + b)
+                    .toStream()
+                    .to("out", Produced.with(TEXT, TEXT));
+            rig.lines.writeByKey("b", "partner", " " + mode, 1);
+            try (KafkaStreams app = rig.start(mode, builder.build(), rig.settings("default.value.serde", serde))) {
+                Rig.catchUp(app);
+            }
+        }
+
+        assertThat(rig.lines.values("out")).containsExactly("partner EMBEDDED", "partner STANDALONE");
+        var topics = Embedded.on(rig.splashdam).unwrap(LogClient.class).topics();
+        assertThat(topics.stream().anyMatch(topic -> topic.endsWith("left-changelog")))
+                .isEqualTo(serde == ItemJson.class);
     }
 
     @ParameterizedTest

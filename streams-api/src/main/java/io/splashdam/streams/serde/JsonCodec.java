@@ -166,4 +166,9 @@ final class JsonCodec<T> implements CodecSerde<T> {
     public String name() {
         return "JSON of " + type.getName();
     }
+
+    @Override
+    public Class<?> declaredType() {
+        return type;
+    }
 }

@@ -137,7 +137,8 @@ record ForeignKeyJoins<K, V, KO, VO, R>(
                 ForeignTableJoin.of(join, false).as(OperatorKind.FOREIGN_KEY_JOIN),
                 List.of(store)));
         var nodes = new ForeignKeyNodes(
-                join, left.origin().view(), foreign, right.origin().windows() != null, send, answer, change);
+                join, left.origin().view(), foreign, right.origin().windows() != null, left.origin().windows() != null,
+                send, answer, change);
         KTable<K, R> joined = result(nodes, named, materialized);
         for (String filled : List.of(store, Objects.requireNonNull(joined.queryableStoreName()))) {
             graph.builder().useTable(left.origin(), filled, send, askingSink);

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.plan;
 
+import io.splashdam.streams.engine.serde.Codecs;
+import org.apache.kafka.common.serialization.Serde;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
 import io.splashdam.streams.engine.operator.OperatorFactory;
@@ -65,11 +67,23 @@ record ForwardJoins(TopologyBuilder builder, ForeignKeyNodes nodes, StoreSpec su
         StoreSpec store = draft.topology().storeSpec(nodes.join().store()).orElseThrow();
         String entry = "join." + store.storedName();
         if (draft.layout().get(entry).equals(FORWARD)
-                || (draft.mayRewrite() && !draft.catalog().stores().contains(store.storedName()))) {
+                || (draft.mayRewrite() && mayCopyLeft(draft, nodes) &&
+                        !draft.catalog().stores().contains(store.storedName()))) {
             draft.record(entry, FORWARD);
             draft.edit(builder ->
                     builder.onBehalfOf(resolve, () -> new ForwardJoins(builder, nodes, store).rewrite(resolve)));
         }
+    }
+
+    /** Kafka's layout only serializes computed values, so their serde may read another type. It cannot join windows. */
+    private static boolean mayCopyLeft(Draft draft, ForeignKeyNodes nodes) {
+        Serde<?> byDefault = draft.semantics().serdes().value();
+        return nodes.left().isStored()
+                || nodes.join().valueSerde() != null
+                || nodes.hasWindows()
+                || nodes.hasLeftWindows()
+                || byDefault == null
+                || Codecs.readsOwnType(byDefault);
     }
 
     private void rewrite(String resolve) {

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.serde;
 
+import java.nio.ByteBuffer;
+import java.lang.reflect.Modifier;
 import io.splashdam.streams.kstream.SessionWindowedDeserializer;
 import io.splashdam.streams.kstream.SessionWindowedSerializer;
 import io.splashdam.streams.kstream.TimeWindowedDeserializer;
@@ -187,6 +189,27 @@ public final class Codecs {
                 .filter(name -> !UNSTABLE_NAME.matcher(name).find())
                 .findFirst()
                 .orElse("an anonymous class");
+    }
+
+    /** Returns true if a serde is known to read the class that it writes. Others may write any object and read a map. */
+    public static boolean readsOwnType(Serde<?> serde) {
+        Deserializer<?> reader = serde.deserializer();
+        if (reader == null) {
+            return false;
+        }
+        RegistrySerde registered = RegistrySerde.ofSide(reader);
+        if (registered != null) {
+            return !registered.storedSchema().isEmpty();
+        }
+        if (replacement(reader) instanceof CodecSerde<?> own && isConcrete(own.declaredType())) {
+            return true;
+        }
+        return Stream.of(reader.getClass().getMethods())
+                        .anyMatch(method -> method.getName().equals("deserialize") && isConcrete(method.getReturnType()));
+    }
+
+    private static boolean isConcrete(Class<?> type) {
+        return type.isArray() || type == ByteBuffer.class || (type != Object.class && !Modifier.isAbstract(type.getModifiers()));
     }
 
     /** Returns the number of bytes that follow the key if the serde writes windowed keys, and otherwise 0. */

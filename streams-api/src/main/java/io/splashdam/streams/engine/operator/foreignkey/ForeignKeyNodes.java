@@ -20,6 +20,7 @@ public record ForeignKeyNodes(
         TableView left,
         TableView right,
         boolean hasWindows,
+        boolean hasLeftWindows,
         String send,
         String answer,
         String change)

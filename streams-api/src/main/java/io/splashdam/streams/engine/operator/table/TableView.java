@@ -24,6 +24,11 @@ public interface TableView {
     /** Returns the names of the stores that a lookup uses. */
     List<String> stores();
 
+    /** Returns true if a lookup returns the values of a key-value store as its serde reads them. */
+    default boolean isStored() {
+        return false;
+    }
+
     /** Creates a lookup for one task. */
     Lookup open(OperatorContext context);
 
@@ -94,6 +99,11 @@ public interface TableView {
     /** Returns a view of a table that is kept in a store. */
     static TableView ofStore(AggregateStore store) {
         return new TableView() {
+            @Override
+            public boolean isStored() {
+                return true;
+            }
+
             @Override
             public List<String> stores() {
                 return List.of(store.name());
