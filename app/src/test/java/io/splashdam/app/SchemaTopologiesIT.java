@@ -309,11 +309,7 @@ class SchemaTopologiesIT {
         Serde<V2.Total> keys = SchemaSerdes.avro(V2.Total.class);
         KStream<V2.Total, String> input = builder.stream("names", Consumed.with(keys, TEXT));
         input.to("orders", Produced.with(keys, TEXT));
-        input
-                .groupByKey()
-                .count()
-                .toStream()
-                .to("totals", Produced.with(keys, Serdes.Long()));
+        input.groupByKey().count().toStream().to("totals", Produced.with(keys, Serdes.Long()));
         return builder;
     }
 
@@ -417,7 +413,10 @@ class SchemaTopologiesIT {
     @Test
     void aTableWithSchemasInItsKeysDoesNotReuseItsInput() {
         StreamsBuilder builder = new StreamsBuilder();
-        builder.table("names", Consumed.with(SchemaSerdes.avro(V1.Total.class), TEXT).withProducerPartitioning(), Materialized.as("rows"));
+        builder.table(
+                "names",
+                Consumed.with(SchemaSerdes.avro(V1.Total.class), TEXT).withProducerPartitioning(),
+                Materialized.as("rows"));
         var settings = new Properties();
         settings.putAll(
                 Map.of("application.id", "shop", "state.dir", state.toString(), "topology.optimization", "all"));

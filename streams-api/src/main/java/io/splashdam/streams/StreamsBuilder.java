@@ -180,12 +180,13 @@ public class StreamsBuilder {
         String source = graph.name(consumed.named(), "-source", "KSTREAM-SOURCE-");
         String name = graph.name(consumed.named(), "KTABLE-SOURCE-");
         graph.add(new SourceNode(
-                source,
-                List.of(topic),
-                keys,
-                values,
-                OffsetReset.of(consumed.resetPolicy()),
-                UserChoices.times(consumed.timestampExtractor())).withRoute(KeyRoute.Direct.of(consumed)));
+                        source,
+                        List.of(topic),
+                        keys,
+                        values,
+                        OffsetReset.of(consumed.resetPolicy()),
+                        UserChoices.times(consumed.timestampExtractor()))
+                .withRoute(KeyRoute.Direct.of(consumed)));
         // The input has neither the deletions of expired rows, nor the extracted times and the clock of a history.
         StoreShape shape = materialized.unwrap(StoreShape.class);
         boolean hasClock = shape.kind() == StoreShape.Kind.VERSIONED && !Profile.isKafkaStreams();

@@ -1,17 +1,17 @@
 package io.splashdam.streams;
 
-import io.splashdam.streams.engine.plan.DriverPlan;
-import io.splashdam.streams.engine.plan.Planner;
-import io.splashdam.streams.engine.plan.Catalog;
-import io.splashdam.streams.engine.plan.Draft;
-import io.splashdam.streams.engine.plan.Semantics;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.app.FoundSources;
 import io.splashdam.streams.engine.app.StartChecks;
 import io.splashdam.streams.engine.log.SourceBatch;
+import io.splashdam.streams.engine.plan.Catalog;
+import io.splashdam.streams.engine.plan.Draft;
+import io.splashdam.streams.engine.plan.DriverPlan;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.Planner;
+import io.splashdam.streams.engine.plan.Semantics;
 import io.splashdam.streams.engine.runtime.GlobalStores;
 import io.splashdam.streams.engine.runtime.TaskEngine;
 import io.splashdam.streams.engine.serde.Codec;
@@ -261,7 +261,11 @@ public class TopologyTestDriver implements Closeable {
             topology = Planner.plan(draft, List.of()).topology();
         }
         DriverPlan plan = DriverPlan.of(
-                config.applicationId(), topology, config.exchange(), TaskOrder.isByTime(serdes.appConfigs()), log::partitionCount);
+                config.applicationId(),
+                topology,
+                config.exchange(),
+                TaskOrder.isByTime(serdes.appConfigs()),
+                log::partitionCount);
         isMerging = plan.isMerging();
         isTimed = topology.hasWatermarks() || plan.tasks().order().isTimed();
         if (isTimed) {

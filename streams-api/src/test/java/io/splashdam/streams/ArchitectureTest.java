@@ -1,7 +1,5 @@
 package io.splashdam.streams;
 
-import io.splashdam.streams.engine.topology.Reachable;
-import io.splashdam.streams.engine.time.Upstream;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -17,6 +15,8 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.splashdam.broker.record.RowBlock;
+import io.splashdam.streams.engine.time.Upstream;
+import io.splashdam.streams.engine.topology.Reachable;
 import io.splashdam.streams.errors.TaskCorruptedException;
 import io.splashdam.streams.processor.assignment.TaskAssignor;
 import io.splashdam.streams.processor.internals.DefaultKafkaClientSupplier;
@@ -139,7 +139,8 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule onlyThePlannerAnalysesGraphs = noClasses()
             .that()
-            .resideOutsideOfPackages(ROOT + "engine.plan", ROOT + "engine.time", ROOT + "engine.topology", ROOT + "engine.changes")
+            .resideOutsideOfPackages(
+                    ROOT + "engine.plan", ROOT + "engine.time", ROOT + "engine.topology", ROOT + "engine.changes")
             .and()
             .haveNameNotMatching(".*[.](CallPaths|DelayedStores|EndOfInput|JoinPlacement|KeyChecks)")
             .should()

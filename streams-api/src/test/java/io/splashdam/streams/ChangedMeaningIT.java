@@ -109,8 +109,9 @@ class ChangedMeaningIT {
         IntStream.range(0, 100).forEach(key -> writeByCrc(rig, "other", 4, "k" + key, "v", 1));
         Function<Set<String>, Consumer<StreamsBuilder>> withMaps = mapped -> builder -> {
             for (String topic : List.of("hashed", "other")) {
-                KStream<String, String> in =
-                        isPattern ? builder.stream(Pattern.compile(topic + "[0-9]*"), ofProducers()) : builder.stream(topic, ofProducers());
+                KStream<String, String> in = isPattern
+                        ? builder.stream(Pattern.compile(topic + "[0-9]*"), ofProducers())
+                        : builder.stream(topic, ofProducers());
                 (mapped.contains(topic) ? in.map(KeyValue::pair) : in)
                         .groupByKey()
                         .count(Materialized.as(topic));

@@ -50,7 +50,7 @@ class DueAtOnceIT {
         int rows = 3_000;
         String large = "x".repeat(5_000);
         AtomicInteger deletions = new AtomicInteger();
-Consumed<String, String> plain = Consumed.<String, String>as("source").withProducerPartitioning();
+        Consumed<String, String> plain = Consumed.<String, String>as("source").withProducerPartitioning();
         Consumer<StreamsBuilder> topology = builder -> {
             var in = builder.stream("rows", hasWatermarks ? plain.withWatermarks(Watermarks.ascending()) : plain);
             var changes = (isRepartitioned ? in.repartition(Repartitioned.numberOfPartitions(1)) : in)

@@ -206,13 +206,20 @@ class EqualKeysIT {
             }
         });
         rig.client.createTopic("typed", 3, Map.of());
-        try (var producer = new KafkaProducer<>(Map.<String, Object>of("bootstrap.servers", rig.bootstrap()), TEXT.serializer(), TEXT.serializer())) {
+        try (var producer = new KafkaProducer<>(
+                Map.<String, Object>of("bootstrap.servers", rig.bootstrap()), TEXT.serializer(), TEXT.serializer())) {
             for (int i = 0; i < 3; i++) {
-                var unused = producer.send(new ProducerRecord<>("typed", i, likePython(1), "v", List.of(new RecordHeader("type", new byte[1]))));
+                var unused = producer.send(new ProducerRecord<>(
+                        "typed", i, likePython(1), "v", List.of(new RecordHeader("type", new byte[1]))));
             }
         }
 
-        Rig.catchUp(rig.start(Mode.EMBEDDED, builder -> write(builder.stream("typed", Consumed.with(consuming, TEXT)).groupByKey().count().toStream())));
+        Rig.catchUp(rig.start(
+                Mode.EMBEDDED,
+                builder -> write(builder.stream("typed", Consumed.with(consuming, TEXT))
+                        .groupByKey()
+                        .count()
+                        .toStream())));
 
         assertThat(rig.lines.values("out")).endsWith("3");
     }
@@ -329,7 +336,8 @@ class EqualKeysIT {
     @Test
     void topicWithOtherBytesForItsKeysIsNoChangelog() throws Exception {
         var builder = new StreamsBuilder();
-        write(builder.stream("orders", byShop).join(builder.table("plans", byShop.withProducerPartitioning()), String::concat));
+        write(builder.stream("orders", byShop)
+                .join(builder.table("plans", byShop.withProducerPartitioning()), String::concat));
         Properties settings = rig.settings("topology.optimization", "all");
 
         KafkaStreams app = rig.start(Mode.EMBEDDED, builder.build(settings), settings);

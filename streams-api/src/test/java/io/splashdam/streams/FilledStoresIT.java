@@ -318,8 +318,13 @@ class FilledStoresIT {
 
     private void runIn(String directory, String optimization, String accepted) throws InterruptedException {
         run(
-                builder -> countValues(builder.table("people", Consumed.<String, String>with(null, null).withProducerPartitioning(), Materialized.as("people")), "cities"),
-"default.dsl.store",
+                builder -> countValues(
+                        builder.table(
+                                "people",
+                                Consumed.<String, String>with(null, null).withProducerPartitioning(),
+                                Materialized.as("people")),
+                        "cities"),
+                "default.dsl.store",
                 "rocksDB",
                 "state.dir",
                 temp.resolve(directory).toString(),

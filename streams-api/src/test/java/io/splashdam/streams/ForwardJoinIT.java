@@ -1,24 +1,25 @@
 package io.splashdam.streams;
 
-import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.embedded.Embedded;
-import io.splashdam.streams.kstream.Produced;
-import io.splashdam.streams.serde.JsonSerde;
-import static org.assertj.core.api.Assertions.catchThrowable;
-import java.util.HashMap;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
 import io.splashdam.streams.Rig.Mode;
-import io.splashdam.streams.kstream.Watermarks;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.kstream.Watermarks;
 import io.splashdam.streams.kstream.Windowed;
+import io.splashdam.streams.serde.JsonSerde;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -87,7 +88,8 @@ class ForwardJoinIT {
             case "self" -> join(a, a).toStream();
             case "chain" -> join(join(a, b), c).toStream();
             case "same right" -> join(join(a, b), b).toStream();
-            case "each other" -> join(a, b).join(join(c, join(b, a)), String::concat).toStream();
+            case "each other" ->
+                join(a, b).join(join(c, join(b, a)), String::concat).toStream();
             case "with left" -> join(a, b).join(a, String::concat).toStream();
             case "with right" -> count(join(a, b)).join(b, String::concat).toStream();
             case "stream" -> c.toStream().join(join(a, b), String::concat);
@@ -130,7 +132,11 @@ class ForwardJoinIT {
     }
 
     private List<String> expected(String shape) {
-        var settings = rig.settings("processing.order", "arrival", "state.dir", temp.resolve("driver").toString());
+        var settings = rig.settings(
+                "processing.order",
+                "arrival",
+                "state.dir",
+                temp.resolve("driver").toString());
         settings.put("statestore.cache.max.bytes", 0);
         try (var driver = new TopologyTestDriver(topology(shape), settings)) {
             inputs.forEach(input -> driver.createInputTopic(input.topic, TEXT.serializer(), TEXT.serializer())
@@ -162,8 +168,21 @@ class ForwardJoinIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"inner", "left", "watermarks", "self", "chain", "same right", "each other", "with left",
-        "with right", "stream", "regrouped", "windows"})
+    @ValueSource(
+            strings = {
+                "inner",
+                "left",
+                "watermarks",
+                "self",
+                "chain",
+                "same right",
+                "each other",
+                "with left",
+                "with right",
+                "stream",
+                "regrouped",
+                "windows"
+            })
     void embeddedApplicationIsExactAcrossARestart(String shape) throws Exception {
         for (int run = 0; run < 2; run++) {
             write(100);
@@ -178,8 +197,7 @@ class ForwardJoinIT {
     void twoInstancesShareTheTasks(String shape) throws Exception {
         write(200);
         List<KafkaStreams> instances = Stream.of("one", "two")
-                .map(name -> rig.settings(
-                        "state.dir", temp.resolve(name).toString(), "heartbeat.interval.ms", 100))
+                .map(name -> rig.settings("state.dir", temp.resolve(name).toString(), "heartbeat.interval.ms", 100))
                 .map(settings -> rig.start(Mode.MEMBER, topology(shape), settings))
                 .toList();
         Rig.eventually(() -> assertThat(instances)
@@ -199,7 +217,8 @@ class ForwardJoinIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"MEMBER, unfiltered, inner", "EMBEDDED, none, inner", "MEMBER, none, self", "EMBEDDED, none, same right"})
+    @CsvSource({"MEMBER, unfiltered, inner", "EMBEDDED, none, inner", "MEMBER, none, self", "EMBEDDED, none, same right"
+    })
     void filterOrJoinIsAddedLater(Mode mode, String before, String after) throws Exception {
         write(100);
         run(mode, before);

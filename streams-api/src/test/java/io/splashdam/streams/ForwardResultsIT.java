@@ -1,31 +1,32 @@
 package io.splashdam.streams;
 
-import org.apache.kafka.common.serialization.Serdes;
-import org.apache.kafka.common.serialization.Serde;
-import io.splashdam.streams.kstream.Consumed;
-import org.junit.jupiter.params.provider.ValueSource;
-import io.splashdam.streams.errors.LogAndContinueProcessingExceptionHandler;
-import io.splashdam.streams.kstream.ValueJoiner;
-import org.junit.jupiter.params.provider.EnumSource;
-import io.splashdam.streams.kstream.KStream;
-import java.nio.file.Path;
-import java.util.stream.Stream;
-import io.splashdam.streams.kstream.KTable;
-import java.util.function.IntFunction;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.api.io.TempDir;
-import org.apache.kafka.common.utils.Bytes;
-import org.junit.jupiter.api.Test;
-import java.util.stream.IntStream;
-import io.splashdam.streams.state.KeyValueStore;
-import io.splashdam.streams.kstream.Materialized;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.splashdam.streams.Rig.Mode;
+import io.splashdam.streams.errors.LogAndContinueProcessingExceptionHandler;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.KTable;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.ValueJoiner;
+import io.splashdam.streams.state.KeyValueStore;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.utils.Bytes;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Programs whose results meet their own input run with default settings, share their tasks, and are exact (ADR 139). */
 class ForwardResultsIT {
@@ -57,7 +58,9 @@ class ForwardResultsIT {
                     .repartition()
                     .map((key, value) -> KeyValue.pair(key.substring(1), "yes"))
                     .to("answers");
-            builder.<String, String>stream("answers").join(requests.toTable(), String::concat).to("out");
+            builder.<String, String>stream("answers")
+                    .join(requests.toTable(), String::concat)
+                    .to("out");
         });
 
         assertThat(rig.lines.values("out")).containsExactlyInAnyOrderElementsOf(each(i -> "yes?r" + i));
@@ -70,15 +73,24 @@ class ForwardResultsIT {
         run(mode, builder -> joinWithCounts(builder.stream("requests")));
         writeTransfers(RECORDS / 2, RECORDS);
 
-        run(mode, builder -> joinWithCounts(builder.<String, String>stream("requests").filter((key, value) -> true)));
+        run(
+                mode,
+                builder -> joinWithCounts(
+                        builder.<String, String>stream("requests").filter((key, value) -> true)));
 
-        assertThat(rig.lines.values("out")).containsExactlyInAnyOrderElementsOf(each(i -> account(i) + " "
-                + IntStream.range(0, i).filter(earlier -> account(earlier + 1).equals(account(i))).count()));
+        assertThat(rig.lines.values("out"))
+                .containsExactlyInAnyOrderElementsOf(each(i -> account(i) + " "
+                        + IntStream.range(0, i)
+                                .filter(earlier -> account(earlier + 1).equals(account(i)))
+                                .count()));
     }
 
     private static void joinWithCounts(KStream<String, String> transfers) {
-        KTable<String, Long> received = transfers.groupBy((sender, receiver) -> receiver).count(Materialized.as("received"));
-        transfers.leftJoin(received, (sender, receiver, count) -> sender + " " + (count == null ? 0 : count)).to("out");
+        KTable<String, Long> received =
+                transfers.groupBy((sender, receiver) -> receiver).count(Materialized.as("received"));
+        transfers
+                .leftJoin(received, (sender, receiver, count) -> sender + " " + (count == null ? 0 : count))
+                .to("out");
     }
 
     @ParameterizedTest
@@ -92,7 +104,8 @@ class ForwardResultsIT {
 
         run(mode, ForwardResultsIT::joinBothAccounts);
 
-        assertThat(rig.lines.values("out")).containsExactlyInAnyOrderElementsOf(each(i -> account(i + 1) + " s" + i + "r" + i));
+        assertThat(rig.lines.values("out"))
+                .containsExactlyInAnyOrderElementsOf(each(i -> account(i + 1) + " s" + i + "r" + i));
     }
 
     @ParameterizedTest
@@ -104,7 +117,8 @@ class ForwardResultsIT {
 
         run(mode, ForwardResultsIT::joinBothAccounts);
 
-        assertThat(rig.lines.values("out")).containsExactlyInAnyOrderElementsOf(each(i -> account(i + 1) + " " + account(i) + account(i + 1)));
+        assertThat(rig.lines.values("out"))
+                .containsExactlyInAnyOrderElementsOf(each(i -> account(i + 1) + " " + account(i) + account(i + 1)));
     }
 
     @ParameterizedTest
@@ -128,12 +142,18 @@ class ForwardResultsIT {
     void deadLetterBehindACutHasTheValueOfItsSourceRecord(Mode mode) throws Exception {
         writeTransfers(0, 1);
         Consumer<StreamsBuilder> program = builder -> {
-            KStream<String, String> parsed = builder.<String, String>stream("requests").mapValues(value -> "parsed");
+            KStream<String, String> parsed =
+                    builder.<String, String>stream("requests").mapValues(value -> "parsed");
             parsed.leftJoin(parsed.groupBy((key, value) -> value).reduce(String::concat), String::concat);
         };
 
-        Rig.catchUp(rig.start(mode, program, "errors.dead.letter.queue.topic.name", "out",
-                "processing.exception.handler", LogAndContinueProcessingExceptionHandler.class));
+        Rig.catchUp(rig.start(
+                mode,
+                program,
+                "errors.dead.letter.queue.topic.name",
+                "out",
+                "processing.exception.handler",
+                LogAndContinueProcessingExceptionHandler.class));
 
         assertThat(rig.lines.values("out")).containsExactly("a1");
         assertThat(rig.lines.headers("out").get("a1")).containsValue("requests");
@@ -144,14 +164,18 @@ class ForwardResultsIT {
     @ValueSource(booleans = {false, true})
     void serdeOfACutInputNeedNotWrite(boolean isThrowing) throws Exception {
         writeTransfers(0, 2);
-        Serde<String> readOnly = Serdes.serdeFrom((topic, value) -> {
-            if (isThrowing) {
-                throw new UnsupportedOperationException();
-            }
-            return null;
-        }, Serdes.String().deserializer());
+        Serde<String> readOnly = Serdes.serdeFrom(
+                (topic, value) -> {
+                    if (isThrowing) {
+                        throw new UnsupportedOperationException();
+                    }
+                    return null;
+                },
+                Serdes.String().deserializer());
 
-        run(Mode.EMBEDDED, builder -> joinWithCounts(builder.stream("requests", Consumed.with(Serdes.String(), readOnly))));
+        run(
+                Mode.EMBEDDED,
+                builder -> joinWithCounts(builder.stream("requests", Consumed.with(Serdes.String(), readOnly))));
 
         assertThat(rig.lines.values("out")).containsExactly("a0 0", "a1 1");
     }
@@ -179,11 +203,17 @@ class ForwardResultsIT {
 
         run(Mode.MEMBER, builder -> {
             KTable<String, String> managers = builder.table("requests");
-            KTable<String, Long> reports = managers.groupBy((employee, manager) -> KeyValue.pair(manager, employee)).count();
-            managers.join(reports, (manager, count) -> manager + " " + count).toStream().filter((key, value) -> value != null).to("out");
+            KTable<String, Long> reports = managers.groupBy((employee, manager) -> KeyValue.pair(manager, employee))
+                    .count();
+            managers.join(reports, (manager, count) -> manager + " " + count)
+                    .toStream()
+                    .filter((key, value) -> value != null)
+                    .to("out");
         });
 
-        assertThat(rig.lines.values("out")).containsExactlyInAnyOrderElementsOf(each(i -> account(i) + " 1").subList(0, ACCOUNTS));
+        assertThat(rig.lines.values("out"))
+                .containsExactlyInAnyOrderElementsOf(
+                        each(i -> account(i) + " 1").subList(0, ACCOUNTS));
     }
 
     @Test
@@ -211,7 +241,10 @@ class ForwardResultsIT {
 
     private static void joinBothAccounts(StreamsBuilder builder) {
         KTable<String, String> accounts = builder.table("accounts");
-        joinSender(builder, accounts).selectKey((sender, value) -> value.split(" ", -1)[0]).join(accounts, String::concat).to("out");
+        joinSender(builder, accounts)
+                .selectKey((sender, value) -> value.split(" ", -1)[0])
+                .join(accounts, String::concat)
+                .to("out");
     }
 
     private static KStream<String, String> joinSender(StreamsBuilder builder, KTable<String, String> accounts) {
@@ -233,10 +266,17 @@ class ForwardResultsIT {
     /** Runs a program until it has caught up. Over TCP, there are two instances, and both must get tasks. */
     private void run(Mode mode, Consumer<StreamsBuilder> program) throws InterruptedException {
         List<KafkaStreams> instances = IntStream.range(0, mode == Mode.MEMBER ? 2 : 1)
-                .mapToObj(number -> rig.start(mode, program, "state.dir", temp.resolve("state" + number).toString(), "heartbeat.interval.ms", 100))
+                .mapToObj(number -> rig.start(
+                        mode,
+                        program,
+                        "state.dir",
+                        temp.resolve("state" + number).toString(),
+                        "heartbeat.interval.ms",
+                        100))
                 .toList();
         for (KafkaStreams instance : instances) {
-            Rig.eventually(() -> assertThat(instance.metadataForLocalThreads()).anyMatch(thread -> !thread.activeTasks().isEmpty()));
+            Rig.eventually(() -> assertThat(instance.metadataForLocalThreads())
+                    .anyMatch(thread -> !thread.activeTasks().isEmpty()));
             Rig.catchUp(instance);
         }
         instances.forEach(KafkaStreams::close);

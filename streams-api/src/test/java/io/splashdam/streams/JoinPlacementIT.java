@@ -82,14 +82,16 @@ class JoinPlacementIT {
                 joinWithPlans(builder);
             } else if (join.equals("lookup")) {
                 builder.stream("plans", Consumed.<String, String>with((record, previous) -> 80_000L))
-.mapValues(plan -> plan.trim())
-                        .join(regroupedOrders(builder).toTable(), (plan, order) -> order + " " + plan).to("out");
+                        .mapValues(plan -> plan.trim())
+                        .join(regroupedOrders(builder).toTable(), (plan, order) -> order + " " + plan)
+                        .to("out");
             } else if (join.equals("streams")) {
                 regroupedOrders(builder)
                         .join(
                                 builder.<String, String>stream("plans"),
                                 BOTH,
-                                JoinWindows.ofTimeDifferenceWithNoGrace(MINUTE)).to("out");
+                                JoinWindows.ofTimeDifferenceWithNoGrace(MINUTE))
+                        .to("out");
             } else {
                 builder.<String, String>table("orders")
                         .leftJoin(builder.<String, String>table("plans"), (shop, order) -> shop, BOTH)
@@ -230,7 +232,9 @@ class JoinPlacementIT {
     void declaredPartitioningThatContradictsARepartitioningStopsDespiteHandlers() throws Exception {
         KafkaStreams app = rig.start(
                 Mode.EMBEDDED,
-                builder -> regroupedOrders(builder).leftJoin(builder.table("plans", Consumed.with(TEXT, TEXT).withProducerPartitioning()), BOTH),
+                builder -> regroupedOrders(builder)
+                        .leftJoin(
+                                builder.table("plans", Consumed.with(TEXT, TEXT).withProducerPartitioning()), BOTH),
                 "deserialization.exception.handler",
                 "continue",
                 "processing.exception.handler",

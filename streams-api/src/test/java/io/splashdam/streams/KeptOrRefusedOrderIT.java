@@ -99,7 +99,9 @@ class KeptOrRefusedOrderIT {
                     KStream<String, String> in = builder.stream("in");
                     KStream<String, String> withoutSerde = in.mapValues(String::trim);
                     withoutSerde.mapValues(String::strip).to("own");
-                    withoutSerde.join(builder.<String, String>table("own"), String::concat).to("out");
+                    withoutSerde
+                            .join(builder.<String, String>table("own"), String::concat)
+                            .to("out");
                 },
                 "exchange",
                 "packed",
@@ -112,7 +114,7 @@ class KeptOrRefusedOrderIT {
         expectRefusal(
                 builder -> builder.stream("in")
                         .merge(builder.stream("rows", Consumed.as("rows").withProducerPartitioning()))
-.groupByKey()
+                        .groupByKey()
                         .count(),
                 "exchange",
                 "packed",
@@ -126,7 +128,12 @@ class KeptOrRefusedOrderIT {
         rig.lines.writeByKey("in", "d", "a", 1);
         rig.lines.writeByKey("rows", "d", "b", 2);
 
-        catchUp(rig.start(Mode.EMBEDDED, builder -> concatenate(isPattern ? builder.stream(Pattern.compile("in|rows")) : builder.stream(List.of("in", "rows")))));
+        catchUp(rig.start(
+                Mode.EMBEDDED,
+                builder -> concatenate(
+                        isPattern
+                                ? builder.stream(Pattern.compile("in|rows"))
+                                : builder.stream(List.of("in", "rows")))));
 
         assertThat(rig.lines.values("out")).endsWith("ab");
     }
@@ -165,7 +172,11 @@ class KeptOrRefusedOrderIT {
 
         rig.start(Mode.EMBEDDED, builder -> {
             builder.<String, String>stream("in").to((key, value, context) -> value);
-            builder.<String, String>stream("own").groupByKey().reduce(String::concat).toStream().to("out");
+            builder.<String, String>stream("own")
+                    .groupByKey()
+                    .reduce(String::concat)
+                    .toStream()
+                    .to("out");
         });
 
         Rig.eventually(() -> assertThat(rig.lines.values("out")).endsWith("ownown"));

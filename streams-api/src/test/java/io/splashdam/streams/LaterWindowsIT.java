@@ -1,8 +1,10 @@
 package io.splashdam.streams;
 
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.clients.admin.Admin;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.streams.kstream.Aggregator;
 import io.splashdam.streams.kstream.Consumed;
@@ -19,6 +21,7 @@ import io.splashdam.streams.kstream.Watermarks;
 import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.processor.api.ContextualProcessor;
 import io.splashdam.streams.processor.api.ProcessorSupplier;
+import io.splashdam.streams.processor.api.Record;
 import io.splashdam.streams.state.Stores;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -28,6 +31,8 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,10 +41,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-import io.splashdam.streams.Rig.Mode;
-import io.splashdam.streams.processor.api.Record;
 
 /** Windows behind an operator that keeps records get all its results, and close with its time (ADR 142). */
 class LaterWindowsIT {
@@ -61,7 +62,11 @@ class LaterWindowsIT {
                 }
             }
 
-            start(rig, mode, builder -> sums(held(builder, "leftJoin"), Duration.ofSeconds(10), 0).to("out"));
+            start(
+                    rig,
+                    mode,
+                    builder -> sums(held(builder, "leftJoin"), Duration.ofSeconds(10), 0)
+                            .to("out"));
 
             Rig.eventually(() -> assertThat(rig.lines.values("out")).hasSizeGreaterThanOrEqualTo(18));
             assertThat(rig.lines.values("out")).containsOnly("10");
@@ -69,8 +74,15 @@ class LaterWindowsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"EMBEDDED, false, false", "EMBEDDED, true, false", "EMBEDDED, false, true", "MEMBER, false, false", "MEMBER, true, true"})
-    void secondWeekClosesWithTheFirstAlsoAfterARestart(Mode mode, boolean hasWatermarks, boolean hasOwnTopic) throws Exception {
+    @CsvSource({
+        "EMBEDDED, false, false",
+        "EMBEDDED, true, false",
+        "EMBEDDED, false, true",
+        "MEMBER, false, false",
+        "MEMBER, true, true"
+    })
+    void secondWeekClosesWithTheFirstAlsoAfterARestart(Mode mode, boolean hasWatermarks, boolean hasOwnTopic)
+            throws Exception {
         try (Rig rig = rig()) {
             // Without watermarks, partitions may stay empty.
             int keys = hasWatermarks ? 12 : 1;
@@ -95,7 +107,9 @@ class LaterWindowsIT {
             writeHours(rig, 12, 0, 2);
 
             start(rig, mode, builder -> {
-                builder.stream("orders", hasWriterWatermarks ? WATERMARKS : PLAIN).selectKey((key, value) -> "one").to("own");
+                builder.stream("orders", hasWriterWatermarks ? WATERMARKS : PLAIN)
+                        .selectKey((key, value) -> "one")
+                        .to("own");
                 sums(builder.stream("own", WATERMARKS), Duration.ofHours(1), 0).to("out");
             });
 
@@ -144,12 +158,28 @@ class LaterWindowsIT {
             rig.lines.writeByKey("orders", keyOf(1), "1", 20);
             rig.lines.writeByKey("orders", keyOf(1), "1", 2 * HOUR_MS);
 
-            start(rig, Mode.MEMBER, builder -> sums(held(builder, "suppress"), Duration.ofHours(1), 0).to("out"));
-            rig.start(Mode.EMBEDDED, builder -> sums(held(builder, "leftJoin"), Duration.ofHours(1), 0).to("out"), "application.id", "join");
-            rig.start(Mode.EMBEDDED, builder -> {
-                builder.stream("orders").filter((key, value) -> key.equals(keyOf(1))).to("own");
-                sums(builder.stream("own", WATERMARKS), Duration.ofHours(1), 0).to("out");
-            }, "application.id", "copy");
+            start(
+                    rig,
+                    Mode.MEMBER,
+                    builder -> sums(held(builder, "suppress"), Duration.ofHours(1), 0)
+                            .to("out"));
+            rig.start(
+                    Mode.EMBEDDED,
+                    builder -> sums(held(builder, "leftJoin"), Duration.ofHours(1), 0)
+                            .to("out"),
+                    "application.id",
+                    "join");
+            rig.start(
+                    Mode.EMBEDDED,
+                    builder -> {
+                        builder.stream("orders")
+                                .filter((key, value) -> key.equals(keyOf(1)))
+                                .to("own");
+                        sums(builder.stream("own", WATERMARKS), Duration.ofHours(1), 0)
+                                .to("out");
+                    },
+                    "application.id",
+                    "copy");
 
             await().atMost(Duration.ofSeconds(100))
                     .untilAsserted(() -> assertThat(rig.lines.values("out")).containsExactlyInAnyOrder("2", "2", "1"));
@@ -171,7 +201,8 @@ class LaterWindowsIT {
     @ParameterizedTest
     @ValueSource(strings = {"leftJoin", "suppress", "time limit", "cogroup", "grace period"})
     void laterWindowWaitsForARecordThatAnEarlierGracePeriodAdmits(String holder) {
-        try (TopologyTestDriver driver = driver(builder -> sums(held(builder, holder), Duration.ofMinutes(1), 0).to("out"))) {
+        try (TopologyTestDriver driver = driver(
+                builder -> sums(held(builder, holder), Duration.ofMinutes(1), 0).to("out"))) {
             List.of(1, 61, 62, 59, 200).forEach(second -> pipe(driver, "orders", "k" + second, second * 1_000L));
 
             assertThat(results(driver)).containsExactly("2", "2");
@@ -181,8 +212,9 @@ class LaterWindowsIT {
     @ParameterizedTest
     @ValueSource(strings = {"leftJoin", "suppress", "time limit", "cogroup", "grace period"})
     void idleOperatorTakesTheTimeThatALaterWindowHadAMinuteAgo(String holder) {
-        try (TopologyTestDriver driver = driver(builder ->
-                sums(held(builder, holder).merge(builder.stream("busy")), Duration.ofHours(1), 0).to("out"))) {
+        try (TopologyTestDriver driver =
+                driver(builder -> sums(held(builder, holder).merge(builder.stream("busy")), Duration.ofHours(1), 0)
+                        .to("out"))) {
             pipe(driver, "orders", "first", 1_000);
             driver.advanceWallClockTime(Duration.ofMinutes(5));
             pipe(driver, "busy", "k", 2 * HOUR_MS);
@@ -241,7 +273,8 @@ class LaterWindowsIT {
     void quietSideOfJoinedWindowsBecomesIdleWhileTheOtherIsBusy() {
         try (TopologyTestDriver driver = driver(builder -> {
             var rates = minutes(builder.stream("orders")).join(minutes(builder.stream("errors")), (all, bad) -> bad);
-            sums(suppressed(rates).merge(builder.stream("busy")), Duration.ofHours(1), 0).to("out");
+            sums(suppressed(rates).merge(builder.stream("busy")), Duration.ofHours(1), 0)
+                    .to("out");
         })) {
             pipe(driver, "orders", "k", 0);
             pipe(driver, "errors", "k", 0);
@@ -266,7 +299,8 @@ class LaterWindowsIT {
                 KStream<String, String> orders = builder.stream("orders");
                 KStream<String, String> weeks = sums(orders, Duration.ofDays(7), 0);
                 sums(weeks, Duration.ofDays(28), 0);
-                sums(orders.leftJoin(weeks.toTable(), (order, week) -> order), Duration.ofHours(1), 0).to("out");
+                sums(orders.leftJoin(weeks.toTable(), (order, week) -> order), Duration.ofHours(1), 0)
+                        .to("out");
             });
 
             Rig.eventually(() -> assertThat(rig.lines.values("out")).containsExactly("1", "1"));
@@ -279,14 +313,16 @@ class LaterWindowsIT {
     void operatorWithRecordsButWithoutACommittedTimeBecomesIdle() throws Exception {
         try (Rig rig = rig();
                 Admin admin = Admin.create(Map.of("bootstrap.servers", rig.bootstrap()))) {
-            Consumer<StreamsBuilder> topology =
-                    builder -> sums(held(builder, "suppress"), Duration.ofHours(1), 0).to("out");
+            Consumer<StreamsBuilder> topology = builder ->
+                    sums(held(builder, "suppress"), Duration.ofHours(1), 0).to("out");
             rig.lines.writeByKey("orders", keyOf(0), "1", 10);
             try (KafkaStreams first = rig.start(Mode.EMBEDDED, topology)) {
                 Rig.catchUp(first);
             }
             var partition = new org.apache.kafka.common.TopicPartition("orders", 0);
-            admin.alterConsumerGroupOffsets("app", Map.of(partition, new OffsetAndMetadata(1))).all().get();
+            admin.alterConsumerGroupOffsets("app", Map.of(partition, new OffsetAndMetadata(1)))
+                    .all()
+                    .get();
             rig.lines.writeByKey("orders", keyOf(1), "1", 2 * HOUR_MS);
 
             rig.start(Mode.EMBEDDED, topology);
@@ -298,8 +334,9 @@ class LaterWindowsIT {
 
     @Test
     void timeDoesNotPassAProcessorThatSetsEarlierTimestamps() {
-        try (TopologyTestDriver driver = driver(builder ->
-                sums(held(builder, "suppress").process(shifted(-10 * HOUR_MS)), Duration.ofHours(1), 0).to("out"))) {
+        try (TopologyTestDriver driver = driver(builder -> sums(
+                        held(builder, "suppress").process(shifted(-10 * HOUR_MS)), Duration.ofHours(1), 0)
+                .to("out"))) {
             List.of(10, 11, 12, 13).forEach(hour -> pipe(driver, "orders", "k", hour * HOUR_MS));
 
             assertThat(results(driver)).containsExactly("1", "1");
@@ -328,9 +365,16 @@ class LaterWindowsIT {
         Aggregator<String, String, String> add = (key, value, sum) -> add(value, sum);
         return switch (holder) {
             case "leftJoin" ->
-                orders.leftJoin(builder.stream("payments"), (order, payment) -> order, JoinWindows.ofTimeDifferenceWithNoGrace(wait));
-            case "time limit" -> orders.toTable().suppress(Suppressed.untilTimeLimit(wait, Suppressed.BufferConfig.unbounded())).toStream();
-            case "suppress" -> suppressed(orders.groupByKey().windowedBy(windows).reduce(LaterWindowsIT::add));
+                orders.leftJoin(
+                        builder.stream("payments"),
+                        (order, payment) -> order,
+                        JoinWindows.ofTimeDifferenceWithNoGrace(wait));
+            case "time limit" ->
+                orders.toTable()
+                        .suppress(Suppressed.untilTimeLimit(wait, Suppressed.BufferConfig.unbounded()))
+                        .toStream();
+            case "suppress" ->
+                suppressed(orders.groupByKey().windowedBy(windows).reduce(LaterWindowsIT::add));
             case "cogroup" ->
                 suppressed(orders.groupByKey()
                         .cogroup(add)
@@ -339,14 +383,17 @@ class LaterWindowsIT {
                         .aggregate(() -> "0"));
             default ->
                 orders.leftJoin(
-                        builder.table("payments", Materialized.<String, String>as(Stores.persistentVersionedKeyValueStore("paid", wait))),
+                        builder.table(
+                                "payments",
+                                Materialized.<String, String>as(Stores.persistentVersionedKeyValueStore("paid", wait))),
                         (order, payment) -> order,
                         Joined.<String, String, String>as("join").withGracePeriod(wait));
         };
     }
 
     private static KStream<String, String> suppressed(KTable<Windowed<String>, String> windows) {
-        return windows.suppress(Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded())).toStream((window, sum) -> window.key());
+        return windows.suppress(Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded()))
+                .toStream((window, sum) -> window.key());
     }
 
     private static void weeks(StreamsBuilder builder, boolean hasWatermarks, boolean hasOwnTopic) {
@@ -384,13 +431,15 @@ class LaterWindowsIT {
 
     private void start(Rig rig, Mode mode, Consumer<StreamsBuilder> topology) {
         for (int i = 0; i < (mode == Mode.MEMBER ? 2 : 1); i++) {
-            rig.start(mode, topology, "state.dir", temp.resolve("instance" + i).toString(), "heartbeat.interval.ms", 100);
+            rig.start(
+                    mode, topology, "state.dir", temp.resolve("instance" + i).toString(), "heartbeat.interval.ms", 100);
         }
     }
 
     private static String keyOf(int partition) {
         return Stream.iterate("k", key -> key + "k")
-                .filter(key -> PartitionHash.partition(key.getBytes(StandardCharsets.UTF_8), 0, key.length(), 3) == partition)
+                .filter(key ->
+                        PartitionHash.partition(key.getBytes(StandardCharsets.UTF_8), 0, key.length(), 3) == partition)
                 .findFirst()
                 .orElseThrow();
     }

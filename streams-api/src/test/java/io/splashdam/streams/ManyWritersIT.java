@@ -1,13 +1,14 @@
 package io.splashdam.streams;
 
-import static org.awaitility.Awaitility.await;
-import java.time.Duration;
-import io.splashdam.streams.kstream.Materialized;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Repartitioned;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -45,16 +46,22 @@ class ManyWritersIT {
             open.beginTransaction();
             var unused = open.send(new ProducerRecord<>("wide", writers - 1, (long) records, "key", "" + records));
             open.flush();
-            Object[] settings = {"exchange", "packed", "processing.guarantee", guarantee, "isolation.level", "read_committed"};
+            Object[] settings = {
+                "exchange", "packed", "processing.guarantee", guarantee, "isolation.level", "read_committed"
+            };
 
             KafkaStreams first = rig.start(mode, ManyWritersIT::regroup, settings);
-            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(rig.lines.values("out")).hasSize(writers));
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(rig.lines.values("out")).hasSize(writers));
             first.close();
             open.commitTransaction();
-            assertThat(rig.start(mode, ManyWritersIT::regroup, settings).awaitCaughtUp(TIMEOUT)).isTrue();
+            assertThat(rig.start(mode, ManyWritersIT::regroup, settings).awaitCaughtUp(TIMEOUT))
+                    .isTrue();
 
             assertThat(rig.lines.values("out"))
-                    .isEqualTo(IntStream.rangeClosed(0, records).mapToObj(Integer::toString).toList());
+                    .isEqualTo(IntStream.rangeClosed(0, records)
+                            .mapToObj(Integer::toString)
+                            .toList());
             assertThat(rig.client.partitionCount("app-writer-progress") > 0).isEqualTo(isLarge);
         }
     }
@@ -107,14 +114,24 @@ class ManyWritersIT {
     private static void join(StreamsBuilder builder, boolean isByForeignKey) {
         var names = builder.<String, String>table("names", Materialized.as("names"));
         if (isByForeignKey) {
-            builder.<String, String>table("wide").join(names, word -> word, (word, name) -> name).toStream().to("out");
+            builder.<String, String>table("wide")
+                    .join(names, word -> word, (word, name) -> name)
+                    .toStream()
+                    .to("out");
         } else {
-            builder.<String, String>stream("wide").selectKey((key, word) -> word).join(names, (word, name) -> name).to("out");
+            builder.<String, String>stream("wide")
+                    .selectKey((key, word) -> word)
+                    .join(names, (word, name) -> name)
+                    .to("out");
         }
     }
 
     private static void count(StreamsBuilder builder) {
-        builder.stream("wide").groupBy((key, word) -> word).count(Materialized.as("counts")).toStream().to("out");
+        builder.stream("wide")
+                .groupBy((key, word) -> word)
+                .count(Materialized.as("counts"))
+                .toStream()
+                .to("out");
     }
 
     private static void regroup(StreamsBuilder builder) {

@@ -115,7 +115,10 @@ class NumberOfTasksIT {
     @Test
     void firstStartRecordsTheNumberOfEarlierState() throws Exception {
         run(counting(in -> in));
-        String recorded = rig.lines.values("app-store-definitions").stream().filter(text -> text.contains("tasks=2\n")).findFirst().orElseThrow();
+        String recorded = rig.lines.values("app-store-definitions").stream()
+                .filter(text -> text.contains("tasks=2\n"))
+                .findFirst()
+                .orElseThrow();
         rig.lines.writeByKey("app-store-definitions", "counts", recorded.replace("tasks=2\n", ""));
 
         run(counting(in -> in));
@@ -194,7 +197,8 @@ class NumberOfTasksIT {
         KafkaStreams app = rig.start(mode, topology, settings);
         Rig.catchUp(app);
 
-        assertThat(IntStream.range(0, 100)).allMatch(key -> app.store("rows").get("k" + key).equals(key < 70 ? "w" : "v"));
+        assertThat(IntStream.range(0, 100))
+                .allMatch(key -> app.store("rows").get("k" + key).equals(key < 70 ? "w" : "v"));
     }
 
     private Consumer<StreamsBuilder> counting(UnaryOperator<KStream<String, String>> before) {

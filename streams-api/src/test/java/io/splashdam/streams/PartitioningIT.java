@@ -1,13 +1,12 @@
 package io.splashdam.streams;
 
-import io.splashdam.streams.engine.changes.StoreDefinitions;
-import org.apache.kafka.common.utils.Bytes;
-import io.splashdam.streams.state.KeyValueStore;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.app.Lifecycle;
+import io.splashdam.streams.engine.changes.StoreDefinitions;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.JoinWindows;
@@ -22,6 +21,7 @@ import io.splashdam.streams.query.Position;
 import io.splashdam.streams.query.PositionBound;
 import io.splashdam.streams.query.QueryResult;
 import io.splashdam.streams.query.StateQueryRequest;
+import io.splashdam.streams.state.KeyValueStore;
 import io.splashdam.streams.state.Stores;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -43,6 +43,7 @@ import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.utils.Bytes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,7 +55,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each key reaches the task that stores it, wherever its producers have put it (ADR 141). */
 class PartitioningIT {
-    private static final List<String> KEYS = IntStream.range(0, 24).mapToObj(i -> "key" + i).toList();
+    private static final List<String> KEYS =
+            IntStream.range(0, 24).mapToObj(i -> "key" + i).toList();
     private static final Serde<String> TEXT = Serdes.String();
 
     private final List<KafkaStreams> apps = new ArrayList<>();
@@ -126,7 +128,7 @@ class PartitioningIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"EMBEDDED, false, 4", "EMBEDDED, true, 3", "TWO_THREADS, true, 4",  "TWO_INSTANCES, true, 4"})
+    @CsvSource({"EMBEDDED, false, 4", "EMBEDDED, true, 3", "TWO_THREADS, true, 4", "TWO_INSTANCES, true, 4"})
     void countContinuesWhenItsInputGrows(Setup setup, boolean isRunning, int partitions) throws Exception {
         likeJava("a", 1);
         run(setup, PartitioningIT::countA);
@@ -149,7 +151,8 @@ class PartitioningIT {
                 .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(10)))
                 .count()
                 .toStream()
-                .map((window, count) -> KeyValue.pair(window.key(), window.window().start() + ": " + count))
+                .map((window, count) ->
+                        KeyValue.pair(window.key(), window.window().start() + ": " + count))
                 .to("out");
         likeJava("a", 1);
         likeJava("a", 11);
@@ -168,15 +171,18 @@ class PartitioningIT {
     @ParameterizedTest
     @CsvSource({"EMBEDDED", "TWO_THREADS"})
     void watermarksOfExtractedTimesCloseWindows(Setup setup) throws Exception {
-        Consumer<StreamsBuilder> topology = builder -> builder.stream("a", Consumed.with(TEXT, TEXT)
-                        .withTimestampExtractor((record, previous) -> Long.parseLong((String) record.value()))
-                        .withWatermarks(Watermarks.ascending()))
+        Consumer<StreamsBuilder> topology = builder -> builder.stream(
+                        "a",
+                        Consumed.with(TEXT, TEXT)
+                                .withTimestampExtractor((record, previous) -> Long.parseLong((String) record.value()))
+                                .withWatermarks(Watermarks.ascending()))
                 .groupByKey()
                 .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(10)))
                 .emitStrategy(EmitStrategy.onWindowClose())
                 .count()
                 .toStream()
-                .map((window, count) -> KeyValue.pair(window.key(), window.window().start() + ": " + count))
+                .map((window, count) ->
+                        KeyValue.pair(window.key(), window.window().start() + ": " + count))
                 .to("out");
         likeJava("a", 1);
         likeJava("a", 15);
@@ -210,13 +216,28 @@ class PartitioningIT {
             KStream<String, String> a = builder.stream("a");
             KStream<String, String> wide = builder.stream("wide");
             KStream<String, String> both = switch (how) {
-                case "merge" -> a.merge(wide).groupByKey().reduce(String::concat).toStream();
-                case "repartitioned" -> a.repartition().merge(wide.repartition()).groupByKey().reduce(String::concat).toStream();
-                case "cogroup" -> a.groupByKey().<String>cogroup((key, value, all) -> all + value)
-                        .cogroup(wide.groupByKey(), (key, value, all) -> all + value).aggregate(() -> "").toStream();
-                case "streams" -> a.join(wide, String::concat, JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofSeconds(1)));
-                case "tables" -> a.toTable().join(wide.toTable(), String::concat).toStream();
-                default -> a.toTable().join(wide.toTable(), (key, value) -> key, String::concat).toStream();
+                case "merge" ->
+                    a.merge(wide).groupByKey().reduce(String::concat).toStream();
+                case "repartitioned" ->
+                    a.repartition()
+                            .merge(wide.repartition())
+                            .groupByKey()
+                            .reduce(String::concat)
+                            .toStream();
+                case "cogroup" ->
+                    a.groupByKey()
+                            .<String>cogroup((key, value, all) -> all + value)
+                            .cogroup(wide.groupByKey(), (key, value, all) -> all + value)
+                            .aggregate(() -> "")
+                            .toStream();
+                case "streams" ->
+                    a.join(wide, String::concat, JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofSeconds(1)));
+                case "tables" ->
+                    a.toTable().join(wide.toTable(), String::concat).toStream();
+                default ->
+                    a.toTable()
+                            .join(wide.toTable(), (key, value) -> key, String::concat)
+                            .toStream();
             };
             both.filter((key, value) -> "11".equals(value)).to("out");
         });
@@ -227,30 +248,50 @@ class PartitioningIT {
     @ParameterizedTest
     @CsvSource({"EMBEDDED", "TWO_THREADS"})
     void functionsAndSerdesSeeTheSourceRecord(Setup setup) throws Exception {
-        Serde<String> readOnly = Serdes.serdeFrom((topic, value) -> {
-            throw new UnsupportedOperationException();
-        }, (topic, bytes) -> topic);
-        try (var producer = new KafkaProducer<>(Map.<String, Object>of("bootstrap.servers", rig.bootstrap()), TEXT.serializer(), TEXT.serializer())) {
+        Serde<String> readOnly = Serdes.serdeFrom(
+                (topic, value) -> {
+                    throw new UnsupportedOperationException();
+                },
+                (topic, bytes) -> topic);
+        try (var producer = new KafkaProducer<>(
+                Map.<String, Object>of("bootstrap.servers", rig.bootstrap()), TEXT.serializer(), TEXT.serializer())) {
             for (int i = 0; i < 4; i++) {
-                var unused = producer.send(new ProducerRecord<>("a", i % 2, i < 3 ? "k" : null, "v", List.of(new RecordHeader("trace", new byte[1]))));
+                var unused = producer.send(new ProducerRecord<>(
+                        "a", i % 2, i < 3 ? "k" : null, "v", List.of(new RecordHeader("trace", new byte[1]))));
             }
         }
 
-        run(setup, builder -> count(builder.stream("a", Consumed.with(TEXT, readOnly)).processValues(() -> new ContextualFixedKeyProcessor<String, String, String>() {
-            @Override
-            public void process(FixedKeyRecord<String, String> record) {
-                var source = context().recordMetadata().orElseThrow();
-                assertThat(record.headers()).extracting(Header::key).containsExactly("trace");
-                rig.lines.write("out", 0, record.value() + " " + source.topic() + "-" + source.partition() + "@" + source.offset());
-                context().forward(record);
-            }
-        })));
+        run(
+                setup,
+                builder -> count(builder.stream("a", Consumed.with(TEXT, readOnly))
+                        .processValues(() -> new ContextualFixedKeyProcessor<String, String, String>() {
+                            @Override
+                            public void process(FixedKeyRecord<String, String> record) {
+                                var source = context().recordMetadata().orElseThrow();
+                                assertThat(record.headers())
+                                        .extracting(Header::key)
+                                        .containsExactly("trace");
+                                rig.lines.write(
+                                        "out",
+                                        0,
+                                        record.value() + " " + source.topic() + "-" + source.partition() + "@"
+                                                + source.offset());
+                                context().forward(record);
+                            }
+                        })));
 
         assertThat(rig.lines.values("out")).containsExactlyInAnyOrder("a a-0@0", "a a-1@0", "a a-0@1", "a a-1@1");
         var request = StateQueryRequest.inStore("counts").withQuery(KeyQuery.<String, Long>withKey("k"));
         Position end = Position.emptyPosition().withComponent("a", 0, 1).withComponent("a", 1, 1);
-        assertThat(apps.get(0).query(request.withPositionBound(PositionBound.at(end))).getOnlyPartitionResult().getResult()).isEqualTo(3);
-        assertThat(apps.get(0).query(request.withPositionBound(PositionBound.at(end.withComponent("a", 0, 2)))).getPartitionResults().values())
+        assertThat(apps.get(0)
+                        .query(request.withPositionBound(PositionBound.at(end)))
+                        .getOnlyPartitionResult()
+                        .getResult())
+                .isEqualTo(3);
+        assertThat(apps.get(0)
+                        .query(request.withPositionBound(PositionBound.at(end.withComponent("a", 0, 2))))
+                        .getPartitionResults()
+                        .values())
                 .allMatch(QueryResult::isFailure);
     }
 
@@ -261,8 +302,11 @@ class PartitioningIT {
             rig.lines.write(new TopicPartition("a", partition), "k", "", 2);
         }
 
-        run(Setup.EMBEDDED, builder -> builder.<String, String>stream("a")
-                .join(builder.table("b", Consumed.with(TEXT, TEXT).withProducerPartitioning()), String::concat).to("out"));
+        run(
+                Setup.EMBEDDED,
+                builder -> builder.<String, String>stream("a")
+                        .join(builder.table("b", Consumed.with(TEXT, TEXT).withProducerPartitioning()), String::concat)
+                        .to("out"));
 
         assertThat(rig.lines.values("out")).containsExactlyInAnyOrder("row 0", "row 1");
     }
@@ -276,31 +320,38 @@ class PartitioningIT {
         likeLibrdkafka("a", 2, "v");
         run(Setup.EMBEDDED, PartitioningIT::countA);
 
-        assertThat(KEYS).allMatch(key -> apps.get(0).<String, Long>store("counts").get(key) == 2);
+        assertThat(KEYS)
+                .allMatch(key -> apps.get(0).<String, Long>store("counts").get(key) == 2);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void processorKeepsRelatedKeysTogetherButJoinsHashedOnes(boolean isOnPurpose) throws Exception {
         if (isOnPurpose) {
-            List.of("a", "b").forEach(topic -> KEYS.forEach(key -> rig.lines.write(new TopicPartition(topic, 1), key, "1", 1)));
+            List.of("a", "b")
+                    .forEach(topic -> KEYS.forEach(key -> rig.lines.write(new TopicPartition(topic, 1), key, "1", 1)));
         } else {
             likeLibrdkafka("a", 1, "1");
             likeJava("b", 1);
         }
         Set<Integer> tasks = ConcurrentHashMap.newKeySet();
 
-        run(Setup.EMBEDDED, builder -> builder.addStateStore(Stores.keyValueStoreBuilder(Stores.inMemoryKeyValueStore("own"), TEXT, TEXT))
-                .<String, String>stream("a")
-                .processValues(() -> new ContextualFixedKeyProcessor<String, String, String>() {
-                    @Override
-                    public void process(FixedKeyRecord<String, String> record) {
-                        tasks.add(context().taskId().partition());
-                        context().forward(record);
-                    }
-                }, "own")
-                .join(builder.<String, String>table("b"), String::concat)
-                .to("out"));
+        run(
+                Setup.EMBEDDED,
+                builder -> builder
+                        .addStateStore(Stores.keyValueStoreBuilder(Stores.inMemoryKeyValueStore("own"), TEXT, TEXT))
+                        .<String, String>stream("a")
+                        .processValues(
+                                () -> new ContextualFixedKeyProcessor<String, String, String>() {
+                                    @Override
+                                    public void process(FixedKeyRecord<String, String> record) {
+                                        tasks.add(context().taskId().partition());
+                                        context().forward(record);
+                                    }
+                                },
+                                "own")
+                        .join(builder.<String, String>table("b"), String::concat)
+                        .to("out"));
 
         assertResults("11");
         assertThat(tasks).hasSize(isOnPurpose ? 1 : 2);
@@ -309,11 +360,25 @@ class PartitioningIT {
     @Test
     void readerInAPipelineFollowsTheNewLayoutOfItsWriter() throws Exception {
         var writer = new StreamsBuilder();
-        writer.<String, String>stream("a").groupByKey().reduce((old, value) -> value).toStream((key, value) -> "all").to("in");
+        writer.<String, String>stream("a")
+                .groupByKey()
+                .reduce((old, value) -> value)
+                .toStream((key, value) -> "all")
+                .to("in");
         var reader = new StreamsBuilder();
-        reader.<String, String>stream("in").groupByKey().reduce((old, value) -> old.endsWith(value) ? old : old + value).toStream().to("out");
-        try (var first = new KafkaStreams(writer.build(), new StreamsConfig(rig.settings("num.stream.threads", 2)), Embedded.on(rig.splashdam));
-                var second = new KafkaStreams(reader.build(), new StreamsConfig(rig.settings("application.id", "reader")), Embedded.on(rig.splashdam))) {
+        reader.<String, String>stream("in")
+                .groupByKey()
+                .reduce((old, value) -> old.endsWith(value) ? old : old + value)
+                .toStream()
+                .to("out");
+        try (var first = new KafkaStreams(
+                        writer.build(),
+                        new StreamsConfig(rig.settings("num.stream.threads", 2)),
+                        Embedded.on(rig.splashdam));
+                var second = new KafkaStreams(
+                        reader.build(),
+                        new StreamsConfig(rig.settings("application.id", "reader")),
+                        Embedded.on(rig.splashdam))) {
             Lifecycle.connect(List.of(first.unwrap(Lifecycle.class), second.unwrap(Lifecycle.class)));
             second.start();
             first.start();
@@ -353,7 +418,10 @@ class PartitioningIT {
             var a = builder.stream("a");
             var rows = builder.table("b");
             a.leftJoin(rows, (left, right) -> left + " " + right).to("out");
-            builder.stream("in").selectKey((key, value) -> value).join(rows, (value, row) -> row).to("out");
+            builder.stream("in")
+                    .selectKey((key, value) -> value)
+                    .join(rows, (value, row) -> row)
+                    .to("out");
         });
 
         assertResults("1 1", "1");
@@ -408,14 +476,17 @@ class PartitioningIT {
     @CsvSource({"TWO_THREADS", "TWO_INSTANCES"})
     void largeRecordsAreRepartitioned(Setup setup) throws Exception {
         rig.client.createTopic("large", 2, Map.of("max.message.bytes", "3000000"));
-        run(setup, builder -> builder.<String, String>stream("large")
-                .leftJoin(builder.table("b"), (value, row) -> String.valueOf(value.length()))
-                .to("out"));
+        run(
+                setup,
+                builder -> builder.<String, String>stream("large")
+                        .leftJoin(builder.table("b"), (value, row) -> String.valueOf(value.length()))
+                        .to("out"));
 
         Map<String, Object> settings = Map.of("bootstrap.servers", rig.bootstrap(), "max.request.size", 3_000_000);
         try (var producer = new KafkaProducer<>(settings, TEXT.serializer(), TEXT.serializer())) {
             for (int partition = 0; partition < 2; partition++) {
-                producer.send(new ProducerRecord<>("large", partition, 1L, "k", "x".repeat(2_000_000))).get();
+                producer.send(new ProducerRecord<>("large", partition, 1L, "k", "x".repeat(2_000_000)))
+                        .get();
             }
         }
 
@@ -473,11 +544,14 @@ class PartitioningIT {
     private static void countAndJoin(StreamsBuilder builder, String store) {
         KStream<String, String> a = builder.stream("a");
         count(a);
-        a.join(builder.<String, String>table("b", Materialized.as(store)), String::concat).to("out");
+        a.join(builder.<String, String>table("b", Materialized.as(store)), String::concat)
+                .to("out");
     }
 
     private static void join(StreamsBuilder builder) {
-        builder.stream("a").leftJoin(builder.table("b"), (left, right) -> left + " " + right).to("out");
+        builder.stream("a")
+                .leftJoin(builder.table("b"), (left, right) -> left + " " + right)
+                .to("out");
     }
 
     private static void countA(StreamsBuilder builder) {
@@ -513,17 +587,25 @@ class PartitioningIT {
     /** Asks only the partition in which a query expects each key. */
     private void assertCounts(long expected) {
         Rig.eventually(() -> KEYS.forEach(key -> {
-            int partition = apps.get(0).queryMetadataForKey("counts", key, TEXT.serializer()).partition();
-            var request = StateQueryRequest.inStore("counts").withQuery(KeyQuery.<String, Long>withKey(key)).requireActive();
+            int partition = apps.get(0)
+                    .queryMetadataForKey("counts", key, TEXT.serializer())
+                    .partition();
+            var request = StateQueryRequest.inStore("counts")
+                    .withQuery(KeyQuery.<String, Long>withKey(key))
+                    .requireActive();
             assertThat(apps.stream()
-                    .map(app -> app.query(request).getPartitionResults().get(partition))
-                    .filter(result -> result != null && result.isSuccess())
-                    .map(QueryResult::getResult)).as(key).containsExactly(expected);
+                            .map(app -> app.query(request).getPartitionResults().get(partition))
+                            .filter(result -> result != null && result.isSuccess())
+                            .map(QueryResult::getResult))
+                    .as(key)
+                    .containsExactly(expected);
         }));
     }
 
     private void assertResults(String... ofEachKey) {
-        assertThat(rig.lines.values("out")).containsExactlyInAnyOrderElementsOf(KEYS.stream().flatMap(key -> Stream.of(ofEachKey)).toList());
+        assertThat(rig.lines.values("out"))
+                .containsExactlyInAnyOrderElementsOf(
+                        KEYS.stream().flatMap(key -> Stream.of(ofEachKey)).toList());
     }
 
     private void likeJava(String topic, long timestampMs) {
@@ -534,7 +616,11 @@ class PartitioningIT {
         for (String key : KEYS) {
             var crc = new CRC32();
             crc.update(key.getBytes(StandardCharsets.UTF_8));
-            rig.lines.write(new TopicPartition(topic, (int) (crc.getValue() % rig.client.partitionCount(topic))), key, value, timestampMs);
+            rig.lines.write(
+                    new TopicPartition(topic, (int) (crc.getValue() % rig.client.partitionCount(topic))),
+                    key,
+                    value,
+                    timestampMs);
         }
     }
 }

@@ -2,11 +2,12 @@ package io.splashdam.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.splashdam.streams.processor.internals.DefaultKafkaClientSupplier;
+
 import io.splashdam.streams.kstream.Repartitioned;
 import io.splashdam.streams.processor.api.ContextualProcessor;
 import io.splashdam.streams.processor.api.ProcessorSupplier;
 import io.splashdam.streams.processor.api.Record;
+import io.splashdam.streams.processor.internals.DefaultKafkaClientSupplier;
 import io.splashdam.streams.state.KeyValueStore;
 import io.splashdam.streams.state.Stores;
 import java.nio.charset.StandardCharsets;
@@ -50,9 +51,12 @@ class PlugInsKeepTheOrderIT {
 
     private final Set<String> seen = ConcurrentHashMap.newKeySet();
     private final Object[] tracing = {
-        "main.consumer.interceptor.classes", Tracing.class.getName(),
-        "producer.interceptor.classes", Tracing.class.getName(),
-        SEEN, seen
+        "main.consumer.interceptor.classes",
+        Tracing.class.getName(),
+        "producer.interceptor.classes",
+        Tracing.class.getName(),
+        SEEN,
+        seen
     };
     private Rig rig;
 
@@ -189,7 +193,11 @@ class PlugInsKeepTheOrderIT {
         rig.client.createTopic("other", PARTITIONS + 1, Map.of());
         rig.lines.writeByKey("other", "k1", "first", 0);
 
-        run(builder -> builder.<String, String>stream("in").join(builder.<String, String>table("other"), String::concat).to("out"), tracing);
+        run(
+                builder -> builder.<String, String>stream("in")
+                        .join(builder.<String, String>table("other"), String::concat)
+                        .to("out"),
+                tracing);
 
         assertThat(rig.lines.headers("out")).hasSize(8).containsEntry("13first", Map.of("trace", "13", "span", "s"));
         assertThat(seen).noneMatch(record -> record.contains("splashdam-rows"));
@@ -199,11 +207,16 @@ class PlugInsKeepTheOrderIT {
     void ownTopicIsJoinedDespiteThePartitioner() throws Exception {
         rig.client.createTopic("own", PARTITIONS, Map.of());
 
-        run(builder -> {
-            var in = builder.<String, String>stream("in");
-            in.to("own");
-            builder.<String, String>stream("own").join(in.toTable(), (a, b) -> "" + a.equals(b)).to("out");
-        }, "partitioner.class", Last.class);
+        run(
+                builder -> {
+                    var in = builder.<String, String>stream("in");
+                    in.to("own");
+                    builder.<String, String>stream("own")
+                            .join(in.toTable(), (a, b) -> "" + a.equals(b))
+                            .to("out");
+                },
+                "partitioner.class",
+                Last.class);
 
         assertThat(rig.lines.values("out")).hasSize(RECORDS).containsOnly("true");
     }
@@ -233,7 +246,8 @@ class PlugInsKeepTheOrderIT {
         run(PlugInsKeepTheOrderIT::regroup, "partitioner.class", Last.class);
 
         expectOrder(RECORDS);
-        assertThat(rig.client.endOffset("out", 0) + rig.client.endOffset("out", 1)).isZero();
+        assertThat(rig.client.endOffset("out", 0) + rig.client.endOffset("out", 1))
+                .isZero();
     }
 
     @ParameterizedTest
@@ -259,10 +273,13 @@ class PlugInsKeepTheOrderIT {
             public void process(Record<String, String> record) {
                 KeyValueStore<String, String> values = context().getStateStore("values");
                 values.put("all", Objects.toString(values.get("all"), "") + "x");
-                context().forward(record.withValue(Integer.toString(values.get("all").length())));
+                context()
+                        .forward(record.withValue(
+                                Integer.toString(values.get("all").length())));
             }
         };
-        return builder -> builder.addStateStore(Stores.keyValueStoreBuilder(
+        return builder -> builder
+                .addStateStore(Stores.keyValueStoreBuilder(
                         Stores.inMemoryKeyValueStore("values"), Serdes.String(), Serdes.String()))
                 .<String, String>stream("in")
                 .repartition(repartitioned)
@@ -291,7 +308,8 @@ class PlugInsKeepTheOrderIT {
 
     private void expectOrder(int records) {
         assertThat(rig.lines.values("out"))
-                .containsExactlyInAnyOrderElementsOf(IntStream.range(0, records).mapToObj(i -> result(i)).toList());
+                .containsExactlyInAnyOrderElementsOf(
+                        IntStream.range(0, records).mapToObj(i -> result(i)).toList());
     }
 
     private static String result(int record) {

@@ -3,6 +3,7 @@ package io.splashdam.streams;
 import static io.splashdam.streams.Rig.catchUp;
 import static io.splashdam.streams.Rig.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.KStream;
@@ -110,7 +111,9 @@ class ResultsByDepthIT {
         catchUp(rig.start(
                 Mode.EMBEDDED,
                 builder -> {
-                    builder.stream("requests").flatMapValues(value -> List.of("a", "b")).to("items");
+                    builder.stream("requests")
+                            .flatMapValues(value -> List.of("a", "b"))
+                            .to("items");
                     mergeTwoPaths(builder.stream("items"));
                 },
                 isLocal ? new Object[] {"exchange", "local"} : new Object[0]));
@@ -126,7 +129,8 @@ class ResultsByDepthIT {
 
         rig.start(
                 Mode.EMBEDDED,
-                builder -> mergeTwoPaths(builder.<String, String>stream("requests").process(Reminder::new)),
+                builder ->
+                        mergeTwoPaths(builder.<String, String>stream("requests").process(Reminder::new)),
                 "exchange",
                 exchange,
                 "commit.interval.ms",

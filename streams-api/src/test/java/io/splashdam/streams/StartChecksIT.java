@@ -39,7 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** What cannot work is refused when the topology is built or started, with the operator and the remedy. */
 class StartChecksIT {
     private static final Serde<String> STRING = Serdes.String();
-    private static final Consumed<String, String> OF_PRODUCERS = Consumed.with(STRING, STRING).withProducerPartitioning();
+    private static final Consumed<String, String> OF_PRODUCERS =
+            Consumed.with(STRING, STRING).withProducerPartitioning();
 
     @TempDir
     Path temp;
@@ -81,7 +82,11 @@ class StartChecksIT {
         JoinWindows windows = JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofSeconds(1));
         stream("left")
                 .mapValues(value -> value)
-                .join(builder.stream("right", OF_PRODUCERS), (l, r) -> l + r, windows, StreamJoined.with(STRING, STRING, STRING));
+                .join(
+                        builder.stream("right", OF_PRODUCERS),
+                        (l, r) -> l + r,
+                        windows,
+                        StreamJoined.with(STRING, STRING, STRING));
         refused("joins topic left with 2 partitions and topic right with 3");
     }
 

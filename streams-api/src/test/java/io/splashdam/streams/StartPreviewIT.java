@@ -1,17 +1,18 @@
 package io.splashdam.streams;
 
-import io.splashdam.streams.kstream.Repartitioned;
-import io.splashdam.streams.embedded.Embedded;
-import java.util.Map;
-import org.junit.jupiter.api.Test;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
-import io.splashdam.streams.engine.app.Lifecycle;
-import org.junit.jupiter.api.io.TempDir;
-import io.splashdam.streams.engine.app.StartPreview;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.app.Lifecycle;
+import io.splashdam.streams.engine.app.StartPreview;
+import io.splashdam.streams.kstream.Repartitioned;
+import java.nio.file.Path;
+import java.util.Map;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The preview behind {@code run --plan} explains a start, and refuses what the start refuses. */
 class StartPreviewIT {
@@ -30,32 +31,43 @@ class StartPreviewIT {
     void explainsStagesInsertedExchangesAndParallelism() {
         rig.client.createTopic("wide", 4, Map.of());
 
-        String text = preview(builder -> builder.stream("in").join(builder.table("wide"), (one, other) -> one).to("out"), "exchange", "packed");
+        String text = preview(
+                builder -> builder.stream("in")
+                        .join(builder.table("wide"), (one, other) -> one)
+                        .to("out"),
+                "exchange",
+                "packed");
 
-        assertThat(text).containsSubsequence(
-                "has 5 tasks, and each task can run on another thread or instance",
-                ": 1 task\n    reads   in\n",
-                "Stage 0: 4 tasks",
-                "inserted because topic in has 1 partitions",
-                "runs    join (StartPreviewIT.java:",
-                "writes  out");
+        assertThat(text)
+                .containsSubsequence(
+                        "has 5 tasks, and each task can run on another thread or instance",
+                        ": 1 task\n    reads   in\n",
+                        "Stage 0: 4 tasks",
+                        "inserted because topic in has 1 partitions",
+                        "runs    join (StartPreviewIT.java:",
+                        "writes  out");
     }
 
     @Test
     void refusesWhatAStartWouldRefuseLater() {
         rig.client.createTopic("app-few-repartition", 3, Map.of());
 
-        assertThatThrownBy(() -> preview(builder -> builder.globalTable("missing"))).hasMessageContaining("Topic missing");
-        assertThatThrownBy(() -> preview(Rig::copy, "auto.offset.reset", "none")).hasMessageContaining("no offset of in-0");
-        assertThatThrownBy(() -> preview(Rig::copy, "upstream.applications", "other")).hasMessageContaining("other has not run");
-        assertThatThrownBy(() -> preview(builder -> builder.stream("in").repartition(Repartitioned.as("few").withNumberOfPartitions(2))))
+        assertThatThrownBy(() -> preview(builder -> builder.globalTable("missing")))
+                .hasMessageContaining("Topic missing");
+        assertThatThrownBy(() -> preview(Rig::copy, "auto.offset.reset", "none"))
+                .hasMessageContaining("no offset of in-0");
+        assertThatThrownBy(() -> preview(Rig::copy, "upstream.applications", "other"))
+                .hasMessageContaining("other has not run");
+        assertThatThrownBy(() -> preview(builder ->
+                        builder.stream("in").repartition(Repartitioned.as("few").withNumberOfPartitions(2))))
                 .hasMessageContaining("has 3 partitions");
     }
 
     private String preview(Consumer<StreamsBuilder> program, Object... settings) {
         StreamsBuilder builder = new StreamsBuilder();
         program.accept(builder);
-        try (var app = new KafkaStreams(builder.build(), new StreamsConfig(rig.settings(settings)), Embedded.on(rig.splashdam))) {
+        try (var app = new KafkaStreams(
+                builder.build(), new StreamsConfig(rig.settings(settings)), Embedded.on(rig.splashdam))) {
             StartPreview preview = app.unwrap(Lifecycle.class).preview(Map.of());
             preview.verify();
             return preview.plan().explain();

@@ -1,6 +1,5 @@
 package io.splashdam.streams;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import static io.splashdam.streams.Rig.catchUp;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Later operators get each change of a table once and at its place, also if it expires, is joined or is restored. */
@@ -55,7 +55,7 @@ class TableChangesIT {
         rig.lines.write(new TopicPartition("rows", 0), "a", "first", 20_000);
         rig.lines.write(new TopicPartition("rows", 0), "b", "later", 20_001);
         rig.lines.write(new TopicPartition("rows", 1), "c", "later", 20_002);
-Consumed<String, String> plain = Consumed.<String, String>as("source").withProducerPartitioning();
+        Consumed<String, String> plain = Consumed.<String, String>as("source").withProducerPartitioning();
 
         catchUp(rig.start(
                 Mode.EMBEDDED,
@@ -82,8 +82,9 @@ Consumed<String, String> plain = Consumed.<String, String>as("source").withProdu
 
         KafkaStreams app = rig.start(
                 Mode.EMBEDDED,
-                builder -> builder.stream("rows", Consumed.<String, String>as("source").withProducerPartitioning())
-.mapValues(value -> large)
+                builder -> builder.stream(
+                                "rows", Consumed.<String, String>as("source").withProducerPartitioning())
+                        .mapValues(value -> large)
                         .toTable(expiring().withLoggingDisabled())
                         .toStream()
                         .filter((key, value) -> value == null)

@@ -76,7 +76,8 @@ class UnstableKeysIT {
                         .count(Materialized.as("counts")));
 
         Rig.catchUp(app);
-        assertThat(app.<Set<String>, Long>store("counts").get(Set.of("eu", "web"))).isEqualTo(2);
+        assertThat(app.<Set<String>, Long>store("counts").get(Set.of("eu", "web")))
+                .isEqualTo(2);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.splashdam.streams;
 import static io.splashdam.streams.Rig.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.http.StateServer;
@@ -115,7 +116,8 @@ class WaitingIT {
                 .toStream((key, text) -> text)
                 .repartition()
                 .to("counts");
-        Properties settings = rig.settings("application.id", "writer", "ordered.topics", "counts", "exchange", "packed");
+        Properties settings =
+                rig.settings("application.id", "writer", "ordered.topics", "counts", "exchange", "packed");
         rig.lines.writeByKey("in", "key", "a", 1);
         try (KafkaStreams first = rig.start(Mode.MEMBER, counting.build(), settings)) {
             Rig.catchUp(first);
@@ -127,7 +129,8 @@ class WaitingIT {
         opened.add(writer);
         writer.setGlobalStateRestoreListener(new StateRestoreListener() {
             @Override
-            public void onBatchRestored(org.apache.kafka.common.TopicPartition from, String store, long end, long count) {
+            public void onBatchRestored(
+                    org.apache.kafka.common.TopicPartition from, String store, long end, long count) {
                 released.join();
             }
         });
@@ -135,7 +138,10 @@ class WaitingIT {
 
         StateServer server = serve(rig.start(
                 Mode.MEMBER,
-                builder -> builder.stream(List.of("counts", "orders")).selectKey((key, value) -> value).repartition().to("out"),
+                builder -> builder.stream(List.of("counts", "orders"))
+                        .selectKey((key, value) -> value)
+                        .repartition()
+                        .to("out"),
                 "upstream.applications",
                 "writer"));
 
@@ -199,10 +205,16 @@ class WaitingIT {
     private StateServer serveInstanceOfFirstTask() throws Exception {
         List<KafkaStreams> both = Stream.of("one", "two")
                 .map(name -> rig.start(
-                        Mode.MEMBER, this::twoStages, "state.dir", temp.resolve(name).toString(), "heartbeat.interval.ms", 100))
+                        Mode.MEMBER,
+                        this::twoStages,
+                        "state.dir",
+                        temp.resolve(name).toString(),
+                        "heartbeat.interval.ms",
+                        100))
                 .toList();
         eventually(() -> assertThat(both)
-                .allSatisfy(app -> assertThat(tasks(app)).map(id -> id.charAt(0)).containsExactlyInAnyOrder('0', '1', '2')));
+                .allSatisfy(app ->
+                        assertThat(tasks(app)).map(id -> id.charAt(0)).containsExactlyInAnyOrder('0', '1', '2')));
         return serve(both.get(tasks(both.get(0)).contains("0_0") ? 0 : 1));
     }
 

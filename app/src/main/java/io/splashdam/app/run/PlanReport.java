@@ -1,26 +1,27 @@
 package io.splashdam.app.run;
 
-import java.util.stream.Stream;
-import io.splashdam.streams.engine.plan.ExecutionPlan;
-import io.splashdam.streams.engine.app.StartPreview;
 import io.splashdam.connect.pipeline.PipelineParts;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.Json;
 import io.splashdam.shell.Table;
+import io.splashdam.streams.engine.app.StartPreview;
 import io.splashdam.streams.engine.changes.StateChange;
 import io.splashdam.streams.engine.changes.StatePlan;
+import io.splashdam.streams.engine.plan.ExecutionPlan;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Prints the result of {@code run --plan}. */
 record PlanReport(PrintStream out, boolean isJson) {
     private record Row(
             String application, String name, String state, String outcome, boolean conflict, String problem) {}
 
-    private record Tasks(String application, int maxInstances, List<ExecutionPlan.Stage> stages, List<String> findings) {
+    private record Tasks(
+            String application, int maxInstances, List<ExecutionPlan.Stage> stages, List<String> findings) {
         Tasks(ExecutionPlan plan) {
             this(plan.semantics().applicationId(), plan.maxInstances(), plan.stages(), plan.findings());
         }
@@ -37,7 +38,8 @@ record PlanReport(PrintStream out, boolean isJson) {
                 .flatMap(plan -> plan.changes().stream().map(change -> row(plan, change)))
                 .toList();
         if (isJson) {
-            out.println(Json.line(Stream.concat(rows.stream(), plans.stream().map(Tasks::new)).toList()));
+            out.println(Json.line(
+                    Stream.concat(rows.stream(), plans.stream().map(Tasks::new)).toList()));
         } else if (rows.isEmpty()) {
             out.println("There is no state.");
         } else {

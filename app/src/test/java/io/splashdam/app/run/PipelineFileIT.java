@@ -1,6 +1,5 @@
 package io.splashdam.app.run;
 
-import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.app.CommandRun;
@@ -20,6 +19,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -168,7 +168,8 @@ class PipelineFileIT {
         assertThat(changed.out()).contains("\"conflict\":true");
         assertThat(changed.err()).contains("does not match its state:\n  store ");
         assertThat(unchanged.exitCode()).isZero();
-        assertThat(unchanged.out()).contains(" kept ", "Application sums-a has ", "    reads   raw\n", "    writes  result\n");
+        assertThat(unchanged.out())
+                .contains(" kept ", "Application sums-a has ", "    reads   raw\n", "    writes  result\n");
         assertThat(changed.out()).contains("\"max_instances\":1", "\"reads\":[\"raw\"]");
     }
 
@@ -223,7 +224,8 @@ class PipelineFileIT {
         TestPipelines.appendMinutes(temp, 0, 1);
 
         CommandRun misspelled = run("a>copy:rav:out b>copy:else:out");
-        CommandRun unequal = run("a>copy:raw:result z>join:raw:t topic.raw.partitions=2 topic.t.partitions=3 processing.order=arrival");
+        CommandRun unequal = run(
+                "a>copy:raw:result z>join:raw:t topic.raw.partitions=2 topic.t.partitions=3 processing.order=arrival");
 
         assertThat(misspelled.err())
                 .contains("Topic else, which app.b reads", "(did you mean raw?)", "Topic result, which sink.out reads")

@@ -1,11 +1,5 @@
 package io.splashdam.app.run;
 
-import io.splashdam.streams.kstream.Watermarks;
-import io.splashdam.streams.processor.api.Record;
-import io.splashdam.streams.processor.api.ProcessorContext;
-import io.splashdam.streams.processor.api.Processor;
-import io.splashdam.streams.processor.PunctuationType;
-import java.util.concurrent.locks.LockSupport;
 import io.splashdam.streams.Application;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
@@ -16,6 +10,11 @@ import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.kstream.Watermarks;
+import io.splashdam.streams.processor.PunctuationType;
+import io.splashdam.streams.processor.api.Processor;
+import io.splashdam.streams.processor.api.ProcessorContext;
+import io.splashdam.streams.processor.api.Record;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +22,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -72,7 +72,8 @@ public final class TestPipelines {
             case "delay" ->
                 builder.stream(from, input).delay(Duration.ofSeconds(1)).to(to, output);
             case "slow" ->
-                builder.stream(from, input.withWatermarks(Watermarks.ascending())).process(SlowPunctuator::new);
+                builder.stream(from, input.withWatermarks(Watermarks.ascending()))
+                        .process(SlowPunctuator::new);
             case "global" -> builder.globalTable(from, input);
             case "join" ->
                 builder.stream(from, input)

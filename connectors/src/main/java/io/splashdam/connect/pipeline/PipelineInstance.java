@@ -1,13 +1,12 @@
 package io.splashdam.connect.pipeline;
 
-import io.splashdam.streams.engine.app.StartPreview;
 import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.connect.runtime.ConnectorHold;
 import io.splashdam.connect.runtime.ConnectorState;
 import io.splashdam.schemas.client.RegistryClient;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.Lifecycle;
-import io.splashdam.streams.engine.changes.StatePlan;
+import io.splashdam.streams.engine.app.StartPreview;
 import io.splashdam.streams.engine.log.HostBroker;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.ResetMarker;

@@ -98,7 +98,9 @@ public record ApplicationState(
 
     /** Returns the greatest lag in the topics of a step, or 0 if it has none. */
     public long lagMs(Step step) {
-        return step.topics().mapToLong(topic -> lagMsByTopic.getOrDefault(topic, 0L)).reduce(0, Math::max);
+        return step.topics()
+                .mapToLong(topic -> lagMsByTopic.getOrDefault(topic, 0L))
+                .reduce(0, Math::max);
     }
 
     /** Returns the step that is stuck, that takes most of the time while records are waiting, or for whose calls they wait. */

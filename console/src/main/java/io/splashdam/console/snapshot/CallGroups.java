@@ -86,17 +86,22 @@ final class CallGroups {
         boolean isFilterOfSink = methodOf(parent).equals("filter")
                 && !child.method().isEmpty()
                 && parent.method().equals(child.method());
-        return child.kind() == Kind.SINK && !child.hasInnerTopic() && (isFilterOfSink || parent.name().endsWith("-repartition-filter"));
+        return child.kind() == Kind.SINK
+                && !child.hasInnerTopic()
+                && (isFilterOfSink || parent.name().endsWith("-repartition-filter"));
     }
 
     /** These nodes have no function of the application. */
     private static boolean servesParent(Node node) {
-        return node.kind() == Kind.PROCESSOR && (node.method().equals("stream") || methodOf(node).equals("toStream"));
+        return node.kind() == Kind.PROCESSOR
+                && (node.method().equals("stream") || methodOf(node).equals("toStream"));
     }
 
     private static boolean isSameJoin(Node parent, Node child) {
         boolean isWindow = parent.name().toLowerCase(Locale.ROOT).contains("-windowed");
-        return parent.kind() == Kind.PROCESSOR && parent.call() == 0 && (isJoinSide(parent) || (isJoinSide(child) && isWindow));
+        return parent.kind() == Kind.PROCESSOR
+                && parent.call() == 0
+                && (isJoinSide(parent) || (isJoinSide(child) && isWindow));
     }
 
     static boolean isJoinSide(Node node) {

@@ -1,9 +1,9 @@
 package io.splashdam.console.snapshot;
 
-import java.util.stream.Stream;
 import io.splashdam.broker.console.InstanceReport;
 import io.splashdam.broker.console.InstanceReport.Node;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Represents a topic of a topology with its sources and sinks, or the nodes that one call of the DSL has added.

@@ -84,7 +84,10 @@ public record Steps(List<Node> topology, List<Step> all, Set<Edge> edges) {
                 .toList();
         if (entries.isEmpty()) {
             // The call begins with an inner topic.
-            entries = nodes.stream().filter(node -> !node.hasInnerTopic()).limit(1).toList();
+            entries = nodes.stream()
+                    .filter(node -> !node.hasInnerTopic())
+                    .limit(1)
+                    .toList();
         }
         Node first = (entries.isEmpty() ? nodes : entries).get(0);
         String guessed = nodes.stream().anyMatch(CallGroups::isJoinSide) ? "join" : CallGroups.methodOf(first);
@@ -94,7 +97,8 @@ public record Steps(List<Node> topology, List<Step> all, Set<Edge> edges) {
                         nodes.stream()
                                 .filter(node -> node.topics().isEmpty())
                                 .map(node -> PART_OF_JOIN.matcher(node.name()).replaceFirst(""))
-                                .sorted(Comparator.comparingInt(String::length)), ownStores)
+                                .sorted(Comparator.comparingInt(String::length)),
+                        ownStores)
                 .filter(each -> !NUMBERED.matcher(each).find())
                 .findFirst()
                 .orElse(method);
@@ -104,8 +108,9 @@ public record Steps(List<Node> topology, List<Step> all, Set<Edge> edges) {
 
     private static Step topic(String application, String id, List<Node> nodes) {
         String topic = id.substring(id.indexOf(':') + 1);
-        List<Node> sources =
-                nodes.stream().filter(node -> node.kind() == Kind.SOURCE && !node.hasInnerTopic()).toList();
+        List<Node> sources = nodes.stream()
+                .filter(node -> node.kind() == Kind.SOURCE && !node.hasInnerTopic())
+                .toList();
         List<String> entries = (sources.isEmpty() ? nodes : sources)
                 .stream()
                         .filter(node -> node.topics().size() == 1 && !node.hasInnerTopic())

@@ -1,6 +1,5 @@
 package io.splashdam.console.streams;
 
-import java.util.HashMap;
 import io.splashdam.broker.console.InstanceReport;
 import io.splashdam.broker.console.InstanceReport.Input;
 import io.splashdam.broker.console.InstanceReport.Operator;
@@ -13,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -126,8 +126,8 @@ record StepDetails(
     private static List<Input> inputs(ApplicationState application, Step step) {
         Map<String, String> stepOfTopic = new HashMap<>();
         application.steps().all().forEach(each -> each.topics().forEach(topic -> stepOfTopic.put(topic, each.id())));
-        Map<String, List<Input>> byStep =
-                application.inputs().stream().collect(Collectors.groupingBy(input -> stepOfTopic.getOrDefault(input.topic(), "")));
+        Map<String, List<Input>> byStep = application.inputs().stream()
+                .collect(Collectors.groupingBy(input -> stepOfTopic.getOrDefault(input.topic(), "")));
         List<Input> found = new ArrayList<>();
         Set<String> seen = new HashSet<>(Set.of(step.id()));
         for (Deque<String> open = new ArrayDeque<>(seen); !open.isEmpty(); ) {

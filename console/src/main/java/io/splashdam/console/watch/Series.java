@@ -64,8 +64,7 @@ public record Series(Metric metric, String name, String step) {
                 out.accept(Metric.STEP_RATE.of(id, step.id()), load.rate());
                 out.accept(Metric.STEP_BUSY.of(id, step.id()), load.busy());
                 out.accept(Metric.STEP_MS.of(id, step.id()), load.busy() > 0 ? load.msPerRecord() : 0);
-                out.accept(
-                        Metric.STEP_LAG_MS.of(id, step.id()), (double) application.lagMs(step));
+                out.accept(Metric.STEP_LAG_MS.of(id, step.id()), (double) application.lagMs(step));
             }
         });
         snapshot.connectors().forEach((id, connector) -> out.accept(Metric.CONNECTOR_RATE.of(id), connector.rate()));

@@ -1,7 +1,5 @@
 package io.splashdam.console.snapshot;
 
-import io.splashdam.streams.kstream.TableJoined;
-import io.splashdam.streams.kstream.KTable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -13,6 +11,8 @@ import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.KTable;
+import io.splashdam.streams.kstream.TableJoined;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -103,8 +103,9 @@ class StepsIT {
     @Test
     void cutOfACycleAddsNoStep() {
         KTable<String, String> right = builder.table("right");
-        KTable<String, String> totals =
-                left.leftJoin(right, String::concat).groupBy((key, value) -> value).reduce(String::concat);
+        KTable<String, String> totals = left.leftJoin(right, String::concat)
+                .groupBy((key, value) -> value)
+                .reduce(String::concat);
         left.join(totals, String::concat).join(right, String::concat).to("out");
 
         assertThat(edges())

@@ -44,8 +44,7 @@ public final class Inputs {
     static List<String> topics(Workload workload, long records) {
         return switch (workload) {
             case ORDERS, CLEANUP -> List.of("perf-orders-" + records);
-            case ENRICHMENT, FOREIGNKEY ->
-                List.of("perf-orders-" + records, "perf-customers-" + customers(records));
+            case ENRICHMENT, FOREIGNKEY -> List.of("perf-orders-" + records, "perf-customers-" + customers(records));
             case WORDCOUNT -> List.of("perf-lines-" + records);
             case MAP, COUNT, WINDOW, SESSIONS -> List.of("perf-keyed-" + records);
             case TABLEJOIN -> List.of("perf-keyed-" + records, "perf-rows-" + rows(records));

@@ -1,6 +1,5 @@
 package io.splashdam.streams.embedded;
 
-import java.util.Comparator;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.HttpUsers;
@@ -19,6 +18,7 @@ import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.plan.StartFailure;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -248,7 +248,8 @@ final class EmbeddedLog implements LogClient {
         Map<TopicPartition, String> names = new HashMap<>();
         Broker.of(splashdam).transactions().list().toCompletableFuture().join().transactions().stream()
                 .filter(each -> each.transaction() != null)
-                .sorted(Comparator.comparingLong(each -> Objects.requireNonNull(each.transaction()).startMs()))
+                .sorted(Comparator.comparingLong(
+                        each -> Objects.requireNonNull(each.transaction()).startMs()))
                 .forEach(each -> Objects.requireNonNull(each.transaction())
                         .partitions()
                         .forEach(open -> names.putIfAbsent(open, "transactional.id " + each.transactionalId())));

@@ -1,8 +1,5 @@
 package io.splashdam.streams.http;
 
-import java.util.stream.Stream;
-import java.util.Optional;
-import java.util.Comparator;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.console.ApplicationPages;
 import io.splashdam.broker.console.Health;
@@ -15,9 +12,12 @@ import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.monitor.StuckFunctions;
 import io.splashdam.streams.engine.query.AppQueries;
 import io.splashdam.streams.errors.InvalidStateStoreException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

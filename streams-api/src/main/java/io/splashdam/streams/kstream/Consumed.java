@@ -114,27 +114,44 @@ public class Consumed<K, V> {
 
     /** Sets the name of the source. */
     public Consumed<K, V> withName(@Nullable String name) {
-        return new Consumed<>(keySerde, valueSerde, timestampExtractor, resetPolicy, name, watermarks, hasProducerPartitioning);
+        return new Consumed<>(
+                keySerde, valueSerde, timestampExtractor, resetPolicy, name, watermarks, hasProducerPartitioning);
     }
 
     /** Sets the serde of the keys. */
     public Consumed<K, V> withKeySerde(@Nullable Serde<K> keySerde) {
-        return new Consumed<>(keySerde, valueSerde, timestampExtractor, resetPolicy, processorName, watermarks, hasProducerPartitioning);
+        return new Consumed<>(
+                keySerde,
+                valueSerde,
+                timestampExtractor,
+                resetPolicy,
+                processorName,
+                watermarks,
+                hasProducerPartitioning);
     }
 
     /** Sets the serde of the values. */
     public Consumed<K, V> withValueSerde(@Nullable Serde<V> valueSerde) {
-        return new Consumed<>(keySerde, valueSerde, timestampExtractor, resetPolicy, processorName, watermarks, hasProducerPartitioning);
+        return new Consumed<>(
+                keySerde,
+                valueSerde,
+                timestampExtractor,
+                resetPolicy,
+                processorName,
+                watermarks,
+                hasProducerPartitioning);
     }
 
     /** Sets the timestamp extractor. Without one, records keep their own timestamps, which must not be negative. */
     public Consumed<K, V> withTimestampExtractor(@Nullable TimestampExtractor extractor) {
-        return new Consumed<>(keySerde, valueSerde, extractor, resetPolicy, processorName, watermarks, hasProducerPartitioning);
+        return new Consumed<>(
+                keySerde, valueSerde, extractor, resetPolicy, processorName, watermarks, hasProducerPartitioning);
     }
 
     /** Sets where to start if no offset has been committed. */
     public Consumed<K, V> withOffsetResetPolicy(@Nullable AutoOffsetReset policy) {
-        return new Consumed<>(keySerde, valueSerde, timestampExtractor, policy, processorName, watermarks, hasProducerPartitioning);
+        return new Consumed<>(
+                keySerde, valueSerde, timestampExtractor, policy, processorName, watermarks, hasProducerPartitioning);
     }
 
     /**
@@ -145,7 +162,13 @@ public class Consumed<K, V> {
     @Deprecated
     public Consumed<K, V> withOffsetResetPolicy(Topology.@Nullable AutoOffsetReset policy) {
         return new Consumed<>(
-                keySerde, valueSerde, timestampExtractor, AutoOffsetReset.of(policy), processorName, watermarks, hasProducerPartitioning);
+                keySerde,
+                valueSerde,
+                timestampExtractor,
+                AutoOffsetReset.of(policy),
+                processorName,
+                watermarks,
+                hasProducerPartitioning);
     }
 
     /**
@@ -153,7 +176,8 @@ public class Consumed<K, V> {
      * forwards each update. Kafka Streams does not have this method.
      */
     public Consumed<K, V> withWatermarks(Watermarks chosen) {
-        return new Consumed<>(keySerde, valueSerde, timestampExtractor, resetPolicy, processorName, chosen, hasProducerPartitioning);
+        return new Consumed<>(
+                keySerde, valueSerde, timestampExtractor, resetPolicy, processorName, chosen, hasProducerPartitioning);
     }
 
     /**

@@ -1,7 +1,5 @@
 package io.splashdam.streams.corpus;
 
-import io.splashdam.streams.engine.app.Lifecycle;
-import io.splashdam.streams.engine.app.InstanceReporter;
 import static io.splashdam.streams.corpus.Functions.KEYS;
 import static io.splashdam.streams.corpus.Functions.TEXT;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,6 +14,8 @@ import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.record.RecordCursor;
 import io.splashdam.streams.ApacheLoader;
 import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.engine.app.InstanceReporter;
+import io.splashdam.streams.engine.app.Lifecycle;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -81,7 +81,10 @@ final class Comparison {
         Random random = new Random(program.hashCode());
         while (input.size() < INPUT_RECORDS) {
             String topic = topics.get(random.nextInt(topics.size()));
-            addInput(topic, random.nextInt(KEYS), graph.inputs.get(topic) == Graph.Input.TABLE && random.nextInt(8) == 0);
+            addInput(
+                    topic,
+                    random.nextInt(KEYS),
+                    graph.inputs.get(topic) == Graph.Input.TABLE && random.nextInt(8) == 0);
         }
     }
 
@@ -93,7 +96,9 @@ final class Comparison {
     Map<String, List<String>> runApache() throws ReflectiveOperationException {
         Properties settings = settings("apache");
         settings.put("statestore.cache.max.bytes", 0);
-        settings.put("dsl.store.suppliers.class", org.apache.kafka.streams.state.BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class);
+        settings.put(
+                "dsl.store.suppliers.class",
+                org.apache.kafka.streams.state.BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class);
         settings.put("__emit.interval.ms.kstreams.outer.join.spurious.results.fix__", 0L);
         Map<String, List<String>> results = new TreeMap<>();
         try (var driver = new org.apache.kafka.streams.TopologyTestDriver(APACHE.topology(program), settings)) {
@@ -101,8 +106,11 @@ final class Comparison {
                     .pipeInput(each.key(), each.value(), each.timestampMs()));
             Deserializer<String> raw = (topic, bytes) -> text(bytes);
             for (String topic : graph.outputs.keySet()) {
-                addLines(topic, driver.createOutputTopic(topic, raw, raw).readRecordsToList().stream()
-                        .map(each -> new Message(topic, each.key(), each.value(), each.timestamp())), results);
+                addLines(
+                        topic,
+                        driver.createOutputTopic(topic, raw, raw).readRecordsToList().stream()
+                                .map(each -> new Message(topic, each.key(), each.value(), each.timestamp())),
+                        results);
             }
             for (String store : graph.comparedStores) {
                 List<String> lines = results.computeIfAbsent("store " + store, any -> new ArrayList<>());
@@ -128,9 +136,13 @@ final class Comparison {
                 boolean isShared = awaitTasks(both);
                 both.forEach(KafkaStreams::resume);
                 input.subList(INPUT_RECORDS / 2, INPUT_RECORDS).forEach(each -> write(client, producer, each));
-                List<KafkaStreams> active = isShared ? both : both.stream().filter(Comparison::hasTasks).toList();
+                List<KafkaStreams> active = isShared
+                        ? both
+                        : both.stream().filter(Comparison::hasTasks).toList();
                 for (KafkaStreams instance : active) {
-                    assertThat(instance.awaitCaughtUp(TIMEOUT)).as("has caught up").isTrue();
+                    assertThat(instance.awaitCaughtUp(TIMEOUT))
+                            .as("has caught up")
+                            .isTrue();
                 }
                 return new Outcome(results(client, active), isShared);
             }
@@ -179,7 +191,8 @@ final class Comparison {
 
     private static boolean hasTasks(KafkaStreams instance) {
         return instance.state() == KafkaStreams.State.RUNNING
-                && instance.metadataForLocalThreads().stream().anyMatch(thread -> !thread.activeTasks().isEmpty());
+                && instance.metadataForLocalThreads().stream()
+                        .anyMatch(thread -> !thread.activeTasks().isEmpty());
     }
 
     private Map<String, List<String>> results(LocalClient client, List<KafkaStreams> instances) {
@@ -205,10 +218,17 @@ final class Comparison {
         Function<Message, String> timed = each -> row.apply(each) + " at " + (each.timestampMs() - START_MS);
         Stream<String> lines = switch (graph.outputs.get(topic)) {
             case RECORDS -> messages.map(timed);
-            case CLOSED -> messages.filter(each -> each.timestampMs() < START_MS + INPUT_RECORDS / 2 * STEP_MS).map(timed);
+            case CLOSED ->
+                messages.filter(each -> each.timestampMs() < START_MS + INPUT_RECORDS / 2 * STEP_MS)
+                        .map(timed);
             case DISTINCT -> messages.map(row).distinct();
-            case ROWS -> messages.collect(Collectors.toMap(Message::key, each -> each, (earlier, later) -> later))
-                    .values().stream().filter(each -> each.value() != null).map(row);
+            case ROWS ->
+                messages
+                        .collect(Collectors.toMap(Message::key, each -> each, (earlier, later) -> later))
+                        .values()
+                        .stream()
+                        .filter(each -> each.value() != null)
+                        .map(row);
             case LOOP -> messages.limit(1).map(each -> "some records");
         };
         results.put("topic " + topic, lines.toList());
@@ -235,7 +255,8 @@ final class Comparison {
                         cursor.open(batch.wrap(batches, at));
                         while (cursor.next()) {
                             var record = cursor.record();
-                            messages.add(new Message(topic, text(record.keyCopy()), text(record.valueCopy()), record.timestampMs()));
+                            messages.add(new Message(
+                                    topic, text(record.keyCopy()), text(record.valueCopy()), record.timestampMs()));
                         }
                     }
                 }

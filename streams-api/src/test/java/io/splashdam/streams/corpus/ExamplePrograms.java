@@ -51,14 +51,20 @@ final class ExamplePrograms {
     static void orderValidations(Graph g) {
         var validations = g.stream("validations");
         var created = g.stream("orders").filter((k, v) -> v.equals(first(v)));
-        validations.groupByKey(GROUPED)
+        validations
+                .groupByKey(GROUPED)
                 .windowedBy(SESSIONS)
-                .aggregate(() -> 0L, (k, v, n) -> is("pass", v) ? n + 1 : n, (k, a, b) -> a + b, Materialized.with(null, Serdes.Long()))
+                .aggregate(
+                        () -> 0L,
+                        (k, v, n) -> is("pass", v) ? n + 1 : n,
+                        (k, a, b) -> a + b,
+                        Materialized.with(null, Serdes.Long()))
                 .toStream((k, n) -> k.key())
                 .filter((k, n) -> n != null && n >= 2)
                 .join(created, Functions::pair, NEAR, StreamJoined.with(TEXT, Serdes.Long(), TEXT))
                 .to("orders", PRODUCED);
-        validations.filter((k, v) -> !is("pass", v))
+        validations
+                .filter((k, v) -> !is("pass", v))
                 .join(created, Functions::pair, NEAR, STREAMS)
                 .groupByKey(GROUPED)
                 .reduce((earliest, v) -> earliest)
@@ -96,8 +102,12 @@ final class ExamplePrograms {
                 .filter((k, v) -> v != null)
                 .selectKey((k, v) -> sourceKey(v))
                 .split()
-                .branch((k, v) -> is("small", v), Branched.withConsumer(small -> small.mapValues(v -> pair(v, "pass")).to(out, PRODUCED)))
-                .defaultBranch(Branched.withConsumer(large -> large.mapValues(v -> pair(v, "fail")).to(out, PRODUCED)));
+                .branch(
+                        (k, v) -> is("small", v),
+                        Branched.withConsumer(
+                                small -> small.mapValues(v -> pair(v, "pass")).to(out, PRODUCED)))
+                .defaultBranch(Branched.withConsumer(
+                        large -> large.mapValues(v -> pair(v, "fail")).to(out, PRODUCED)));
     }
 
     /** confluentinc/kafka-streams-examples, TopArticlesLambdaExample.java. */
@@ -109,8 +119,15 @@ final class ExamplePrograms {
                 .groupByKey(GROUPED)
                 .windowedBy(TimeWindows.ofSizeAndGrace(SIZE, DAY))
                 .count()
-                .groupBy((k, n) -> KeyValue.pair(new Windowed<>(field("industry", k.key()), k.window()), pair(k.key(), n)), Grouped.with(WINDOWED, TEXT))
-                .aggregate(() -> "", (k, v, all) -> upsert(v, all), (k, v, all) -> remove(v, all), Materialized.with(WINDOWED, TEXT))
+                .groupBy(
+                        (k, n) ->
+                                KeyValue.pair(new Windowed<>(field("industry", k.key()), k.window()), pair(k.key(), n)),
+                        Grouped.with(WINDOWED, TEXT))
+                .aggregate(
+                        () -> "",
+                        (k, v, all) -> upsert(v, all),
+                        (k, v, all) -> remove(v, all),
+                        Materialized.with(WINDOWED, TEXT))
                 .mapValues(v -> pair(v, "top"))
                 .toStream()
                 .to(g.output("top", ROWS), Produced.with(WINDOWED, TEXT));
@@ -125,7 +142,8 @@ final class ExamplePrograms {
                 .groupBy((k, song) -> song, GROUPED)
                 .count();
         plays.groupBy((song, n) -> KeyValue.pair(field("genre", song), pair(song, n)), GROUPED)
-                .aggregate(() -> "", (k, v, all) -> upsert(v, all), (k, v, all) -> remove(v, all), g.stored("by-genre"));
+                .aggregate(
+                        () -> "", (k, v, all) -> upsert(v, all), (k, v, all) -> remove(v, all), g.stored("by-genre"));
         plays.groupBy((song, n) -> KeyValue.pair("all", pair(song, n)), GROUPED)
                 .aggregate(() -> "", (k, v, all) -> upsert(v, all), (k, v, all) -> remove(v, all), g.stored("overall"));
     }
@@ -175,7 +193,11 @@ final class ExamplePrograms {
                 .toStream()
                 .filter((k, n) -> n > 1)
                 .map((k, n) -> KeyValue.pair(k.key(), n))
-                .join(fevers, Functions::pair, JoinWindows.ofTimeDifferenceAndGrace(Duration.ofSeconds(60), Duration.ofSeconds(10)), StreamJoined.with(TEXT, Serdes.Long(), TEXT))
+                .join(
+                        fevers,
+                        Functions::pair,
+                        JoinWindows.ofTimeDifferenceAndGrace(Duration.ofSeconds(60), Duration.ofSeconds(10)),
+                        StreamJoined.with(TEXT, Serdes.Long(), TEXT))
                 .to(g.output("alerts", CLOSED), PRODUCED);
     }
 
@@ -200,7 +222,8 @@ final class ExamplePrograms {
                 .mapValues(v -> field("color", v))
                 .filter((k, v) -> is("allowed", v))
                 .to(g.output("by-user", RECORDS));
-        g.builder.table("by-user", g.consumed())
+        g.builder
+                .table("by-user", g.consumed())
                 .groupBy((k, v) -> KeyValue.pair(v, v))
                 .count()
                 .toStream()
@@ -210,7 +233,9 @@ final class ExamplePrograms {
     /** piomin/sample-spring-kafka-microservices, OrderApp.java. */
     static void orderSaga(Graph g) {
         g.hasDefaultSerdes = true;
-        g.stream("payments").join(g.stream("stock"), Functions::pair, NEAR, STREAMS).to(g.output("orders", RECORDS));
+        g.stream("payments")
+                .join(g.stream("stock"), Functions::pair, NEAR, STREAMS)
+                .to(g.output("orders", RECORDS));
         g.builder.stream("orders", g.consumed()).toTable(g.stored("orders"));
     }
 
@@ -250,7 +275,9 @@ final class ExamplePrograms {
 
     /** confluentinc/tutorials, CogroupingStreams.java. */
     static void logins(Graph g) {
-        g.stream("one").groupByKey().<String>cogroup(Functions::fold)
+        g.stream("one")
+                .groupByKey()
+                .<String>cogroup(Functions::fold)
                 .cogroup(g.stream("two").groupByKey(), Functions::fold)
                 .cogroup(g.stream("three").groupByKey(), Functions::fold)
                 .aggregate(() -> "", Materialized.with(TEXT, TEXT))
@@ -276,10 +303,15 @@ final class ExamplePrograms {
                 .groupByKey(GROUPED)
                 .windowedBy(TimeWindows.ofSizeAndGrace(SIZE, GRACE))
                 .reduce((before, v) -> v, Materialized.with(TEXT, TEXT))
-                .groupBy((k, v) -> KeyValue.pair(new Windowed<>(first(k.key()), k.window()), v), Grouped.with(WINDOWED, TEXT))
+                .groupBy(
+                        (k, v) -> KeyValue.pair(new Windowed<>(first(k.key()), k.window()), v),
+                        Grouped.with(WINDOWED, TEXT))
                 .aggregate(() -> "0", Functions::add, Functions::subtract, Materialized.with(WINDOWED, TEXT))
                 .filter((k, v) -> !v.equals("0"));
-        sums.toStream().filter((k, v) -> v != null).selectKey((k, v) -> k.key()).to(g.output("feedback", RECORDS), PRODUCED);
+        sums.toStream()
+                .filter((k, v) -> v != null)
+                .selectKey((k, v) -> k.key())
+                .to(g.output("feedback", RECORDS), PRODUCED);
         sums.suppress(Suppressed.untilTimeLimit(SIZE, unbounded()))
                 .toStream()
                 .filter((k, v) -> v != null)

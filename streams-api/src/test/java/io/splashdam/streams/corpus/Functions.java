@@ -1,6 +1,5 @@
 package io.splashdam.streams.corpus;
 
-
 import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.Joined;
 import io.splashdam.streams.kstream.Produced;
@@ -81,8 +80,12 @@ final class Functions {
 
     /** Adds a value to a list, in which it replaces the value with the same first part. */
     static String upsert(String value, String list) {
-        Stream<String> others = Stream.of(list.split(" ")).filter(each -> !first(each).equals(first(value)));
-        return Stream.concat(others, Stream.of(value)).sorted().collect(Collectors.joining(" ")).trim();
+        Stream<String> others =
+                Stream.of(list.split(" ")).filter(each -> !first(each).equals(first(value)));
+        return Stream.concat(others, Stream.of(value))
+                .sorted()
+                .collect(Collectors.joining(" "))
+                .trim();
     }
 
     static String remove(String value, String list) {
@@ -149,7 +152,8 @@ final class Functions {
 
             @Override
             public void process(FixedKeyRecord<String, String> in) {
-                KeyValueStore<String, String> opened = store == null ? null : context().getStateStore(store);
+                KeyValueStore<String, String> opened =
+                        store == null ? null : context().getStateStore(store);
                 context().forward(in.withValue(step.apply(opened, in.key(), in.value())));
             }
         };

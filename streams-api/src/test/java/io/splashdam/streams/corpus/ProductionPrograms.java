@@ -59,10 +59,14 @@ final class ProductionPrograms {
         var tasks = commands.flatMapValues(v -> is("known", v) ? List.of(v + "+a", v + "+b") : List.of(v));
         var scanners = tasks.selectKey((k, v) -> field("package", v)).split();
         for (String scanner : List.of("a", "b")) {
-            var topic = Repartitioned.with(TEXT, TEXT).withName(scanner).withNumberOfPartitions(scanner.equals("a") ? 3 : 2);
-            scanners.branch((k, v) -> v.endsWith(scanner), Branched.withConsumer(branch -> branch.repartition(topic)
-                    .process(processor(null, (none, k, v) -> pair(v, k), (k, v) -> sourceKey(v)))
-                    .to("answers", PRODUCED)));
+            var topic = Repartitioned.with(TEXT, TEXT)
+                    .withName(scanner)
+                    .withNumberOfPartitions(scanner.equals("a") ? 3 : 2);
+            scanners.branch(
+                    (k, v) -> v.endsWith(scanner),
+                    Branched.withConsumer(branch -> branch.repartition(topic)
+                            .process(processor(null, (none, k, v) -> pair(v, k), (k, v) -> sourceKey(v)))
+                            .to("answers", PRODUCED)));
         }
         scanners.defaultBranch(Branched.withConsumer(
                 branch -> branch.map((k, v) -> KeyValue.pair(sourceKey(v), v)).to("results", PRODUCED)));
@@ -107,8 +111,12 @@ final class ProductionPrograms {
                 .toTable(g.stored("profiles"))
                 .join(byProfile, v -> field("profile", v), Functions::pair)
                 .toStream()
-                .flatMap((k, v) -> v == null ? List.<KeyValue<String, String>>of() : List.of(KeyValue.pair(k + "a", v), KeyValue.pair(k + "b", v)))
-                .process(processor("seen", (seen, k, v) -> v.equals(seen.get(k)) ? null : remember(seen, k, v)), g.store("seen"))
+                .flatMap((k, v) -> v == null
+                        ? List.<KeyValue<String, String>>of()
+                        : List.of(KeyValue.pair(k + "a", v), KeyValue.pair(k + "b", v)))
+                .process(
+                        processor("seen", (seen, k, v) -> v.equals(seen.get(k)) ? null : remember(seen, k, v)),
+                        g.store("seen"))
                 .to(g.output("out", RECORDS), PRODUCED);
     }
 
@@ -117,7 +125,8 @@ final class ProductionPrograms {
         g.hasDefaultSerdes = true;
         var messages = g.stream("messages");
         var channels = g.stream("channels").peek((k, v) -> {}).toTable();
-        var metadata = metadataBySubject(g).aggregate(() -> "0", Functions::add, Functions::subtract, g.stored("metadata"));
+        var metadata =
+                metadataBySubject(g).aggregate(() -> "0", Functions::add, Functions::subtract, g.stored("metadata"));
         var receipts = g.stream("receipts").mapValues(v -> pair(v, "reset"));
         var unread = messages.selectKey((k, v) -> field("conversation", v))
                 .mapValues(v -> pair(v, "increment"))
@@ -145,7 +154,8 @@ final class ProductionPrograms {
         var channels = g.stream("channels");
         channels.toTable(g.stored("channels"));
         var connected = channels.filter((k, v) -> is("connected", v)).toTable();
-        var messages = g.stream("messages").filter((k, v) -> is("source", v)).selectKey((k, v) -> field("conversation", v));
+        var messages =
+                g.stream("messages").filter((k, v) -> is("source", v)).selectKey((k, v) -> field("conversation", v));
         var metadata = metadataBySubject(g).aggregate(() -> "0", Functions::add, Functions::subtract);
         var conversations = messages.groupByKey()
                 .aggregate(() -> "", (k, v, before) -> field("channel", k))
@@ -154,7 +164,8 @@ final class ProductionPrograms {
                 .join(conversations, Functions::pair)
                 .mapValues(v -> pair(v, "sent"))
                 .to(g.output("messages", RECORDS));
-        conversations.toStream()
+        conversations
+                .toStream()
                 .leftJoin(metadata, Functions::pair)
                 .filter((k, v) -> v.endsWith("null"))
                 .flatMap((k, v) -> List.of(KeyValue.pair("name-" + k, k)))
@@ -162,7 +173,9 @@ final class ProductionPrograms {
     }
 
     private static KGroupedTable<String, String> metadataBySubject(Graph g) {
-        return g.table("metadata").filter((k, v) -> is("relevant", v)).groupBy((k, v) -> KeyValue.pair(field("subject", k), v));
+        return g.table("metadata")
+                .filter((k, v) -> is("relevant", v))
+                .groupBy((k, v) -> KeyValue.pair(field("subject", k), v));
     }
 
     /** airyhq/airy, sources/twilio/EventsRouter.java. */
@@ -188,8 +201,13 @@ final class ProductionPrograms {
         var traces = g.stream("spans")
                 .groupByKey()
                 .windowedBy(SessionWindows.ofInactivityGapWithNoGrace(Duration.ofSeconds(10)))
-                .aggregate(() -> "", Functions::fold, (k, a, b) -> a + b,
-                        Materialized.<String, String, SessionStore<Bytes, byte[]>>with(TEXT, TEXT).withRetention(DAY).withLoggingDisabled())
+                .aggregate(
+                        () -> "",
+                        Functions::fold,
+                        (k, a, b) -> a + b,
+                        Materialized.<String, String, SessionStore<Bytes, byte[]>>with(TEXT, TEXT)
+                                .withRetention(DAY)
+                                .withLoggingDisabled())
                 .suppress(Suppressed.untilWindowCloses(unbounded()))
                 .toStream()
                 .filter((k, v) -> v != null)
@@ -204,7 +222,10 @@ final class ProductionPrograms {
     static void spanGroups(Graph g) {
         g.hasDefaultSerdes = true;
         g.stream("spans")
-                .process(processor("open", Functions::accumulate, WALL_CLOCK_TIME), g.store("open"), g.emptyStore("triggers"))
+                .process(
+                        processor("open", Functions::accumulate, WALL_CLOCK_TIME),
+                        g.store("open"),
+                        g.emptyStore("triggers"))
                 .to(g.output("traces", RECORDS));
     }
 
@@ -259,8 +280,11 @@ final class ProductionPrograms {
         g.stream("usage")
                 .groupBy((k, v) -> field("account", v), GROUPED)
                 .windowedBy(TimeWindows.ofSizeAndGrace(SIZE, GRACE))
-                .aggregate(() -> "", Functions::fold,
-                        Materialized.<String, String, WindowStore<Bytes, byte[]>>with(TEXT, TEXT).withLoggingDisabled())
+                .aggregate(
+                        () -> "",
+                        Functions::fold,
+                        Materialized.<String, String, WindowStore<Bytes, byte[]>>with(TEXT, TEXT)
+                                .withLoggingDisabled())
                 .suppress(Suppressed.untilWindowCloses(unbounded()))
                 .toStream()
                 .peek((k, v) -> {})
@@ -358,7 +382,9 @@ final class ProductionPrograms {
                 .noDefaultBranch()
                 .get("out-all");
         for (String topic : List.of("medications", "observations", "procedures")) {
-            patients.mapValues(v -> pair(v, topic)).filter((k, v) -> is(topic, v)).to(g.output(topic, RECORDS), PRODUCED);
+            patients.mapValues(v -> pair(v, topic))
+                    .filter((k, v) -> is(topic, v))
+                    .to(g.output(topic, RECORDS), PRODUCED);
         }
         patients.leftJoin(observations, Functions::pair)
                 .mapValues(v -> pair(v, "condition"))

@@ -57,7 +57,8 @@ class PublicProgramsIT {
         for (String program : new TreeSet<>(Graph.programs().keySet())) {
             if (program.matches(pattern)) {
                 Future<List<String>> differences = threads.submit(() -> differences(program));
-                tests.add(DynamicTest.dynamicTest(program, () -> assertThat(differences.get()).as(program).isEmpty()));
+                tests.add(DynamicTest.dynamicTest(
+                        program, () -> assertThat(differences.get()).as(program).isEmpty()));
             }
         }
         tests.add(DynamicTest.dynamicTest("instances share their tasks", () -> {
@@ -72,7 +73,8 @@ class PublicProgramsIT {
         Map<String, List<String>> expected = comparison.runApache();
         assertThat(expected).as("results of Kafka Streams").isNotEmpty().doesNotContainValue(List.of());
         List<String> differences = new ArrayList<>();
-        for (String producer : System.getProperty("corpus.producers", "JAVA,LIBRDKAFKA").split(",", -1)) {
+        for (String producer :
+                System.getProperty("corpus.producers", "JAVA,LIBRDKAFKA").split(",", -1)) {
             try {
                 Comparison.Outcome outcome = comparison.run(Comparison.Producer.valueOf(producer));
                 if (!outcome.isShared()) {
@@ -95,7 +97,12 @@ class PublicProgramsIT {
         List<String> surplus = new ArrayList<>(lines);
         others.forEach(surplus::remove);
         if (!surplus.isEmpty()) {
-            differences.add("%n%s: %d of %d, such as %s".formatted(what, surplus.size(), lines.size(), surplus.stream().sorted().limit(3).toList()));
+            differences.add("%n%s: %d of %d, such as %s"
+                    .formatted(
+                            what,
+                            surplus.size(),
+                            lines.size(),
+                            surplus.stream().sorted().limit(3).toList()));
         }
     }
 }

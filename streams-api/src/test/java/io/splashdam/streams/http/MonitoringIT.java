@@ -169,7 +169,7 @@ class MonitoringIT {
                 .map(node -> node.name() + ": " + node.conversion())
                 .containsExactlyInAnyOrder(
                         "own-repartition-sink: SimpleSerde: it is not declared as immutable",
-"in-forward-1-repartition-sink: SimpleSerde: it is not declared as immutable",
+                        "in-forward-1-repartition-sink: SimpleSerde: it is not declared as immutable",
                         "carts: JSON of " + Cart.class.getName()
                                 + ": the component items of Cart has the type List<String>, which may be mutable");
     }

@@ -40,7 +40,8 @@ public record CatchUp(Lifecycle app) {
         ProcessorTopology resolved = app.started().checkTopics();
         while (await(resolved, deadlineNs)) {
             // Any instance may have inserted an exchange meanwhile.
-            ProcessorTopology later = resolved.storeNames().isEmpty() ? resolved : app.started().checkTopics();
+            ProcessorTopology later =
+                    resolved.storeNames().isEmpty() ? resolved : app.started().checkTopics();
             if (later.repartitions().size() == resolved.repartitions().size()) {
                 return true;
             }
@@ -61,8 +62,7 @@ public record CatchUp(Lifecycle app) {
         // Watermarks and holds pass a topic without records. Readers wait until each stage has committed them (ADR
         // 126).
         OrderPlan order = app.started().planned().order();
-        boolean isTimed = resolved.hasWatermarks()
-                || order.isTimed();
+        boolean isTimed = resolved.hasWatermarks() || order.isTimed();
         if (isTimed && !(awaitThreads(StreamThread::followWriters, deadlineNs) && awaitCommitted(inputs, deadlineNs))) {
             return false;
         }

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.operator.foreignkey.SubscriptionMessage;
 import io.splashdam.streams.engine.operator.foreignkey.ForeignKeyNodes;
+import io.splashdam.streams.engine.operator.foreignkey.SubscriptionMessage;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;

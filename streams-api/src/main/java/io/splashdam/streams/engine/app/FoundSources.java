@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.commit.ProgressTopic;
 import io.splashdam.streams.engine.changes.StoreDefinitions;
+import io.splashdam.streams.engine.commit.ProgressTopic;
 import io.splashdam.streams.engine.dsl.UserChoices;
 import io.splashdam.streams.engine.log.KnownPartitions;
 import io.splashdam.streams.engine.log.ResetMarker;

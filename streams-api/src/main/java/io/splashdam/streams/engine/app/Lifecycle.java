@@ -88,8 +88,10 @@ public final class Lifecycle {
                 .applyTo(TableFormats.apply(topology, context.settings().given()));
         StartChecks.checkNames(this.topology, context.settings());
         this.planning = new Planning(this.topology, context);
-        this.stuck =
-                new StuckFunctions(context.applicationId(), context.metrics().meter(), node -> topology().nodeLabel(node));
+        this.stuck = new StuckFunctions(
+                context.applicationId(),
+                context.metrics().meter(),
+                node -> topology().nodeLabel(node));
         this.server = context.settings().text("application.server");
         // Kafka Streams reports invalid settings before the start.
         context.settings().ofMembers(this.topology);
@@ -212,7 +214,8 @@ public final class Lifecycle {
 
     /** Does the part of the start that does not need the log. */
     private AppThreads open() {
-        AppThreads opened = new AppThreads(topology, planning, context, new ThreadEvents(), restoreListener, server, stuck);
+        AppThreads opened =
+                new AppThreads(topology, planning, context, new ThreadEvents(), restoreListener, server, stuck);
         opened.open(standbyListener);
         context.logClient().retain();
         HostBroker host = context.logClient().host();

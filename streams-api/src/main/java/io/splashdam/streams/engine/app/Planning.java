@@ -1,34 +1,34 @@
 package io.splashdam.streams.engine.app;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.streams.engine.changes.SampledKeys;
-import io.splashdam.streams.engine.changes.StoreDefinitions;
-import io.splashdam.streams.engine.plan.Layout;
-import io.splashdam.streams.engine.topology.SubTopology;
-import java.util.Objects;
-import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.engine.settings.AppSettings;
-import java.util.HashMap;
-import io.splashdam.streams.engine.plan.Catalog;
 import io.splashdam.streams.engine.changes.ChangeCheck;
+import io.splashdam.streams.engine.changes.EarlierRuns;
+import io.splashdam.streams.engine.changes.SampledKeys;
 import io.splashdam.streams.engine.changes.SeparateApplications;
+import io.splashdam.streams.engine.changes.StoreDefinitions;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.plan.Catalog;
+import io.splashdam.streams.engine.plan.Draft;
+import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.ExecutionPlan;
+import io.splashdam.streams.engine.plan.Layout;
+import io.splashdam.streams.engine.plan.Planner;
+import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.settings.AppSettings;
+import io.splashdam.streams.engine.time.OrderPlan.Application;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SubTopology;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import io.splashdam.streams.engine.plan.Planner;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import io.splashdam.streams.engine.changes.EarlierRuns;
-import io.splashdam.streams.engine.plan.Draft;
-import io.splashdam.streams.engine.plan.ExchangeMode;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.splashdam.streams.engine.plan.ExecutionPlan;
-import io.splashdam.streams.engine.log.LogClient;
-import java.util.Set;
 import java.util.stream.Stream;
-import io.splashdam.streams.engine.time.OrderPlan.Application;
-import io.splashdam.streams.engine.plan.StartFailure;
+import org.jspecify.annotations.Nullable;
 
 /** Reads from the log what the {@link Planner} needs for one application, and calls it. Thread-safe. */
 final class Planning {
@@ -113,11 +113,14 @@ final class Planning {
     void followOtherInstances() {
         Layout present = Objects.requireNonNull(running);
         String topic = StoreDefinitions.topic(settings.applicationId());
-        boolean mayChange = !present.entries().isEmpty() && !declared.storeNames().isEmpty();
-        long end = mayChange && logClient.topics().contains(topic) ? logClient.endOffset(new TopicPartition(topic, 0)) : 0;
+        boolean mayChange =
+                !present.entries().isEmpty() && !declared.storeNames().isEmpty();
+        long end =
+                mayChange && logClient.topics().contains(topic) ? logClient.endOffset(new TopicPartition(topic, 0)) : 0;
         if (end > followedOffset) {
             Map<String, String> entries = new HashMap<>(present.entries());
-            entries.putAll(EarlierRuns.read(declared, settings, logClient).layout().entries());
+            entries.putAll(
+                    EarlierRuns.read(declared, settings, logClient).layout().entries());
             running = new Layout(entries);
             followedOffset = end;
         }
@@ -142,13 +145,16 @@ final class Planning {
         own.asMember(own.likelyExchange()).ifPresent(member -> all.put(member, settings));
         for (Lifecycle other : all.isEmpty() ? List.<Lifecycle>of() : context.others()) {
             Draft draft = other.planning().layOut(logClient, planned);
-            draft.asMember(draft.likelyExchange()).ifPresent(member -> all.put(member, other.context().settings()));
+            draft.asMember(draft.likelyExchange())
+                    .ifPresent(member -> all.put(member, other.context().settings()));
         }
         return all;
     }
 
     private List<Application> withoutOwn(List<Application> all) {
-        return all.stream().filter(each -> !each.id().equals(settings.applicationId())).toList();
+        return all.stream()
+                .filter(each -> !each.id().equals(settings.applicationId()))
+                .toList();
     }
 
     /** @param openLog the client of the application that is being planned; that of this one may be closed */
@@ -173,7 +179,8 @@ final class Planning {
         logClient.retain();
         try (logClient) {
             EarlierRuns read = EarlierRuns.read(declared, settings, logClient);
-            Known found = new Known(read, new SampledKeys(declared, read, settings.serdes(), logClient, this::hasPartitioner));
+            Known found = new Known(
+                    read, new SampledKeys(declared, read, settings.serdes(), logClient, this::hasPartitioner));
             known = found;
             return found;
         }
@@ -187,6 +194,7 @@ final class Planning {
     }
 
     private static Supplier<Set<String>> topics(LogClient openLog, Map<String, Integer> planned) {
-        return () -> Stream.concat(openLog.topics().stream(), planned.keySet().stream()).collect(Collectors.toSet());
+        return () -> Stream.concat(openLog.topics().stream(), planned.keySet().stream())
+                .collect(Collectors.toSet());
     }
 }

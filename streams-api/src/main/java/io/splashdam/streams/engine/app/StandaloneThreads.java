@@ -56,9 +56,12 @@ final class StandaloneThreads {
 
     private ThreadTasks threadTasks(int number, ThreadShare share) {
         TopicWatch.Plan plan = watch.plan();
-        if (share.of() > 1 && context.exchange() == ExchangeMode.LOCAL && !plan.topology().repartitions().isEmpty()) {
-            throw new StartFailure("An input has to be repartitioned, but with exchange=local the threads cannot pass records to"
-                    + " each other. Start the application again; it continues with its state");
+        if (share.of() > 1
+                && context.exchange() == ExchangeMode.LOCAL
+                && !plan.topology().repartitions().isEmpty()) {
+            throw new StartFailure(
+                    "An input has to be repartitioned, but with exchange=local the threads cannot pass records to"
+                            + " each other. Start the application again; it continues with its state");
         }
         EngineConfig engineConfig = context.engineConfig(share.taskGroup(), shares.size());
         StandaloneTasks tasks = new StandaloneTasks(

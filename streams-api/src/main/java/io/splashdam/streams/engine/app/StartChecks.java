@@ -4,23 +4,18 @@ import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.dsl.GeneratedNames;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.EngineConfig;
-import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.plan.StartFailure;
-import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.errors.TopologyException;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,8 +36,7 @@ public final class StartChecks {
     }
 
     /** Checks that the output topics exist and that the names of the changelogs are not too long. */
-    static void checkOutputs(
-            ProcessorTopology topology, AppSettings config, LogClient logClient, Set<String> planned) {
+    static void checkOutputs(ProcessorTopology topology, AppSettings config, LogClient logClient, Set<String> planned) {
         checkDeadLetters(config, logClient, planned);
         for (SubTopology part : topology.subTopologies()) {
             for (SinkNode sink : part.sinks()) {

@@ -1,21 +1,21 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.plan.ExchangeMode;
-import io.splashdam.streams.engine.task.JoinPlacement;
-import io.splashdam.streams.engine.runtime.GlobalStores;
-import io.splashdam.streams.engine.topology.ProcessorTopology;
-import java.util.Map;
-import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.plan.ExecutionPlan;
-import java.util.stream.IntStream;
-import io.splashdam.streams.engine.restore.StartOffsets;
-import io.splashdam.streams.engine.log.ResetMarker;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.changes.StatePlan;
-import java.util.Set;
-import io.splashdam.streams.engine.task.RequiredSerdes;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.RepartitionTopics;
+import io.splashdam.streams.engine.log.ResetMarker;
+import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.ExecutionPlan;
 import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.restore.StartOffsets;
+import io.splashdam.streams.engine.runtime.GlobalStores;
+import io.splashdam.streams.engine.task.JoinPlacement;
+import io.splashdam.streams.engine.task.RequiredSerdes;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Describes what a start would do, for {@code run --plan}. It changes nothing, so another instance may run. Used by one thread. */
 public final class StartPreview {
@@ -27,7 +27,10 @@ public final class StartPreview {
         this.context = context;
         this.start = planning.examine(planned);
         this.plannedTopics = planned.keySet();
-        RequiredSerdes.check(plan().topology(), context.settings().serdes(), plan().exchange().omitsValues());
+        RequiredSerdes.check(
+                plan().topology(),
+                context.settings().serdes(),
+                plan().exchange().omitsValues());
     }
 
     public ExecutionPlan plan() {
@@ -66,7 +69,8 @@ public final class StartPreview {
                 .flatMap(source -> source.topics().stream())
                 .filter(topic -> plan().exchange().hasTopics() || !topology.isRepartition(topic))
                 .map(topic -> topology.logTopic(id, topic))
-                .flatMap(topic -> IntStream.range(0, logClient.partitionCount(topic)).mapToObj(number -> new TopicPartition(topic, number)))
+                .flatMap(topic -> IntStream.range(0, logClient.partitionCount(topic))
+                        .mapToObj(number -> new TopicPartition(topic, number)))
                 .filter(partition -> !committed.contains(partition))
                 .forEach(offsets::checkUncommitted);
     }

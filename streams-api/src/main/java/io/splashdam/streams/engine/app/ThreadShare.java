@@ -76,11 +76,14 @@ record ThreadShare(List<SubTopology> group, int number, int of) {
     List<SubTopology> groupIn(TaskPlan later, TaskPlan first) {
         Map<Integer, SubTopology> byId = new HashMap<>();
         later.groups().forEach(parts -> parts.forEach(part -> byId.put(part.id(), part)));
-        List<SubTopology> own = group.stream().map(part -> byId.getOrDefault(part.id(), part)).toList();
+        List<SubTopology> own =
+                group.stream().map(part -> byId.getOrDefault(part.id(), part)).toList();
         Stream<SubTopology> newSenders = byId.values().stream()
                 .filter(part -> !first.partitions().containsKey(part.id()))
-                .filter(sender -> own.stream().flatMap(part -> part.sources().stream())
-                        .anyMatch(source -> source.topics().contains(sender.sinks().get(0).topic())));
+                .filter(sender -> own.stream()
+                        .flatMap(part -> part.sources().stream())
+                        .anyMatch(source ->
+                                source.topics().contains(sender.sinks().get(0).topic())));
         return Stream.concat(newSenders, own.stream()).toList();
     }
 

@@ -1,17 +1,16 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.changes.EarlierRuns;
-import io.splashdam.streams.engine.log.LogAccessFailure;
-import io.splashdam.streams.engine.plan.Layout;
-import java.util.stream.Collectors;
-import io.splashdam.streams.engine.plan.ExecutionPlan;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.engine.changes.EarlierRuns;
 import io.splashdam.streams.engine.changes.SeparateApplications;
+import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.RepartitionTopics;
 import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.ExecutionPlan;
 import io.splashdam.streams.engine.plan.GroupLayout;
+import io.splashdam.streams.engine.plan.Layout;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.plan.TaskCountChange;
 import io.splashdam.streams.engine.plan.TaskPlan;
@@ -27,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -69,8 +69,7 @@ final class TopicWatch implements AutoCloseable {
     private volatile boolean isClosed;
 
     /** Holds the tasks for the source topics of one moment. */
-    record Plan(
-            ExecutionPlan execution, TaskPlan tasks, GroupLayout layout, Map<String, Integer> sourcePartitions) {
+    record Plan(ExecutionPlan execution, TaskPlan tasks, GroupLayout layout, Map<String, Integer> sourcePartitions) {
         ProcessorTopology topology() {
             return execution.topology();
         }
@@ -81,11 +80,7 @@ final class TopicWatch implements AutoCloseable {
      *
      * @throws StartFailure if a topic is missing
      */
-    TopicWatch(
-            Planning planning,
-            InstanceContext context,
-            SeparateApplications separate,
-            Consumer<Plan> onChange) {
+    TopicWatch(Planning planning, InstanceContext context, SeparateApplications separate, Consumer<Plan> onChange) {
         this.planning = planning;
         this.config = context.settings();
         this.logClient = context.logClient();
@@ -211,14 +206,22 @@ final class TopicWatch implements AutoCloseable {
                 .collect(Collectors.toMap(topic -> topic, logClient::partitionCount));
         Planning.Input input = planning.input(separate, Map.of());
         Map<String, Integer> partitions = input.draft().sourcePartitions();
-        if (!partitions.equals(plan.sourcePartitions()) || hasOtherWriters()
-                || !input.draft().layout().entries().equals(plan.execution().layout().entries()) || !routes(input).equals(plannedRoutes)) {
+        if (!partitions.equals(plan.sourcePartitions())
+                || hasOtherWriters()
+                || !input.draft()
+                        .layout()
+                        .entries()
+                        .equals(plan.execution().layout().entries())
+                || !routes(input).equals(plannedRoutes)) {
             Plan next = plan(input, plan.tasks());
             separate.record(next.tasks(), clock.millis());
             next.topology().repartitions().stream()
                     .filter(each -> !plan.topology().isRepartition(each.topic()))
-                    .forEach(each -> log.warn("Application {} now repartitions an input, because {}. Its tasks continue from their last commit."
-                            + " Records that other tasks have overtaken can be late (docs/scaling.md)", config.applicationId(), each.reason()));
+                    .forEach(each -> log.warn(
+                            "Application {} now repartitions an input, because {}. Its tasks continue from their last commit."
+                                    + " Records that other tasks have overtaken can be late (docs/scaling.md)",
+                            config.applicationId(),
+                            each.reason()));
             if (!partitions.equals(plan.sourcePartitions())) {
                 log.info(
                         "Application {}: the source topics now have these partitions: {}",

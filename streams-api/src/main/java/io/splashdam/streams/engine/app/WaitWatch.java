@@ -88,16 +88,19 @@ final class WaitWatch {
         List<String> running = tasks.stream().map(TaskMeter::id).toList();
         for (Stuck call : stuck.suspected()) {
             String text = "operator " + app.topology().nodeLabel(call.operator()) + " of " + here;
-            delays.add(new TaskDelay(Kind.STOPPED, of(call.thread(), tasks), text + " does not return: " + call.place()));
+            delays.add(
+                    new TaskDelay(Kind.STOPPED, of(call.thread(), tasks), text + " does not return: " + call.place()));
         }
         if (app.isPaused()) {
             delays.add(new TaskDelay(Kind.STOPPED, running, here + " is paused"));
         }
         for (TaskMeter task : tasks) {
-            task.hotKey().check().ifPresent(key -> delays.add(new TaskDelay(
-                    Kind.HOT_KEY,
-                    of(task.thread(), tasks),
-                    "task " + task.id() + " of " + here + " spends most of its time on the hot key " + key)));
+            task.hotKey()
+                    .check()
+                    .ifPresent(key -> delays.add(new TaskDelay(
+                            Kind.HOT_KEY,
+                            of(task.thread(), tasks),
+                            "task " + task.id() + " of " + here + " spends most of its time on the hot key " + key)));
         }
         Objects.requireNonNull(app.stores()).restoring().forEach((task, store) -> {
             // Tasks are restored one after the other, and those outside of a group start together.
@@ -105,13 +108,17 @@ final class WaitWatch {
                     .map(TaskId::toString)
                     .filter(id -> !app.isInGroup() || !running.contains(id))
                     .toList();
-            delays.add(new TaskDelay(Kind.RESTORING, waiting, "task " + task + " of " + here + " restores store " + store));
+            delays.add(new TaskDelay(
+                    Kind.RESTORING, waiting, "task " + task + " of " + here + " restores store " + store));
         });
         return delays;
     }
 
     private static List<String> of(Thread thread, List<TaskMeter> tasks) {
-        return tasks.stream().filter(task -> task.thread().equals(thread)).map(TaskMeter::id).toList();
+        return tasks.stream()
+                .filter(task -> task.thread().equals(thread))
+                .map(TaskMeter::id)
+                .toList();
     }
 
     /** Looks less often as the longest wait grows. */

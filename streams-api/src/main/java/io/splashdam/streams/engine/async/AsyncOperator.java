@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.async;
 
-import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.async.CallOrder.QueuedCall;
 import io.splashdam.streams.engine.metrics.CallMeter;
@@ -16,6 +15,7 @@ import io.splashdam.streams.engine.operator.WaitingFormat;
 import io.splashdam.streams.engine.operator.WaitingRecords;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.time.Sequencer;
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.errors.AsyncFailure;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.AsyncMapper;

@@ -1,7 +1,5 @@
 package io.splashdam.streams.engine.changes;
 
-import io.splashdam.streams.engine.plan.Layout;
-import io.splashdam.streams.engine.plan.ExecutionPlan;
 import io.splashdam.state.StateException;
 import io.splashdam.streams.engine.commit.OpenCallsCheck;
 import io.splashdam.streams.engine.dsl.GeneratedNames;
@@ -9,6 +7,8 @@ import io.splashdam.streams.engine.log.Fills;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.ExecutionPlan;
+import io.splashdam.streams.engine.plan.Layout;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.plan.TaskCountChange;
 import io.splashdam.streams.engine.settings.AppSettings;
@@ -175,7 +175,8 @@ public final class ChangeCheck {
         }
         // The layout and the steps come first, because an application or a store with a definition is no longer new.
         Map<String, StoreDefinition> changed = new LinkedHashMap<>();
-        boolean hasState = !declared.stores().isEmpty() || !declared.repartitions().isEmpty();
+        boolean hasState =
+                !declared.stores().isEmpty() || !declared.repartitions().isEmpty();
         if (hasState) {
             changed.putAll(EarlierRuns.changes(recordedLayout, execution.layout()));
         }

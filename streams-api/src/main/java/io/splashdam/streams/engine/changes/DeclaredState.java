@@ -1,17 +1,16 @@
 package io.splashdam.streams.engine.changes;
 
-import io.splashdam.streams.engine.topology.KeyRoute;
-import java.util.Optional;
-import io.splashdam.streams.engine.plan.ExecutionPlan;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.StoreType;
 import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.ExecutionPlan;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.stores.StoreTypes;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.CallSite;
+import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SourceNode;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -137,7 +137,8 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
                 .filter(node -> node.stores().contains(store));
     }
 
-    private static Store store(ExecutionPlan plan, SubTopology part, StoreSpec spec, int position, AppSettings settings) {
+    private static Store store(
+            ExecutionPlan plan, SubTopology part, StoreSpec spec, int position, AppSettings settings) {
         ProcessorTopology topology = plan.topology();
         ExchangeMode exchange = plan.exchange();
         CallSite call = topology.storeCallSite(spec.name()).orElse(null);
@@ -193,10 +194,7 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
                 unordered,
                 part.id(),
                 meaning.topicsOfTask().toList(),
-                schemas(
-                        topology.storeSerdes(spec.name()),
-                        part.storesByKey().contains(spec.name()),
-                        settings.serdes()),
+                schemas(topology.storeSerdes(spec.name()), part.storesByKey().contains(spec.name()), settings.serdes()),
                 part.storesByKey().contains(spec.name())
                         && part.sources().stream().anyMatch(source -> !(source.route() instanceof KeyRoute.Direct))
                         && !fields.getOrDefault(StoreDefinition.LOOKUPS, "").contains(Placement.PARTITIONER)

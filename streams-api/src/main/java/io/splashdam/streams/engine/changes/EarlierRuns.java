@@ -1,24 +1,24 @@
 package io.splashdam.streams.engine.changes;
 
 import io.splashdam.streams.engine.log.LogAccessFailure;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.ExecutionPlan;
-import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.engine.settings.AppSettings;
-import io.splashdam.streams.engine.topology.Repartition;
 import io.splashdam.streams.engine.plan.Layout;
+import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.settings.AppSettings;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.Repartition;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import io.splashdam.streams.engine.plan.ExchangeMode;
-import io.splashdam.streams.engine.plan.StartFailure;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import io.splashdam.streams.engine.log.LogClient;
-import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,18 +38,25 @@ public record EarlierRuns(String applicationId, Set<String> topics, Map<String, 
         String id = settings.applicationId();
         Set<String> topics = ifAllowed(id, "check its state", logClient::topics, Set.of());
         Map<String, StoreDefinition> entries = topics.contains(StoreDefinitions.topic(id))
-                ? ifAllowed(id, "check the definitions of its stores", () -> entries(topology, settings, logClient), Map.of())
+                ? ifAllowed(
+                        id,
+                        "check the definitions of its stores",
+                        () -> entries(topology, settings, logClient),
+                        Map.of())
                 : Map.of();
         return new EarlierRuns(id, Set.copyOf(topics), entries);
     }
 
     /** An application that would use another exchange may go on without them: it never reads a block as a record. */
-    private static Map<String, StoreDefinition> entries(ProcessorTopology topology, AppSettings settings, LogClient logClient) {
+    private static Map<String, StoreDefinition> entries(
+            ProcessorTopology topology, AppSettings settings, LogClient logClient) {
         String id = settings.applicationId();
         try {
             return StoreDefinitions.read(logClient, id);
         } catch (LogAccessFailure e) {
-            if (LogAccessFailure.isTimeout(e) || topology.repartitions().isEmpty() || settings.exchange(logClient) != ExchangeMode.PACKED) {
+            if (LogAccessFailure.isTimeout(e)
+                    || topology.repartitions().isEmpty()
+                    || settings.exchange(logClient) != ExchangeMode.PACKED) {
                 throw e;
             }
             throw new StartFailure("Application " + id + " cannot find out the exchange of its last run ("
@@ -66,7 +73,11 @@ public record EarlierRuns(String applicationId, Set<String> topics, Map<String, 
             if (LogAccessFailure.isTimeout(e)) {
                 throw e;
             }
-            log.warn("Application {} cannot {}, so a changed topology may go unnoticed: {}", applicationId, purpose, e.getMessage());
+            log.warn(
+                    "Application {} cannot {}, so a changed topology may go unnoticed: {}",
+                    applicationId,
+                    purpose,
+                    e.getMessage());
             return otherwise;
         }
     }
@@ -79,7 +90,9 @@ public record EarlierRuns(String applicationId, Set<String> topics, Map<String, 
     public Layout layout() {
         return new Layout(entries.keySet().stream()
                 .filter(key -> key.startsWith(StoreDefinitions.LAYOUT))
-                .collect(Collectors.toMap(key -> key.substring(StoreDefinitions.LAYOUT.length()), key -> entry(key).get(VALUE))));
+                .collect(Collectors.toMap(
+                        key -> key.substring(StoreDefinitions.LAYOUT.length()),
+                        key -> entry(key).get(VALUE))));
     }
 
     /** Returns a record for each changed entry of a layout, so that instances do not overwrite each other's decisions. */
@@ -88,7 +101,8 @@ public record EarlierRuns(String applicationId, Set<String> topics, Map<String, 
         now.entries().keySet().stream()
                 .filter(key -> !now.get(key).equals(before.get(key)))
                 .sorted(Comparator.comparing(key -> !key.equals(Layout.ORIGIN)))
-                .forEach(key -> changed.put(StoreDefinitions.LAYOUT + key, StoreDefinition.UNKNOWN.with(VALUE, now.get(key))));
+                .forEach(key ->
+                        changed.put(StoreDefinitions.LAYOUT + key, StoreDefinition.UNKNOWN.with(VALUE, now.get(key))));
         return changed;
     }
 
@@ -105,7 +119,9 @@ public record EarlierRuns(String applicationId, Set<String> topics, Map<String, 
     /** Returns the stored names of the stores that have a definition, and of those of a topology that have a changelog. */
     public Set<String> stores(ProcessorTopology topology) {
         return Stream.concat(
-                        entries.keySet().stream().filter(key -> entry(key).isKnown() && !entry(key).isGivenUp()),
+                        entries.keySet().stream()
+                                .filter(key ->
+                                        entry(key).isKnown() && !entry(key).isGivenUp()),
                         topology.storeNames().stream()
                                 .map(topology::storedName)
                                 .filter(store -> topics.contains(EngineConfig.changelogTopic(applicationId, store))))

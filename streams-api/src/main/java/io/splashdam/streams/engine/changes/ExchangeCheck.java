@@ -1,10 +1,10 @@
 package io.splashdam.streams.engine.changes;
 
-import io.splashdam.streams.engine.plan.ExecutionPlan;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.ExecutionPlan;
 import io.splashdam.streams.engine.task.RequiredSerdes;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Repartition;
@@ -45,9 +45,11 @@ final class ExchangeCheck {
     static StoreDefinition entry(ExecutionPlan plan) {
         String withoutValues = plan.topology().repartitions().stream()
                 .map(Repartition::topic)
-                .filter(topic -> plan.exchange() == ExchangeMode.PACKED && RequiredSerdes.isValueless(plan.topology(), topic))
+                .filter(topic ->
+                        plan.exchange() == ExchangeMode.PACKED && RequiredSerdes.isValueless(plan.topology(), topic))
                 .collect(Collectors.joining(","));
-        return new StoreDefinition(Map.of(StoreDefinition.EXCHANGE, plan.exchange().toString(), WITHOUT_VALUES, withoutValues));
+        return new StoreDefinition(
+                Map.of(StoreDefinition.EXCHANGE, plan.exchange().toString(), WITHOUT_VALUES, withoutValues));
     }
 
     private String findProblem() {
@@ -76,7 +78,8 @@ final class ExchangeCheck {
 
     /** Returns how joins can differ from those of a local exchange, or an empty text. */
     String effectOnJoins() {
-        List<String> joins = exchange.hasTopics() ? DeclaredState.unorderedTableJoins(topology, plan::isUnordered) : List.of();
+        List<String> joins =
+                exchange.hasTopics() ? DeclaredState.unorderedTableJoins(topology, plan::isUnordered) : List.of();
         return joins.isEmpty()
                 ? ""
                 : "does not keep the order of time, so behind a backlog " + String.join(" and ", joins)

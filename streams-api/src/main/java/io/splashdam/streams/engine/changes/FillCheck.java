@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.changes;
 
-import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StoreShape;
 import io.splashdam.streams.engine.changes.StateChange.Outcome;
@@ -12,6 +11,7 @@ import io.splashdam.streams.engine.topology.FillStep.Kind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;

@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.changes;
 
-import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.time.OrderPlan.Application;
 import io.splashdam.streams.engine.time.Routes;
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.OperatorSpec;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.changes;
 
-import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.dsl.GeneratedNames;
+import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -44,7 +44,9 @@ final class Pairing {
         declared.repartitions().stream()
                 .filter(topic -> isNumberedByItself(topic) || present.stored().containsKey(topic))
                 .forEach(topic -> proposed.put(topic, pairing.storedName(topic)));
-        proposed.entrySet().removeIf(pair -> pair.getKey().equals(pair.getValue()) || pair.getKey().contains(SubTopology.PLANNED));
+        proposed.entrySet()
+                .removeIf(pair ->
+                        pair.getKey().equals(pair.getValue()) || pair.getKey().contains(SubTopology.PLANNED));
         return new StateNames(proposed);
     }
 

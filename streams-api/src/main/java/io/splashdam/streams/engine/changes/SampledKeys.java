@@ -50,7 +50,12 @@ public final class SampledKeys implements KeyFacts {
     private final Set<String> reported = new HashSet<>();
 
     /** @param hasPartitioner implements {@link #hasPartitioner} */
-    public SampledKeys(ProcessorTopology topology, EarlierRuns earlier, DefaultSerdes serdes, LogClient logClient, Predicate<String> hasPartitioner) {
+    public SampledKeys(
+            ProcessorTopology topology,
+            EarlierRuns earlier,
+            DefaultSerdes serdes,
+            LogClient logClient,
+            Predicate<String> hasPartitioner) {
         this.topology = topology;
         this.earlier = earlier;
         this.serdes = serdes;
@@ -61,8 +66,11 @@ public final class SampledKeys implements KeyFacts {
 
     /** Makes the stores keep the tasks of a plan that is about to run. */
     public synchronized void adopt(ExecutionPlan plan) {
-        plan.topology().subTopologies().forEach(part -> part.stores()
-                .forEach(store -> tasks.put(store.storedName(), plan.tasks().partitions().getOrDefault(part.id(), 0))));
+        plan.topology()
+                .subTopologies()
+                .forEach(part -> part.stores()
+                        .forEach(store -> tasks.put(
+                                store.storedName(), plan.tasks().partitions().getOrDefault(part.id(), 0))));
     }
 
     /** Notes that a source has read a key of another task. */
@@ -74,9 +82,14 @@ public final class SampledKeys implements KeyFacts {
     @Override
     public int tasks(StoreSpec store) {
         StoreDefinition recorded = earlier.entry(store.storedName());
-        return once(tasks, store.storedName(), 0, () -> recorded.tasks() > 0 || !earlier.topics().contains(changelog(store))
-                ? recorded.tasks()
-                : new StateReader(logClient, earlier.applicationId()).tasks(store.storedName(), recorded, changelogs));
+        return once(
+                tasks,
+                store.storedName(),
+                0,
+                () -> recorded.tasks() > 0 || !earlier.topics().contains(changelog(store))
+                        ? recorded.tasks()
+                        : new StateReader(logClient, earlier.applicationId())
+                                .tasks(store.storedName(), recorded, changelogs));
     }
 
     @Override
@@ -93,10 +106,16 @@ public final class SampledKeys implements KeyFacts {
     @Override
     public boolean hasMisplacedEntries(StoreSpec store, List<SourceNode> inputs, KeyRoute.Hash hash) {
         return once(misplacedEntries, store.name(), false, () -> {
-            Serde<?> keys = topology.storeNames().contains(store.name()) ? serdes.keyOrDefault(topology.storeSerdes(store.name()).key()) : null;
+            Serde<?> keys = topology.storeNames().contains(store.name())
+                    ? serdes.keyOrDefault(topology.storeSerdes(store.name()).key())
+                    : null;
             int windowBytes = hash.ignoresWindow() && keys != null ? Codecs.windowBytes(keys) : 0;
-            int suffixBytes = store.shape().kind() == StoreShape.Kind.VERSIONED ? 0 : store.shape().kind().suffixBytes();
-            Set<Placement.Keys> found = changelogs.sample(changelog(store), suffixBytes + windowBytes,
+            int suffixBytes = store.shape().kind() == StoreShape.Kind.VERSIONED
+                    ? 0
+                    : store.shape().kind().suffixBytes();
+            Set<Placement.Keys> found = changelogs.sample(
+                    changelog(store),
+                    suffixBytes + windowBytes,
                     () -> Math.min(hash.tasks(), logClient.partitionCount(changelog(store))));
             return found.isEmpty()
                     ? inputs.stream().anyMatch(input -> new Sampler(input, hash).read(false) != Sample.PLACED)
@@ -108,9 +127,15 @@ public final class SampledKeys implements KeyFacts {
     public boolean needsSourceTopic(StoreSpec store) {
         String topic = store.sourceTopic();
         StoreDefinition recorded = earlier.entry(store.storedName());
-        return topic != null && once(sourceTopics, topic, true, () -> recorded.isKnown()
-                ? recorded.get(StoreDefinition.CHANGELOG).equals(StoreDefinition.INPUT)
-                : !earlier.topics().contains(changelog(store)) && new StateReader(logClient, earlier.applicationId()).isProcessed(topic));
+        return topic != null
+                && once(
+                        sourceTopics,
+                        topic,
+                        true,
+                        () -> recorded.isKnown()
+                                ? recorded.get(StoreDefinition.CHANGELOG).equals(StoreDefinition.INPUT)
+                                : !earlier.topics().contains(changelog(store))
+                                        && new StateReader(logClient, earlier.applicationId()).isProcessed(topic));
     }
 
     @Override
@@ -147,16 +172,21 @@ public final class SampledKeys implements KeyFacts {
             this.serde = serdes.key(user, source.keySerde());
             this.taskCount = hash.tasks();
             // Planning must not register a schema.
-            this.owner = new KeyOwner(RegistrySerde.of(serde) == null ? hash : new KeyRoute.Hash(null, "", false, taskCount), serdes, user);
+            this.owner = new KeyOwner(
+                    RegistrySerde.of(serde) == null ? hash : new KeyRoute.Hash(null, "", false, taskCount),
+                    serdes,
+                    user);
         }
 
         Sample read(boolean isUnread) {
             Map<TopicPartition, Long> committed = logClient.latestCommittedOffsets(earlier.applicationId());
             for (String topic : source.topics()) {
                 Map<TopicPartition, Long> starts = isUnread ? committed : Map.of();
-                Map<TopicPartition, Long> ends = isUnread ? new StateReader(logClient, earlier.applicationId()).ends(topic) : committed;
+                Map<TopicPartition, Long> ends =
+                        isUnread ? new StateReader(logClient, earlier.applicationId()).ends(topic) : committed;
                 ends.entrySet().stream()
-                        .filter(end -> end.getKey().topic().equals(topic) && end.getValue() > starts.getOrDefault(end.getKey(), 0L))
+                        .filter(end -> end.getKey().topic().equals(topic)
+                                && end.getValue() > starts.getOrDefault(end.getKey(), 0L))
                         .limit(MAX_PARTITIONS)
                         .forEach(end -> read(end.getKey(), starts.getOrDefault(end.getKey(), 0L), end.getValue()));
             }
@@ -169,9 +199,16 @@ public final class SampledKeys implements KeyFacts {
                 long at = Math.max(from, reader.beginningOffset());
                 long end = Math.min(to, reader.endOffset());
                 for (long limit : List.of(Math.min(end, at + RECORDS_PER_END), end)) {
-                    for (at = Math.max(at, limit - RECORDS_PER_END); at < limit; at = Math.max(at, reader.beginningOffset())) {
-                        at = reader.read(at, limit, (timestampMs, key, keyAt, keyLength, value, valueAt, valueLength) ->
-                                add(Arrays.copyOfRange(key, keyAt, keyAt + keyLength), codec, partition.partition()));
+                    for (at = Math.max(at, limit - RECORDS_PER_END);
+                            at < limit;
+                            at = Math.max(at, reader.beginningOffset())) {
+                        at = reader.read(
+                                at,
+                                limit,
+                                (timestampMs, key, keyAt, keyLength, value, valueAt, valueLength) -> add(
+                                        Arrays.copyOfRange(key, keyAt, keyAt + keyLength),
+                                        codec,
+                                        partition.partition()));
                     }
                 }
             }

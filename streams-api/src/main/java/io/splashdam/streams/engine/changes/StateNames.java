@@ -1,17 +1,17 @@
 package io.splashdam.streams.engine.changes;
 
-import io.splashdam.streams.engine.topology.SubTopology;
-import java.util.regex.Pattern;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.StoreType;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Repartition;
+import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigException;
 
@@ -23,7 +23,8 @@ import org.apache.kafka.common.config.ConfigException;
 public record StateNames(Map<String, String> stored) {
     static final String SETTING = "state.names";
 
-    private static final Pattern SUFFIX = Pattern.compile("(" + SubTopology.PLANNED + "(copy-[0-9]+|left|right|versions))?(-repartition)?$");
+    private static final Pattern SUFFIX =
+            Pattern.compile("(" + SubTopology.PLANNED + "(copy-[0-9]+|left|right|versions))?(-repartition)?$");
 
     /**
      * Reads the entries {@code NEW=OLD} of the setting.

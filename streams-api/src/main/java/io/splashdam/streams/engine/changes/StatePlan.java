@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.changes;
 
-import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.state.StateException;
 import io.splashdam.streams.engine.dsl.GeneratedNames;
 import io.splashdam.streams.engine.plan.TaskCountChange;
+import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.splashdam.streams.engine.changes;
 
-import java.util.Set;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -188,7 +188,8 @@ public record StoreDefinition(Map<String, String> fields) {
         }
         compared.addAll(movedKeys);
         if (differs(TABLE_JOINS, stored)
-                && (stored.fields.containsKey(TABLE_JOIN_COUNT) || !kindsOfJoins().equals(stored.kindsOfJoins()))) {
+                && (stored.fields.containsKey(TABLE_JOIN_COUNT)
+                        || !kindsOfJoins().equals(stored.kindsOfJoins()))) {
             compared.add(TABLE_JOINS);
         }
         // A final result does not replace the updates that an aggregation has already added.

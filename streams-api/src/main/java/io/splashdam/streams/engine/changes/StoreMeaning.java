@@ -1,17 +1,17 @@
 package io.splashdam.streams.engine.changes;
 
-import io.splashdam.streams.engine.topology.OperatorKind;
-import java.util.Comparator;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.CallSite;
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,8 +51,11 @@ record StoreMeaning(
             fields.putAll(serdes.windows().isEmpty() ? ofEarlierTables() : Map.of());
         }
         if (!serdes.windows().isEmpty() || serdes.release() != StoreSerdes.Release.AT_ONCE) {
-            String topics =
-                    sources(writers).flatMap(source -> source.asDeclared().topics().stream()).filter(topology::isRepartition).sorted().collect(Collectors.joining(","));
+            String topics = sources(writers)
+                    .flatMap(source -> source.asDeclared().topics().stream())
+                    .filter(topology::isRepartition)
+                    .sorted()
+                    .collect(Collectors.joining(","));
             fields.put(StoreDefinition.REPARTITIONS, topics.isEmpty() ? StoreDefinition.NONE : topics);
         }
         return fields;
@@ -64,7 +67,7 @@ record StoreMeaning(
     }
 
     private String placement(List<ProcessorNode> nodes) {
-        return Placement.of(topology, sources(nodes).map(SourceNode::asDeclared),  defaultKeys);
+        return Placement.of(topology, sources(nodes).map(SourceNode::asDeclared), defaultKeys);
     }
 
     private Stream<SourceNode> sources(List<ProcessorNode> nodes) {
@@ -116,7 +119,8 @@ record StoreMeaning(
                 .toList();
         boolean isFinal = windows.stream().anyMatch(StoreMeaning::isFinal)
                 || before.stream().anyMatch(OperatorKind.SUPPRESS_UNTIL_CLOSE::is);
-        boolean isAggregate = writers.stream().anyMatch(node -> node.operator().kind().isAggregation());
+        boolean isAggregate =
+                writers.stream().anyMatch(node -> node.operator().kind().isAggregation());
         String results = isFinal ? StoreDefinition.FINAL_RESULTS : "all updates";
         return Map.of(
                 StoreDefinition.TABLE_JOINS,

@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.commit;
 
-import io.splashdam.streams.engine.task.Outputs;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.input.RecordQueue;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.TopicStamps;
 import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.task.Outputs;
 import io.splashdam.streams.engine.time.CommitMetadata;
 import io.splashdam.streams.engine.time.DownstreamTimes;
 import io.splashdam.streams.engine.time.OperatorTimes;

@@ -1,10 +1,8 @@
 package io.splashdam.streams.engine.commit;
 
-import io.splashdam.streams.engine.log.LogAccessFailure;
-import org.apache.kafka.common.errors.InterruptException;
-import java.util.concurrent.TimeUnit;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.CompactedTopic;
+import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.plan.EngineConfig;
@@ -16,7 +14,9 @@ import io.splashdam.streams.engine.time.MergeState;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.apache.kafka.common.errors.InterruptException;
 
 /**
  * Keeps the progress of the writers of a partition if it does not fit into the metadata of the offset (ADR 143). The
@@ -41,7 +41,8 @@ public final class ProgressTopic {
     private static final long ABORT_DELAY_MS = 30_000;
 
     /** A start reads all that has not been compacted, so the segments are small. */
-    private static final Map<String, String> SETTINGS = Map.of("cleanup.policy", "compact", "segment.bytes", "52428800");
+    private static final Map<String, String> SETTINGS =
+            Map.of("cleanup.policy", "compact", "segment.bytes", "52428800");
 
     private final String topic;
     private final boolean isExactlyOnce;

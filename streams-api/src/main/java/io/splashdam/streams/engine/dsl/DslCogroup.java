@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.dsl;
 
-import io.splashdam.streams.engine.topology.OperatorKind;
 import static io.splashdam.streams.kstream.internals.Arguments.UNNAMED;
 import static io.splashdam.streams.kstream.internals.Arguments.given;
 
@@ -11,6 +10,7 @@ import io.splashdam.streams.engine.operator.table.Aggregate;
 import io.splashdam.streams.engine.operator.table.TableRequirements;
 import io.splashdam.streams.engine.operator.window.WindowedChanges;
 import io.splashdam.streams.engine.time.Emit;
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.kstream.Aggregator;
 import io.splashdam.streams.kstream.CogroupedKStream;
@@ -156,7 +156,10 @@ final class DslCogroup<K, A> implements CogroupedKStream<K, A> {
                     (Aggregator<Object, @Nullable Object, @Nullable Object>) (Aggregator<?, ?, ?>) stream.getValue());
             boolean isLast = number == streams.size() - 1; // one of them hands the store's changes on at a commit
             graph.add(new ProcessorNode(
-                    name, List.of(parents.get(number)), (isLast ? folding : WithoutFlush.of(folding)).as(OperatorKind.AGGREGATE), List.of(store)));
+                    name,
+                    List.of(parents.get(number)),
+                    (isLast ? folding : WithoutFlush.of(folding)).as(OperatorKind.AGGREGATE),
+                    List.of(store)));
             nodes.add(name);
             if (lateTopic != null) {
                 stream.getKey().writeLate(name, lateTopic);

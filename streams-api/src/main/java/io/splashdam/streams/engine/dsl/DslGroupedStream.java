@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.dsl;
 
-import io.splashdam.streams.engine.topology.OperatorKind;
 import static io.splashdam.streams.kstream.internals.Arguments.UNNAMED;
 import static io.splashdam.streams.kstream.internals.Arguments.given;
 
@@ -15,6 +14,7 @@ import io.splashdam.streams.engine.operator.table.AggregateStore;
 import io.splashdam.streams.engine.operator.table.Count;
 import io.splashdam.streams.engine.operator.table.TableRequirements;
 import io.splashdam.streams.engine.time.Emit;
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.StoreSerdes;

@@ -1,12 +1,12 @@
 package io.splashdam.streams.engine.dsl;
 
-import io.splashdam.streams.engine.topology.OperatorKind;
 import static io.splashdam.streams.kstream.internals.Arguments.UNNAMED;
 import static io.splashdam.streams.kstream.internals.Arguments.given;
 
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.table.TableAggregate;
 import io.splashdam.streams.engine.operator.table.TableRequirements;
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.Repartition;
 import io.splashdam.streams.engine.topology.SinkNode;
@@ -182,7 +182,10 @@ final class DslGroupedTable<K, V> implements KGroupedTable<K, V> {
         table.addTo(graph);
         graph.builder().useTable(origin, table.kept().name(), node, shared.isEmpty() ? sink : shared.get(0));
         graph.add(new ProcessorNode(
-                name, List.of(parent), operator.as(OperatorKind.AGGREGATE), List.of(table.kept().name())));
+                name,
+                List.of(parent),
+                operator.as(OperatorKind.AGGREGATE),
+                List.of(table.kept().name())));
         return new DslTable<>(
                 graph,
                 name,

@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.dsl;
 
-import io.splashdam.streams.engine.topology.OperatorKind;
 import static io.splashdam.streams.kstream.internals.Arguments.given;
 
 import io.splashdam.state.StoreSpec;
@@ -17,6 +16,7 @@ import io.splashdam.streams.engine.operator.table.TableRequirements;
 import io.splashdam.streams.engine.operator.table.TableTransform;
 import io.splashdam.streams.engine.processor.TransformerContext;
 import io.splashdam.streams.engine.stores.BuiltInStoreBuilder;
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.StoreSerdes;
@@ -268,7 +268,10 @@ final class DslTable<K, V> extends KTableImpl<K, V> {
         var select = (KeyValueMapper<Object, Object, @Nullable KeyValue<?, ?>>) (KeyValueMapper<?, ?, ?>) selector;
         String name = graph.name(grouped.named(), "KTABLE-SELECT-");
         origin.sendOldValues(true);
-        graph.addProcessor(name, node, TableRegroup.of((key, value) -> entry(select.apply(key, value))).as(OperatorKind.REGROUP));
+        graph.addProcessor(
+                name,
+                node,
+                TableRegroup.of((key, value) -> entry(select.apply(key, value))).as(OperatorKind.REGROUP));
         return new DslGroupedTable<>(graph, name, grouped, origin);
     }
 

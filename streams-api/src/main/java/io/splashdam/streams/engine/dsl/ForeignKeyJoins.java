@@ -1,10 +1,9 @@
 package io.splashdam.streams.engine.dsl;
 
-import io.splashdam.streams.engine.operator.foreignkey.ForeignKeyNodes;
-import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
 import io.splashdam.streams.engine.operator.foreignkey.ForeignKeyJoin;
+import io.splashdam.streams.engine.operator.foreignkey.ForeignKeyNodes;
 import io.splashdam.streams.engine.operator.foreignkey.ForeignTableJoin;
 import io.splashdam.streams.engine.operator.foreignkey.SubscriptionJoin;
 import io.splashdam.streams.engine.operator.foreignkey.SubscriptionMessage;
@@ -12,6 +11,7 @@ import io.splashdam.streams.engine.operator.foreignkey.SubscriptionReceiver;
 import io.splashdam.streams.engine.operator.foreignkey.SubscriptionResponse;
 import io.splashdam.streams.engine.operator.foreignkey.SubscriptionSender;
 import io.splashdam.streams.engine.operator.table.TableView;
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.Repartition;
@@ -137,8 +137,14 @@ record ForeignKeyJoins<K, V, KO, VO, R>(
                 ForeignTableJoin.of(join, false).as(OperatorKind.FOREIGN_KEY_JOIN),
                 List.of(store)));
         var nodes = new ForeignKeyNodes(
-                join, left.origin().view(), foreign, right.origin().windows() != null, left.origin().windows() != null,
-                send, answer, change);
+                join,
+                left.origin().view(),
+                foreign,
+                right.origin().windows() != null,
+                left.origin().windows() != null,
+                send,
+                answer,
+                change);
         KTable<K, R> joined = result(nodes, named, materialized);
         for (String filled : List.of(store, Objects.requireNonNull(joined.queryableStoreName()))) {
             graph.builder().useTable(left.origin(), filled, send, askingSink);
@@ -163,7 +169,8 @@ record ForeignKeyJoins<K, V, KO, VO, R>(
                 source, List.of(answered), left.keySerde(), SubscriptionResponse.MessageSerde.INSTANCE, null));
         String resolve = graph.name(
                 named, "-subscription-response-resolver", "KTABLE-FK-JOIN-SUBSCRIPTION-RESPONSE-RESOLVER-PROCESSOR-");
-        graph.add(new ProcessorNode(resolve, List.of(source), nodes, nodes.left().stores()));
+        graph.add(
+                new ProcessorNode(resolve, List.of(source), nodes, nodes.left().stores()));
         graph.builder().join(resolve, source, left.node());
         String result = graph.name(named, "-result", OUTPUT);
         Serde<K> keys = materialized.keySerde() != null ? materialized.keySerde() : left.keySerde();

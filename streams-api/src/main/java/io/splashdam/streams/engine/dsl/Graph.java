@@ -1,7 +1,5 @@
 package io.splashdam.streams.engine.dsl;
 
-import io.splashdam.streams.engine.topology.KeyRoute;
-import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
 import io.splashdam.streams.StreamsConfig;
@@ -16,7 +14,9 @@ import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.InheritedSerde;
 import io.splashdam.streams.engine.stores.AddedStore;
 import io.splashdam.streams.engine.topology.EditableGraph;
+import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.engine.topology.OffsetReset;
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.OperatorSpec;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.Profile;
@@ -194,11 +194,8 @@ public final class Graph {
                 new StoreSpec(store, ValueLayout.PLAIN, true),
                 StoreSerdes.ofBuffer(held.keySerde(), held.valueSerde())
                         .withRelease(StoreSerdes.Release.BY_WALL_CLOCK));
-        builder.add(new ProcessorNode(
-                name,
-                List.of(parent),
-                operator.apply(store).as(OperatorKind.DELAY),
-                List.of(store)));
+        builder.add(
+                new ProcessorNode(name, List.of(parent), operator.apply(store).as(OperatorKind.DELAY), List.of(store)));
     }
 
     /** Adds a store, once even where several processors bring the same one. */

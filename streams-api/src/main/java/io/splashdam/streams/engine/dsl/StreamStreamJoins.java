@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.dsl;
 
-import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.StoreType;
@@ -13,6 +12,7 @@ import io.splashdam.streams.engine.operator.join.SelfJoin;
 import io.splashdam.streams.engine.operator.join.StreamStreamJoin;
 import io.splashdam.streams.engine.stores.StoreTypes;
 import io.splashdam.streams.engine.topology.EditableGraph;
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.StoreSerdes;
@@ -158,7 +158,10 @@ final class StreamStreamJoins<K, V1, V2, R> {
 
     private void addBuffer(String name, String parent, StreamStreamJoin.SideConfig side) {
         graph.add(new ProcessorNode(
-                name, List.of(parent), JoinBuffer.of(side).as(OperatorKind.STREAM_JOIN), List.of(side.mine().store())));
+                name,
+                List.of(parent),
+                JoinBuffer.of(side).as(OperatorKind.STREAM_JOIN),
+                List.of(side.mine().store())));
     }
 
     /**
@@ -173,7 +176,10 @@ final class StreamStreamJoins<K, V1, V2, R> {
             names.subList(1, 4).forEach(nodes::remove);
             otherStores.stream().filter(Objects::nonNull).forEach(graph.builder()::removeStore);
             nodes.replace(new ProcessorNode(
-                    names.get(4), List.of(names.get(0)), SelfJoin.of(side, windows, joiner).as(OperatorKind.STREAM_JOIN), List.of(side.store())));
+                    names.get(4),
+                    List.of(names.get(0)),
+                    SelfJoin.of(side, windows, joiner).as(OperatorKind.STREAM_JOIN),
+                    List.of(side.store())));
         }
     }
 

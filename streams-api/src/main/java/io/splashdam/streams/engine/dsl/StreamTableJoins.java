@@ -1,14 +1,12 @@
 package io.splashdam.streams.engine.dsl;
 
-import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
-import io.splashdam.streams.engine.operator.Operator;
-import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.join.GraceBuffer;
 import io.splashdam.streams.engine.operator.join.StreamTableJoin;
 import io.splashdam.streams.engine.operator.table.TableView;
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.streams.kstream.Joined;

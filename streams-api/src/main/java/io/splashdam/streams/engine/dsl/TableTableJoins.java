@@ -1,14 +1,13 @@
 package io.splashdam.streams.engine.dsl;
 
-import io.splashdam.streams.engine.topology.OperatorKind;
-import io.splashdam.streams.engine.operator.join.RelatedChanges;
-import java.util.stream.Stream;
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.PassThrough;
+import io.splashdam.streams.engine.operator.join.RelatedChanges;
 import io.splashdam.streams.engine.operator.join.TableTableJoin;
 import io.splashdam.streams.engine.operator.table.TableRequirements;
 import io.splashdam.streams.engine.operator.table.TableSource;
 import io.splashdam.streams.engine.operator.table.TableView;
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
@@ -16,6 +15,7 @@ import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.kstream.ValueJoiner;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
@@ -97,7 +97,8 @@ record TableTableJoins<K, V, O, R>(Graph graph, DslTable<K, V> left, DslTable<K,
             TableTableJoin operator =
                     new TableTableJoin(context, other, join, isLeft, demand.isOldValueRequired(), !common.isEmpty());
             return !common.isEmpty() && !isStored && demand.isOldValueRequired() && context.isOrderOfTime()
-                    ? context.shared(merge, () -> new RelatedChanges(context, common)).addSide(context, operator)
+                    ? context.shared(merge, () -> new RelatedChanges(context, common))
+                            .addSide(context, operator)
                     : operator;
         };
         graph.add(new ProcessorNode(

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.exchange;
 
-import io.splashdam.streams.engine.time.PositionHeader;
 import io.splashdam.streams.engine.task.Outputs;
+import io.splashdam.streams.engine.time.PositionHeader;
 import io.splashdam.streams.engine.time.Stamp;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.input;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.time.CommitMetadata;

@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.input;
 
-import java.util.ArrayList;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.time.GroupClock;
@@ -8,6 +7,7 @@ import io.splashdam.streams.engine.time.Merge;
 import io.splashdam.streams.engine.time.PostponedSteps;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SubTopology;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -114,7 +114,8 @@ public final class ConnectedTasks {
 
     /** See {@link GroupClock#follow}. */
     void follow(InputContext context, long finishedRound) {
-        needsRound = clock != null && clock.follow(context.nowMs(), finishedRound, context.nextRound(), this::frontierMs);
+        needsRound =
+                clock != null && clock.follow(context.nowMs(), finishedRound, context.nextRound(), this::frontierMs);
     }
 
     private long frontierMs(long round) {

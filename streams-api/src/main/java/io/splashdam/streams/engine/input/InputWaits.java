@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.input;
 
-import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.console.InstanceReport.AwaitedInput;
 import io.splashdam.broker.console.InstanceReport.Waiting;
+import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.time.PipelineGraph;
 import java.util.HashMap;
@@ -123,7 +123,10 @@ final class InputWaits {
         Waiting waiting = task.meter().waiting();
         if (waiting.durationMs() >= WARN_AFTER_MS && Math.abs(nowMs - warnedMs) >= WARN_INTERVAL_MS) {
             warnedMs = nowMs;
-            log.warn("Application {}: {}", applicationId, waiting.describe(task.meter().id()));
+            log.warn(
+                    "Application {}: {}",
+                    applicationId,
+                    waiting.describe(task.meter().id()));
         }
     }
 }

@@ -39,7 +39,8 @@ final class KafkaChangelog implements ChangelogReader {
     private final long deleteRetentionMs;
     private final boolean deletesOldRecords;
 
-    KafkaChangelog(ClientSettings settings, String topic, int number, Config config, InstantSource clock, boolean isSample) {
+    KafkaChangelog(
+            ClientSettings settings, String topic, int number, Config config, InstantSource clock, boolean isSample) {
         String deleteRetention = value(config, TopicConfig.DELETE_RETENTION_MS_CONFIG);
         String cleanup = value(config, TopicConfig.CLEANUP_POLICY_CONFIG);
         this.deleteRetentionMs = deleteRetention == null ? Long.MAX_VALUE : Long.parseLong(deleteRetention);
@@ -47,7 +48,8 @@ final class KafkaChangelog implements ChangelogReader {
         this.settings = settings;
         this.clock = clock;
         this.partition = new TopicPartition(topic, number);
-        Map<String, Object> ofConsumer = new HashMap<>(settings.consumer(ConsumerRole.RESTORE, IsolationLevel.READ_COMMITTED));
+        Map<String, Object> ofConsumer =
+                new HashMap<>(settings.consumer(ConsumerRole.RESTORE, IsolationLevel.READ_COMMITTED));
         if (isSample) {
             ofConsumer.remove(ConsumerConfig.INTERCEPTOR_CLASSES_CONFIG);
         }

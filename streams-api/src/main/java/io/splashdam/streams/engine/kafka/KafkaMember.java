@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.kafka;
 
-import org.apache.kafka.clients.consumer.ConsumerConfig;
 import io.splashdam.streams.engine.log.GroupMember;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
@@ -16,6 +15,7 @@ import java.util.TreeSet;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.CloseOptions.GroupMembershipOperation;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.WakeupException;

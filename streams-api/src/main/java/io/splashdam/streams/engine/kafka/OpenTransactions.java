@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.kafka;
 
-import java.util.List;
-import java.util.HashMap;
-import java.util.Comparator;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -83,7 +83,8 @@ final class OpenTransactions {
                 KafkaOffsets.fromKafka(partition),
                 state.activeProducers().stream()
                         .filter(each -> each.currentTransactionStartOffset().isPresent())
-                        .sorted(Comparator.comparingLong(each -> each.currentTransactionStartOffset().orElse(0)))
+                        .sorted(Comparator.comparingLong(
+                                each -> each.currentTransactionStartOffset().orElse(0)))
                         .map(each -> each.producerId())
                         .toList()));
         producers.values().removeIf(List::isEmpty);
@@ -97,7 +98,9 @@ final class OpenTransactions {
         Collection<TransactionListing> listed = admin.call(
                 "listing the transactions on " + producers.keySet(),
                 client -> client.listTransactions(new ListTransactionsOptions()
-                                .filterProducerIds(producers.values().stream().flatMap(List::stream).toList())
+                                .filterProducerIds(producers.values().stream()
+                                        .flatMap(List::stream)
+                                        .toList())
                                 .timeoutMs(LIST_TIMEOUT_MS))
                         .all());
         Map<Long, String> ids = new HashMap<>();

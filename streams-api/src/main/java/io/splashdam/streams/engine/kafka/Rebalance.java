@@ -194,7 +194,8 @@ final class Rebalance {
     /** A member that does not know of an inserted exchange still writes the stores behind it when it reads the input. */
     private boolean isAgreed(TaskId task) {
         List<String> exchanges = layout.replacedInputs(task);
-        return userData.keySet().stream().allMatch(member -> subscription(member).topics().containsAll(exchanges));
+        return userData.keySet().stream()
+                .allMatch(member -> subscription(member).topics().containsAll(exchanges));
     }
 
     private boolean isOwnedByOther(TaskId task, String member) {

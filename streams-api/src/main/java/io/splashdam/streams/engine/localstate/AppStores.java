@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.localstate;
 
-import java.util.concurrent.ConcurrentHashMap;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.StoreSpec;
@@ -21,6 +20,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

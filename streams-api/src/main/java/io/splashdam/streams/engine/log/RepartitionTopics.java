@@ -1,12 +1,12 @@
 package io.splashdam.streams.engine.log;
 
-import io.splashdam.streams.engine.topology.Repartition;
-import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.state.StateException;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.plan.TaskPlan;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Profile;
+import io.splashdam.streams.engine.topology.Repartition;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -61,7 +61,9 @@ public final class RepartitionTopics {
         taskPlan.repartitionPartitionCounts().forEach((name, partitions) -> {
             // There are none if the writer reads a pattern that matches no topic yet.
             if (partitions > 0) {
-                logClient.createTopicIfAbsent(ExchangeMode.physical(applicationId, name), partitions,
+                logClient.createTopicIfAbsent(
+                        ExchangeMode.physical(applicationId, name),
+                        partitions,
                         topology.isInserted(name) ? ofInserted : settings);
             }
         });

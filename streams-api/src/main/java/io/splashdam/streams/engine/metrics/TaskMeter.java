@@ -181,7 +181,9 @@ public final class TaskMeter {
 
     public Waiting waiting() {
         Waiting now = waiting;
-        return now.durationMs() == 0 ? now : new Waiting(now.durationMs(), now.inputs(), now.otherInputs(), causeOfWait);
+        return now.durationMs() == 0
+                ? now
+                : new Waiting(now.durationMs(), now.inputs(), now.otherInputs(), causeOfWait);
     }
 
     public HotKey hotKey() {

@@ -29,7 +29,8 @@ public record TaskDelay(Kind kind, List<String> tasks, String text) {
             LogClient log, String applicationId, String processId, List<TaskDelay> delays, long lifetimeMs) {
         long nowMs = System.currentTimeMillis();
         String value = delays.stream()
-                .map(each -> (nowMs + lifetimeMs) + " " + each.kind + " " + String.join(",", each.tasks) + " " + each.text)
+                .map(each ->
+                        (nowMs + lifetimeMs) + " " + each.kind + " " + String.join(",", each.tasks) + " " + each.text)
                 .collect(Collectors.joining("\n"));
         String topic = StoreDefinitions.topic(applicationId);
         CompactedTopic.write(log, applicationId, topic, Map.of(StoreDefinitions.DELAYS + processId, value), nowMs);
@@ -43,7 +44,8 @@ public record TaskDelay(Kind kind, List<String> tasks, String text) {
                 .filter(entry -> entry.getKey().startsWith(StoreDefinitions.DELAYS))
                 .flatMap(entry -> LINE.matcher(entry.getValue()).results())
                 .filter(line -> Long.parseLong(line.group(1)) > System.currentTimeMillis())
-                .map(line -> new TaskDelay(Kind.valueOf(line.group(2)), List.of(line.group(3).split(",")), line.group(4)))
+                .map(line -> new TaskDelay(
+                        Kind.valueOf(line.group(2)), List.of(line.group(3).split(",")), line.group(4)))
                 .toList();
     }
 }

@@ -50,17 +50,22 @@ public final class WaitCauses {
         this.graph = order.graph();
         for (Part part : order.upstream()) {
             commits.computeIfAbsent(part.application().id(), log::latestCommits);
-            part.inputsInLog().forEach(topic -> IntStream.range(0, log.partitionCount(topic))
-                    .forEach(number -> inputs.add(new Input(part, new TopicPartition(topic, number)))));
+            part.inputsInLog()
+                    .forEach(topic -> IntStream.range(0, log.partitionCount(topic))
+                            .forEach(number -> inputs.add(new Input(part, new TopicPartition(topic, number)))));
         }
-        inputs.sort(Comparator.comparing((Input input) -> graph.upstream(input.part).size())
-                .thenComparingLong(input -> CommitMetadata.decode(commit(input).metadata()).partitionTimeMs()));
-        this.ends = log.logEndOffsets(
-                Stream.concat(inputs.stream().map(Input::partition), waits.stream().flatMap(WaitCauses::partitions))
-                        .collect(Collectors.toSet()));
-        log.oldestTransactions(ends.keySet()).forEach((partition, name) -> transactions.put(
-                partition,
-                "the transaction of " + name + " is open in " + partition + " from offset " + log.endOffset(partition)));
+        inputs.sort(
+                Comparator.comparing((Input input) -> graph.upstream(input.part).size())
+                        .thenComparingLong(input ->
+                                CommitMetadata.decode(commit(input).metadata()).partitionTimeMs()));
+        this.ends = log.logEndOffsets(Stream.concat(
+                        inputs.stream().map(Input::partition), waits.stream().flatMap(WaitCauses::partitions))
+                .collect(Collectors.toSet()));
+        log.oldestTransactions(ends.keySet())
+                .forEach((partition, name) -> transactions.put(
+                        partition,
+                        "the transaction of " + name + " is open in " + partition + " from offset "
+                                + log.endOffset(partition)));
     }
 
     private static Stream<TopicPartition> partitions(Waiting waiting) {
@@ -77,13 +82,17 @@ public final class WaitCauses {
                 .flatMap(partition -> graph.writers(partition.topic()).stream())
                 .flatMap(writer -> graph.upstream(writer).stream())
                 .collect(Collectors.toSet());
-        List<Input> all = inputs.stream().filter(input -> upstream.contains(input.part)).toList();
+        List<Input> all =
+                inputs.stream().filter(input -> upstream.contains(input.part)).toList();
         List<Input> behind = all.stream()
                 .filter(input -> commit(input).offset() < earlier.ends.getOrDefault(input.partition, 0L))
                 .toList();
         // After a change, readers also wait for writers without input (ADR 126).
         List<Input> stalled = (behind.isEmpty() ? all : behind)
-                .stream().filter(input -> commit(input).offset() == earlier.commit(input).offset()).toList();
+                .stream()
+                        .filter(input ->
+                                commit(input).offset() == earlier.commit(input).offset())
+                        .toList();
         // A thread that hangs also leaves its transaction open, so that transaction is not the first cause.
         return delay(Kind.STOPPED, stalled)
                 .or(() -> Stream.concat(stalled.stream().map(Input::partition), partitions(waiting))

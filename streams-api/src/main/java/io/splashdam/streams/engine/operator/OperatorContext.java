@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.operator;
 
-import java.util.List;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.engine.metrics.CallMeter;
@@ -9,6 +8,7 @@ import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.engine.time.PostponedSteps;
 import java.io.File;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;

@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.operator;
 
-import java.util.function.BiConsumer;
 import io.splashdam.streams.engine.metrics.OperatorMeter;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

@@ -12,7 +12,8 @@ public final class PassThrough implements StatelessOperator {
 
     /** Returns a factory for the operator. */
     public static OperatorFactory factory() {
-        return OperatorFactory.withoutUserCode(context -> new PassThrough(context.output())).as(OperatorKind.PASS);
+        return OperatorFactory.withoutUserCode(context -> new PassThrough(context.output()))
+                .as(OperatorKind.PASS);
     }
 
     @Override

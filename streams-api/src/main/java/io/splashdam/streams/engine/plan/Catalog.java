@@ -1,9 +1,8 @@
 package io.splashdam.streams.engine.plan;
 
-import java.util.function.ToIntFunction;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
-
 
 /**
  * Holds what the planner knows about the log.
@@ -15,7 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param exchange that of the last run; null if the application has never repartitioned
  */
 public record Catalog(
-        ToIntFunction<String> partitionCount, Set<String> stores, Layout layout, @Nullable ExchangeMode exchange, KeyFacts keys) {
+        ToIntFunction<String> partitionCount,
+        Set<String> stores,
+        Layout layout,
+        @Nullable ExchangeMode exchange,
+        KeyFacts keys) {
     /** Returns the catalog of an application that has never run. */
     public static Catalog ofNewApplication(ToIntFunction<String> partitionCount) {
         return new Catalog(partitionCount, Set.of(), Layout.NONE, null, KeyFacts.NONE);

@@ -1,26 +1,25 @@
 package io.splashdam.streams.engine.plan;
 
-import io.splashdam.streams.engine.topology.KeyRoute;
-import io.splashdam.streams.engine.topology.SourceNode;
-import io.splashdam.streams.engine.topology.Reachable;
-import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.operator.RowPartitioner;
-import java.util.stream.Stream;
-import java.util.HashMap;
-import io.splashdam.streams.engine.topology.Repartition;
-import java.util.Comparator;
 import io.splashdam.streams.engine.time.Upstream;
+import io.splashdam.streams.engine.topology.KeyRoute;
+import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.Reachable;
+import io.splashdam.streams.engine.topology.Repartition;
+import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.TopologyNode;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import io.splashdam.streams.engine.topology.SinkNode;
-import java.util.ArrayList;
-import java.util.List;
-import io.splashdam.streams.engine.topology.ProcessorNode;
-import java.util.Collection;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import io.splashdam.streams.engine.topology.TopologyNode;
-
+import java.util.stream.Stream;
 
 /**
  * Splits the sub-topologies whose records come back to them, so that results always go to later tasks (ADR 139).
@@ -54,10 +53,14 @@ final class Cuts {
         this.topology = draft.topology();
         this.graph = new Upstream(topology);
         this.serdes = new StreamSerdes(topology);
-        this.nodes = topology.subTopologies().stream().flatMap(part -> part.nodes().stream()).toList();
+        this.nodes = topology.subTopologies().stream()
+                .flatMap(part -> part.nodes().stream())
+                .toList();
         for (TopologyNode from : nodes) {
             for (TopologyNode to : nodes) {
-                if (from instanceof SinkNode sink && to instanceof SourceNode source && source.topics().contains(sink.topic())) {
+                if (from instanceof SinkNode sink
+                        && to instanceof SourceNode source
+                        && source.topics().contains(sink.topic())) {
                     topics.add(new Edge(from, to));
                     successors(from.name()).add(to.name());
                 }
@@ -75,11 +78,16 @@ final class Cuts {
     /** A cut hashes keys, which would undo the placement that a program has chosen. Inherited layouts stay if they can run. */
     private boolean mayBegin() {
         return draft.mayRewrite()
-                && nodes.stream().noneMatch(node -> node instanceof SourceNode source && source.route() == KeyRoute.Direct.DECLARED)
+                && nodes.stream()
+                        .noneMatch(
+                                node -> node instanceof SourceNode source && source.route() == KeyRoute.Direct.DECLARED)
                 && topics.stream()
                         .map(edge -> (SinkNode) edge.from)
                         .noneMatch(sink -> sink.partitioner() instanceof RowPartitioner && !ForwardJoins.isOwn(sink))
-                && (!draft.isInherited() || !Planner.order(draft, draft.likelyExchange(), List.of()).gaps().isEmpty());
+                && (!draft.isInherited()
+                        || !Planner.order(draft, draft.likelyExchange(), List.of())
+                                .gaps()
+                                .isEmpty());
     }
 
     private void cut() {
@@ -100,7 +108,8 @@ final class Cuts {
         copies.removeIf(edge -> undo(edge, unavoidable));
         streams.removeIf(edge -> undo(edge, unavoidable));
         byTargetTasks(streams).forEach(this::insertExchange);
-        byTargetTasks(copies).forEach(edges -> TableCopies.insert(draft, (ProcessorNode) edges.get(0).from, targets(edges)));
+        byTargetTasks(copies)
+                .forEach(edges -> TableCopies.insert(draft, (ProcessorNode) edges.get(0).from, targets(edges)));
         if (!copies.isEmpty() || !streams.isEmpty()) {
             draft.record(ENTRY, "true");
         }
@@ -132,10 +141,13 @@ final class Cuts {
 
     /** A processor with a store may rely on its input having related keys in one partition. */
     private boolean needsPlacementOfProducers(TopologyNode node, TopologyNode moved) {
-        if (!(node instanceof ProcessorNode own) || !own.operator().isCustom() || own.stores().isEmpty()) {
+        if (!(node instanceof ProcessorNode own)
+                || !own.operator().isCustom()
+                || own.stores().isEmpty()) {
             return false;
         }
-        List<String> before = graph.inTask(List.of(node)).map(TopologyNode::name).toList();
+        List<String> before =
+                graph.inTask(List.of(node)).map(TopologyNode::name).toList();
         return before.contains(moved.name()) && topics.stream().noneMatch(topic -> before.contains(topic.to.name()));
     }
 
@@ -151,7 +163,9 @@ final class Cuts {
     }
 
     private long returningTopics() {
-        return topics.stream().filter(topic -> reachedFrom(topic.to).contains(topic.from.name())).count();
+        return topics.stream()
+                .filter(topic -> reachedFrom(topic.to).contains(topic.from.name()))
+                .count();
     }
 
     private Set<String> reachedFrom(TopologyNode node) {
@@ -165,7 +179,10 @@ final class Cuts {
     /** Groups the cuts that can share an exchange. The nodes of one sub-topology all reach the same nodes. */
     private Collection<List<Edge>> byTargetTasks(List<Edge> cuts) {
         return cuts.stream()
-                .collect(Collectors.groupingBy(edge -> List.of(edge.from.name(), reachedFrom(edge.to)), LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(
+                        edge -> List.of(edge.from.name(), reachedFrom(edge.to)),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
                 .values();
     }
 
@@ -187,7 +204,9 @@ final class Cuts {
     /** Names an exchange after an input, because the names of nodes change when operators are added. */
     private String topicName(TopologyNode from) {
         String input = graph.of(List.of(from))
-                .flatMap(node -> node instanceof SourceNode source && source.pattern() == null ? source.topics().stream() : Stream.empty())
+                .flatMap(node -> node instanceof SourceNode source && source.pattern() == null
+                        ? source.topics().stream()
+                        : Stream.empty())
                 .filter(topic -> !topology.isRepartition(topic))
                 .min(Comparator.naturalOrder())
                 .orElse("pattern");

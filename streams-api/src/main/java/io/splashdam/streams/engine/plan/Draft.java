@@ -1,14 +1,14 @@
 package io.splashdam.streams.engine.plan;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.TreeMap;
-import java.util.Optional;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.engine.topology.TopologyBuilder;
 import io.splashdam.streams.engine.topology.Profile;
+import io.splashdam.streams.engine.topology.TopologyBuilder;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Holds the graph of one application while the passes of the {@link Planner} rewrite it. Used by one thread. */
@@ -57,7 +57,8 @@ public final class Draft {
     /** Returns how the other applications of its pipeline see this one. Empty if it does not keep the order. */
     public Optional<OrderPlan.Application> asMember(ExchangeMode exchange) {
         return semantics.keepsOrder(exchange, topology)
-                ? Optional.of(new OrderPlan.Application(semantics.applicationId(), topology, exchange == ExchangeMode.LOCAL))
+                ? Optional.of(
+                        new OrderPlan.Application(semantics.applicationId(), topology, exchange == ExchangeMode.LOCAL))
                 : Optional.empty();
     }
 
@@ -79,7 +80,8 @@ public final class Draft {
     /** Appends the first number to a prefix with which no repartition topic begins, and which names no outdated store. */
     String unusedName(String prefix) {
         int number = 1;
-        while (topology.isRepartition(prefix + number + "-repartition") || catalog.keys().isGivenUp(prefix + number)) {
+        while (topology.isRepartition(prefix + number + "-repartition")
+                || catalog.keys().isGivenUp(prefix + number)) {
             number++;
         }
         return prefix + number;

@@ -1,12 +1,12 @@
 package io.splashdam.streams.engine.plan;
 
-import java.util.function.ToIntFunction;
-import io.splashdam.streams.engine.topology.WritersFirst;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.topology.WritersFirst;
 import java.util.List;
+import java.util.function.ToIntFunction;
 
 /**
  * Says how a test driver runs a topology. It has the {@link OrderPlan} of an application, so that operators get the
@@ -17,7 +17,12 @@ import java.util.List;
  */
 public record DriverPlan(TaskPlan tasks, ExchangeMode exchange, boolean isMerging) {
     /** @param isByTime true for {@code processing.order=time} */
-    public static DriverPlan of(String id, ProcessorTopology topology, ExchangeMode exchange, boolean isByTime, ToIntFunction<String> partitionCount) {
+    public static DriverPlan of(
+            String id,
+            ProcessorTopology topology,
+            ExchangeMode exchange,
+            boolean isByTime,
+            ToIntFunction<String> partitionCount) {
         TaskPlan tasks = TaskPlan.of(topology, partitionCount, exchange);
         if (exchange != ExchangeMode.LOCAL) {
             return new DriverPlan(tasks, exchange, false);
@@ -35,7 +40,9 @@ public record DriverPlan(TaskPlan tasks, ExchangeMode exchange, boolean isMergin
                 || !new Upstream(topology).delaysBeforeWindows(sink -> false).isEmpty()
                 || (local.hasHoldsBeforeWindows() && isByTime);
         return new DriverPlan(
-                hasHolds || observesPaths || (isByTime && local.isOrdered() && !isTimed) ? tasks.withOrder(local, partitionCount) : tasks,
+                hasHolds || observesPaths || (isByTime && local.isOrdered() && !isTimed)
+                        ? tasks.withOrder(local, partitionCount)
+                        : tasks,
                 exchange,
                 observesPaths && !local.mergedTopics().stream().allMatch(topology::isRepartition));
     }
@@ -46,8 +53,10 @@ public record DriverPlan(TaskPlan tasks, ExchangeMode exchange, boolean isMergin
     }
 
     private static boolean feeds(List<SubTopology> writers, List<SubTopology> readers) {
-        return writers.stream().flatMap(part -> part.sinks().stream()).anyMatch(sink -> readers.stream()
-                .flatMap(part -> part.sources().stream())
-                .anyMatch(source -> source.topics().contains(sink.topic())));
+        return writers.stream()
+                .flatMap(part -> part.sinks().stream())
+                .anyMatch(sink -> readers.stream()
+                        .flatMap(part -> part.sources().stream())
+                        .anyMatch(source -> source.topics().contains(sink.topic())));
     }
 }

@@ -1,15 +1,14 @@
 package io.splashdam.streams.engine.plan;
 
-import io.splashdam.streams.engine.topology.ProcessorNode;
-import java.util.stream.Collectors;
-import java.util.Map;
-import io.splashdam.streams.engine.topology.SubTopology;
-import io.splashdam.streams.engine.topology.Repartition;
 import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.CallSite;
-import java.util.List;
+import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
-
+import io.splashdam.streams.engine.topology.Repartition;
+import io.splashdam.streams.engine.topology.SubTopology;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Says how an application runs. Immutable.
@@ -30,15 +29,26 @@ public record ExecutionPlan(
      *
      * @param inserted for each topic that it reads and that the planner has inserted, the reason
      */
-    public record Stage(int id, int tasks, List<String> reads, Map<String, String> inserted, List<String> calls, List<String> writes) {}
+    public record Stage(
+            int id,
+            int tasks,
+            List<String> reads,
+            Map<String, String> inserted,
+            List<String> calls,
+            List<String> writes) {}
 
     /** Returns the stages, writers before their readers. */
     public List<Stage> stages() {
-        return new Upstream(topology).writersFirst(topology.subTopologies()).stream().map(this::stage).toList();
+        return new Upstream(topology)
+                .writersFirst(topology.subTopologies()).stream()
+                        .map(this::stage)
+                        .toList();
     }
 
     private Stage stage(SubTopology part) {
-        List<String> reads = part.sources().stream().flatMap(source -> source.topicsOrPattern().stream()).toList();
+        List<String> reads = part.sources().stream()
+                .flatMap(source -> source.topicsOrPattern().stream())
+                .toList();
         return new Stage(
                 part.id(),
                 tasks.partitions().getOrDefault(part.id(), 0),
@@ -52,7 +62,10 @@ public record ExecutionPlan(
                         .distinct()
                         .map(CallSite::toString)
                         .toList(),
-                part.sinks().stream().map(sink -> sink.topicExtractor() == null ? sink.topic() : "(chosen by a function)").distinct().toList());
+                part.sinks().stream()
+                        .map(sink -> sink.topicExtractor() == null ? sink.topic() : "(chosen by a function)")
+                        .distinct()
+                        .toList());
     }
 
     /** Returns the number of instances that can be active at the same time. */
@@ -73,15 +86,19 @@ public record ExecutionPlan(
         if (semantics.exchange() != null) {
             return "that is set";
         }
-        return semantics.defaultExchange() == ExchangeMode.LOCAL ? "it is embedded in a single node" : "it has run so before";
+        return semantics.defaultExchange() == ExchangeMode.LOCAL
+                ? "it is embedded in a single node"
+                : "it has run so before";
     }
 
     /** Returns the stages, the inserted exchanges and the possible parallelism, in several lines. */
     public String explain() {
-        StringBuilder text = new StringBuilder("Application " + semantics.applicationId() + " has " + tasks(tasks.taskCount()));
-        text.append(exchange.hasTopics()
-                ? ", and each task can run on another thread or instance.\n"
-                : " on one active instance (exchange=local), because " + reasonForOneInstance() + ".\n");
+        StringBuilder text =
+                new StringBuilder("Application " + semantics.applicationId() + " has " + tasks(tasks.taskCount()));
+        text.append(
+                exchange.hasTopics()
+                        ? ", and each task can run on another thread or instance.\n"
+                        : " on one active instance (exchange=local), because " + reasonForOneInstance() + ".\n");
         for (Stage stage : stages()) {
             text.append("  Stage " + stage.id + ": " + tasks(stage.tasks) + "\n");
             stage.reads.forEach(topic -> text.append("    reads   " + topic + remarks(stage, topic) + "\n"));
@@ -95,8 +112,11 @@ public record ExecutionPlan(
     private String remarks(Stage stage, String topic) {
         String reason = stage.inserted.get(topic);
         boolean isInMemory = !exchange.hasTopics() && topology.isRepartition(topic);
-        String cost = tasks.order().mergedTopics().contains(topic) ? " (waits for the slowest writer, and for about two commits)" : "";
-        return (isInMemory ? " (in memory)" : cost) + (reason == null ? "" : "\n            inserted because " + reason);
+        String cost = tasks.order().mergedTopics().contains(topic)
+                ? " (waits for the slowest writer, and for about two commits)"
+                : "";
+        return (isInMemory ? " (in memory)" : cost)
+                + (reason == null ? "" : "\n            inserted because " + reason);
     }
 
     private static String tasks(int count) {
@@ -105,6 +125,7 @@ public record ExecutionPlan(
 
     /** Returns true for a repartition topic whose records reach their reader in any order, unless they stay in memory. */
     public boolean isUnordered(String topic) {
-        return topology.isRepartition(topic) && (exchange != ExchangeMode.PACKED || !tasks.order().hasPositions(topic));
+        return topology.isRepartition(topic)
+                && (exchange != ExchangeMode.PACKED || !tasks.order().hasPositions(topic));
     }
 }

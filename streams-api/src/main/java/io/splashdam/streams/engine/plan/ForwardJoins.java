@@ -1,7 +1,5 @@
 package io.splashdam.streams.engine.plan;
 
-import io.splashdam.streams.engine.serde.Codecs;
-import org.apache.kafka.common.serialization.Serde;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
 import io.splashdam.streams.engine.operator.OperatorFactory;
@@ -16,6 +14,7 @@ import io.splashdam.streams.engine.operator.foreignkey.SubscriptionJoin;
 import io.splashdam.streams.engine.operator.table.AggregateStore;
 import io.splashdam.streams.engine.operator.table.TableView;
 import io.splashdam.streams.engine.processor.ProcessorWrapping.Wrapped;
+import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.topology.EditableGraph;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.OperatorSpec;
@@ -28,6 +27,7 @@ import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyBuilder;
 import io.splashdam.streams.engine.topology.TopologyNode;
 import java.util.List;
+import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 
 /**
@@ -67,8 +67,9 @@ record ForwardJoins(TopologyBuilder builder, ForeignKeyNodes nodes, StoreSpec su
         StoreSpec store = draft.topology().storeSpec(nodes.join().store()).orElseThrow();
         String entry = "join." + store.storedName();
         if (draft.layout().get(entry).equals(FORWARD)
-                || (draft.mayRewrite() && mayCopyLeft(draft, nodes) &&
-                        !draft.catalog().stores().contains(store.storedName()))) {
+                || (draft.mayRewrite()
+                        && mayCopyLeft(draft, nodes)
+                        && !draft.catalog().stores().contains(store.storedName()))) {
             draft.record(entry, FORWARD);
             draft.edit(builder ->
                     builder.onBehalfOf(resolve, () -> new ForwardJoins(builder, nodes, store).rewrite(resolve)));
@@ -115,7 +116,10 @@ record ForwardJoins(TopologyBuilder builder, ForeignKeyNodes nodes, StoreSpec su
         OperatorFactory sender = context -> new RowSender(context, join, rowSink);
         replace(nodes.send(), sender.as(OperatorKind.FOREIGN_KEY_JOIN), List.of());
         replace(nodes.answer(), SubscriptionJoin.of(join, right, true).as(OperatorKind.TABLE_JOIN), right.stores());
-        replace(nodes.change(), ForeignTableJoin.of(join, true).as(OperatorKind.FOREIGN_KEY_JOIN), List.of(join.store()));
+        replace(
+                nodes.change(),
+                ForeignTableJoin.of(join, true).as(OperatorKind.FOREIGN_KEY_JOIN),
+                List.of(join.store()));
         replace(resolve, result.as(OperatorKind.FOREIGN_KEY_JOIN), List.of(rows, versions));
     }
 
@@ -141,7 +145,8 @@ record ForwardJoins(TopologyBuilder builder, ForeignKeyNodes nodes, StoreSpec su
     /** Windows expire, but a left row may refer to them at any time. The copy is partitioned like the subscriptions. */
     private TableView copyRightTable() {
         EditableGraph graph = builder.edit();
-        StoreSerdes serdes = new StoreSerdes(nodes.join().foreignKeySerde(), nodes.join().foreignValueSerde());
+        StoreSerdes serdes =
+                new StoreSerdes(nodes.join().foreignKeySerde(), nodes.join().foreignValueSerde());
         String copy = addStore("right", ValueLayout.TIMESTAMPED, serdes);
         String table = graph.upstream(nodes.change()).get(0);
         String receive = graph.upstream(nodes.answer()).get(0);
@@ -170,7 +175,8 @@ record ForwardJoins(TopologyBuilder builder, ForeignKeyNodes nodes, StoreSpec su
 
     private void replace(String name, OperatorFactory operator, List<String> stores) {
         ProcessorNode old = (ProcessorNode) builder.edit().node(name);
-        Wrapped wrapped = old.operator() instanceof Wrapped by ? new Wrapped(operator, by.wrapper(), by.stores()) : null;
+        Wrapped wrapped =
+                old.operator() instanceof Wrapped by ? new Wrapped(operator, by.wrapper(), by.stores()) : null;
         builder.edit().replace(new ProcessorNode(name, old.parents(), wrapped == null ? operator : wrapped, stores));
         if (wrapped != null) {
             wrapped.stores().forEach(store -> builder.connect(name, store.name()));

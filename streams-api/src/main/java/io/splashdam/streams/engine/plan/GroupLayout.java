@@ -105,7 +105,8 @@ public final class GroupLayout {
     public List<String> replacedInputs(TaskId task) {
         return part(task).sources().stream()
                 .filter(source -> source.route() instanceof KeyRoute.Received)
-                .map(source -> ExchangeMode.physical(applicationId, source.topics().get(0)))
+                .map(source ->
+                        ExchangeMode.physical(applicationId, source.topics().get(0)))
                 .toList();
     }
 

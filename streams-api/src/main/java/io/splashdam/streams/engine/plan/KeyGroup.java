@@ -34,11 +34,14 @@ record KeyGroup(ProcessorTopology topology, List<SubTopology> parts, List<Set<So
         KeyGroup all = new KeyGroup(topology, topology.subTopologies(), List.of());
         List<Set<SourceNode>> meetings = connected(Stream.concat(
                 all.storesOfDsl().map(all::sourcesOf),
-                topology.joinInputs().values().stream().map(inputs -> all.sourcesBefore(node -> inputs.contains(node.name())))));
+                topology.joinInputs().values().stream()
+                        .map(inputs -> all.sourcesBefore(node -> inputs.contains(node.name())))));
         return connected(Stream.concat(meetings.stream(), all.parts.stream().map(SubTopology::sources))).stream()
                 .map(sources -> new KeyGroup(
                         topology,
-                        all.parts.stream().filter(part -> sources.containsAll(part.sources())).toList(),
+                        all.parts.stream()
+                                .filter(part -> sources.containsAll(part.sources()))
+                                .toList(),
                         meetings.stream().filter(sources::containsAll).toList()))
                 .filter(group -> group.stores().findAny().isPresent())
                 .toList();
@@ -73,28 +76,39 @@ record KeyGroup(ProcessorTopology topology, List<SubTopology> parts, List<Set<So
     }
 
     Stream<StoreSpec> stores() {
-        return parts.stream().flatMap(part -> part.storesByKey().stream()).distinct().flatMap(name -> topology.storeSpec(name).stream());
+        return parts.stream()
+                .flatMap(part -> part.storesByKey().stream())
+                .distinct()
+                .flatMap(name -> topology.storeSpec(name).stream());
     }
 
     private Stream<StoreSpec> storesOfDsl() {
-        return stores().filter(store -> users(store).anyMatch(node -> !node.operator().isCustom()));
+        return stores().filter(
+                        store -> users(store).anyMatch(node -> !node.operator().isCustom()));
     }
 
     Stream<StoreSpec> storesOfProcessors() {
-        return stores().filter(store -> users(store).allMatch(node -> node.operator().isCustom()));
+        return stores().filter(
+                        store -> users(store).allMatch(node -> node.operator().isCustom()));
     }
 
     /** Returns the stores whose keys are those of their records, possibly with a window. */
     Stream<StoreSpec> storesWithRecordKeys() {
         return stores().filter(store -> !topology.storeSerdes(store.name()).isBuffer(store.shape())
-                && users(store).map(node -> node.operator().kind()).anyMatch(kind -> kind.isAggregation()
-                        || kind == OperatorKind.TABLE_SOURCE
-                        || kind == OperatorKind.DERIVED_TABLE
-                        || (kind == OperatorKind.STREAM_JOIN && store.shape().retainsDuplicates())));
+                && users(store)
+                        .map(node -> node.operator().kind())
+                        .anyMatch(kind -> kind.isAggregation()
+                                || kind == OperatorKind.TABLE_SOURCE
+                                || kind == OperatorKind.DERIVED_TABLE
+                                || (kind == OperatorKind.STREAM_JOIN
+                                        && store.shape().retainsDuplicates())));
     }
 
     Stream<ProcessorNode> users(StoreSpec store) {
-        return nodes().flatMap(node -> node instanceof ProcessorNode user && user.stores().contains(store.name()) ? Stream.of(user) : Stream.empty());
+        return nodes().flatMap(node ->
+                node instanceof ProcessorNode user && user.stores().contains(store.name())
+                        ? Stream.of(user)
+                        : Stream.empty());
     }
 
     List<SourceNode> sourcesOf(StoreSpec store) {
@@ -102,7 +116,8 @@ record KeyGroup(ProcessorTopology topology, List<SubTopology> parts, List<Set<So
     }
 
     List<SourceNode> sourcesBefore(Predicate<TopologyNode> isLast) {
-        List<TopologyNode> before = new Upstream(topology).inTask(nodes().filter(isLast).toList()).toList();
+        List<TopologyNode> before =
+                new Upstream(topology).inTask(nodes().filter(isLast).toList()).toList();
         return sources().filter(before::contains).toList();
     }
 
@@ -111,26 +126,41 @@ record KeyGroup(ProcessorTopology topology, List<SubTopology> parts, List<Set<So
     }
 
     Stream<SinkNode> sinksBefore(SourceNode source) {
-        return topology.subTopologies().stream().flatMap(part -> part.sinks().stream()).filter(sink -> source.topics().contains(sink.topic()));
+        return topology.subTopologies().stream()
+                .flatMap(part -> part.sinks().stream())
+                .filter(sink -> source.topics().contains(sink.topic()));
     }
 
     /** Returns the hash for the keys of a source: that of a repartitioning which they meet, or else that of their first store. */
     KeyRoute.Hash hash(SourceNode source, String applicationId, int tasks) {
-        Set<SourceNode> meeting = meetings.stream().filter(each -> each.contains(source)).findFirst().orElse(Set.of());
-        List<StoreSpec> stores = storesWithRecordKeys().filter(store -> meeting.containsAll(sourcesOf(store))).toList();
+        Set<SourceNode> meeting = meetings.stream()
+                .filter(each -> each.contains(source))
+                .findFirst()
+                .orElse(Set.of());
+        List<StoreSpec> stores = storesWithRecordKeys()
+                .filter(store -> meeting.containsAll(sourcesOf(store)))
+                .toList();
         Optional<StoreSpec> windows = stores.stream()
-                .filter(store -> !topology.storeSerdes(store.name()).windows().isEmpty() && !store.shape().retainsDuplicates())
+                .filter(store -> !topology.storeSerdes(store.name()).windows().isEmpty()
+                        && !store.shape().retainsDuplicates())
                 .findFirst();
-        return sources().filter(meeting::contains)
+        return sources()
+                .filter(meeting::contains)
                 .flatMap(this::sinksBefore)
                 .filter(sink -> topology.isRepartition(sink.topic()) && !(sink.partitioner() instanceof RowPartitioner))
                 .findFirst()
-                .map(sink -> new KeyRoute.Hash(sink.keySerde(), topology.logTopic(applicationId, sink.topic()),
-                        windows.isPresent() || sink.partitioner() != null, tasks))
+                .map(sink -> new KeyRoute.Hash(
+                        sink.keySerde(),
+                        topology.logTopic(applicationId, sink.topic()),
+                        windows.isPresent() || sink.partitioner() != null,
+                        tasks))
                 .or(() -> windows.or(() -> stores.stream().findFirst()).map(store -> {
                     Serde<?> keys = topology.storeSerdes(store.name()).key();
-                    return new KeyRoute.Hash(keys, EngineConfig.changelogTopic(applicationId, store.storedName()),
-                            windows.isPresent() || keys == null || Codecs.windowBytes(keys) > 0, tasks);
+                    return new KeyRoute.Hash(
+                            keys,
+                            EngineConfig.changelogTopic(applicationId, store.storedName()),
+                            windows.isPresent() || keys == null || Codecs.windowBytes(keys) > 0,
+                            tasks);
                 }))
                 .orElse(new KeyRoute.Hash(null, "", false, tasks));
     }

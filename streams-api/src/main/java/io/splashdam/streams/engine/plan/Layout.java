@@ -1,9 +1,8 @@
 package io.splashdam.streams.engine.plan;
 
-import java.util.TreeMap;
 import java.util.Collections;
 import java.util.Map;
-
+import java.util.TreeMap;
 
 /**
  * Holds the decisions of the planner on which state depends. They are recorded, so that later runs and other instances

@@ -57,7 +57,9 @@ final class Partitioning {
                 .toList();
         this.tasks = Stream.of(
                         chosen.stream(),
-                        group.stores().filter(any -> draft.mayRewrite() || hasExchange()).map(facts::tasks),
+                        group.stores()
+                                .filter(any -> draft.mayRewrite() || hasExchange())
+                                .map(facts::tasks),
                         group.inputs().flatMap(this::partitionCounts),
                         group.parts().stream().map(part -> plain.partitions().getOrDefault(part.id(), 0)))
                 .map(counts -> counts.reduce(0, Math::max))
@@ -87,7 +89,11 @@ final class Partitioning {
 
     static TaskPlan plainTasks(Draft draft) {
         try {
-            return TaskPlan.ofApplication(draft.semantics().applicationId(), draft.topology(), draft.catalog().partitionCount(), draft.likelyExchange());
+            return TaskPlan.ofApplication(
+                    draft.semantics().applicationId(),
+                    draft.topology(),
+                    draft.catalog().partitionCount(),
+                    draft.likelyExchange());
         } catch (StartFailure e) {
             // The planner reports it later, unless this pass removes the cause.
             return TaskPlan.EMPTY;
@@ -143,22 +149,28 @@ final class Partitioning {
         return group.meetings().isEmpty()
                 || chosen.size() > 1
                 || group.topics().anyMatch(facts::hasPartitioner)
-                || group.sources().anyMatch(source -> source.route() == KeyRoute.Direct.DECLARED
-                        || group.sinksBefore(source).anyMatch(SinkNode::hasOwnPartitioner));
+                || group.sources()
+                        .anyMatch(source -> source.route() == KeyRoute.Direct.DECLARED
+                                || group.sinksBefore(source).anyMatch(SinkNode::hasOwnPartitioner));
     }
 
     private boolean hasMisplacedEntries() {
         return group.stores().map(this::recordedKeys).anyMatch(OF_PRODUCERS::equals)
-                || Stream.concat(group.storesWithRecordKeys(), group.storesOfProcessors()).filter(store -> !recordedKeys(store).equals(HASHED)).anyMatch(this::hasMisplacedEntries);
+                || Stream.concat(group.storesWithRecordKeys(), group.storesOfProcessors())
+                        .filter(store -> !recordedKeys(store).equals(HASHED))
+                        .anyMatch(this::hasMisplacedEntries);
     }
 
     /** Returns the stores that have, or would be filled with, keys of other tasks, although an exchange is already in use. */
     private Stream<StoreSpec> misplacedStores() {
-        return group.storesWithRecordKeys().filter(store -> !recordedKeys(store).equals(HASHED)).filter(this::hasMisplacedEntries);
+        return group.storesWithRecordKeys()
+                .filter(store -> !recordedKeys(store).equals(HASHED))
+                .filter(this::hasMisplacedEntries);
     }
 
     private void refuse(StoreSpec store) {
-        draft.addConflict("Store " + group.topology().storeLabel(store.name()) + " has its keys in the partitions of its producers,"
+        draft.addConflict("Store " + group.topology().storeLabel(store.name())
+                + " has its keys in the partitions of its producers,"
                 + " but now shares its tasks with a repartitioned input, so its entries would not be found. Give it a new name"
                 + " to let it start empty, or use " + StateException.RESET);
     }
@@ -167,7 +179,9 @@ final class Partitioning {
         List<SourceNode> written = writersOf(store);
         // Only a new table is filled with the records that have been processed.
         boolean hasOldRecords = facts.tasks(store) > 0 || group.users(store).anyMatch(OperatorKind.TABLE_SOURCE::is);
-        List<SourceNode> inputs = group.inputs().filter(input -> hasOldRecords && written.contains(input)).toList();
+        List<SourceNode> inputs = group.inputs()
+                .filter(input -> hasOldRecords && written.contains(input))
+                .toList();
         return tasks > 1 && facts.hasMisplacedEntries(store, inputs, hash(written.get(0)));
     }
 
@@ -180,7 +194,10 @@ final class Partitioning {
         boolean isAlone = group.topics().count() == 1 && group.inputs().allMatch(input -> input.pattern() == null);
         return group.storesOfProcessors().findAny().isPresent()
                 && group.inputs().allMatch(input -> partitionCounts(input).allMatch(count -> count == tasks))
-                && group.inputs().map(this::sample).anyMatch(found -> found == KeyFacts.Sample.CUSTOM || (isAlone && found != KeyFacts.Sample.PLACED));
+                && group.inputs()
+                        .map(this::sample)
+                        .anyMatch(found ->
+                                found == KeyFacts.Sample.CUSTOM || (isAlone && found != KeyFacts.Sample.PLACED));
     }
 
     /** Returns true if the decision cannot wait for a misplaced key, because all tasks would then be restored. */
@@ -201,16 +218,22 @@ final class Partitioning {
     }
 
     private void warnOfSeveralInputs() {
-        List<String> topics = group.inputs().filter(group::isKeyed).flatMap(input -> input.topics().stream()).toList();
+        List<String> topics = group.inputs()
+                .filter(group::isKeyed)
+                .flatMap(input -> input.topics().stream())
+                .toList();
         if (topics.size() > 1) {
-            draft.addFinding("the state of the topics " + topics + " follows the partitions of their producers, so all of these must use"
+            draft.addFinding("the state of the topics " + topics
+                    + " follows the partitions of their producers, so all of these must use"
                     + " the same partitioner. If they do, declare it with Consumed.withProducerPartitioning()");
         }
     }
 
     /** A table cannot be restored from its input once an exchange lies between them. */
     private void useOwnChangelogs() {
-        group.stores().filter(store -> store.sourceTopic() != null).forEach(store -> draft.edit(graph -> graph.restoreFromSource(store.name(), null)));
+        group.stores()
+                .filter(store -> store.sourceTopic() != null)
+                .forEach(store -> draft.edit(graph -> graph.restoreFromSource(store.name(), null)));
     }
 
     private void route(SourceNode input) {
@@ -224,7 +247,8 @@ final class Partitioning {
         }
         if (!reason.isEmpty()) {
             draft.record(EXCHANGE + exchangeOf(input), reason);
-            var route = new KeyRoute.Sent(hash(input), group.parts().stream().anyMatch(part -> part.isReadAsTable(input)));
+            var route =
+                    new KeyRoute.Sent(hash(input), group.parts().stream().anyMatch(part -> part.isReadAsTable(input)));
             var exchange = new Repartition(exchangeOf(input), tasks, false, reason);
             draft.edit(graph -> graph.routeByKey(input, route, exchange, senderId(input)));
         } else if (group.isKeyed(input)) {
@@ -241,29 +265,42 @@ final class Partitioning {
                 return "topic " + topic + " has " + count + " partitions, and its stores have " + tasks;
             }
         }
-        boolean hadMisplacedKeys = misplacedStores().flatMap(store -> writersOf(store).stream()).anyMatch(input::equals);
+        boolean hadMisplacedKeys =
+                misplacedStores().flatMap(store -> writersOf(store).stream()).anyMatch(input::equals);
         return !hadMisplacedKeys && sample(input) == KeyFacts.Sample.PLACED
                 ? ""
-                : "keys of " + String.join(", ", input.topics()) + " are in other partitions than Kafka's Java client would choose";
+                : "keys of " + String.join(", ", input.topics())
+                        + " are in other partitions than Kafka's Java client would choose";
     }
 
     private KeyFacts.Sample sample(SourceNode input) {
         if (tasks < 2 || !group.isKeyed(input)) {
             return KeyFacts.Sample.PLACED;
         }
-        boolean hasPartitionerClass = draft.semantics().hasOwnPartitioner() && group.sinksBefore(input).findAny().isPresent();
+        boolean hasPartitionerClass = draft.semantics().hasOwnPartitioner()
+                && group.sinksBefore(input).findAny().isPresent();
         return hasPartitionerClass ? KeyFacts.Sample.CUSTOM : facts.unread(input, hash(input));
     }
 
     /** Each input has its own id, so that a further exchange changes no other. */
     private int senderId(SourceNode input) {
         ProcessorTopology topology = group.topology();
-        int last = Stream.concat(topology.subTopologies().stream(), topology.globals().stream()).mapToInt(SubTopology::id).max().orElse(0);
-        return last + 1 + topology.subTopologies().stream().flatMap(part -> part.sources().stream()).toList().indexOf(input);
+        int last = Stream.concat(topology.subTopologies().stream(), topology.globals().stream())
+                .mapToInt(SubTopology::id)
+                .max()
+                .orElse(0);
+        return last
+                + 1
+                + topology.subTopologies().stream()
+                        .flatMap(part -> part.sources().stream())
+                        .toList()
+                        .indexOf(input);
     }
 
     private static String exchangeOf(SourceNode input) {
-        String name = input.pattern() == null ? Collections.min(input.topics()) : input.pattern().pattern();
+        String name = input.pattern() == null
+                ? Collections.min(input.topics())
+                : input.pattern().pattern();
         boolean isUsable = input.pattern() == null && name.length() <= MAX_NAME_CHARACTERS;
         return (isUsable ? name : "input-" + Integer.toHexString(name.hashCode())) + "-rehash-repartition";
     }

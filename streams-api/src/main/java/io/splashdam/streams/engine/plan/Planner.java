@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.plan;
 
+import io.splashdam.streams.engine.time.OrderPlan;
+import io.splashdam.streams.engine.time.OrderPlan.Application;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import java.util.List;
 import java.util.function.ToIntFunction;
-import io.splashdam.streams.engine.time.OrderPlan;
-import io.splashdam.streams.engine.topology.ProcessorTopology;
 import java.util.stream.Stream;
-import io.splashdam.streams.engine.time.OrderPlan.Application;
 
 /**
  * Decides how an application runs (ADR 137). The start, {@code --plan}, the test driver and the simulation all use it.
@@ -47,9 +47,16 @@ public final class Planner {
         TaskPlan tasks = TaskPlan.ofApplication(semantics.applicationId(), draft.topology(), partitionCount, exchange)
                 .withOrder(order, partitionCount);
         ExecutionPlan plan = new ExecutionPlan(
-                semantics, draft.topology(), draft.layout(), exchange, tasks, Stream.concat(draft.findings().stream(), order.warnings().stream()).toList());
+                semantics,
+                draft.topology(),
+                draft.layout(),
+                exchange,
+                tasks,
+                Stream.concat(draft.findings().stream(), order.warnings().stream())
+                        .toList());
         if (!draft.conflicts().isEmpty()) {
-            throw new StartFailure(StartFailure.Kind.CHANGED_STATE, draft.conflicts().get(0));
+            throw new StartFailure(
+                    StartFailure.Kind.CHANGED_STATE, draft.conflicts().get(0));
         }
         Validation.checkPartitioner(draft, exchange);
         Validation.check(plan, draft.catalog());
@@ -60,7 +67,9 @@ public final class Planner {
     public static ExchangeMode chooseExchange(Draft draft, List<Application> others) {
         Semantics semantics = draft.semantics();
         ExchangeMode last = draft.catalog().exchange();
-        if (semantics.exchange() != null || last == ExchangeMode.TOPIC || draft.topology().repartitions().isEmpty()) {
+        if (semantics.exchange() != null
+                || last == ExchangeMode.TOPIC
+                || draft.topology().repartitions().isEmpty()) {
             return draft.likelyExchange();
         }
         if (draft.likelyExchange() == ExchangeMode.TOPIC
@@ -71,7 +80,8 @@ public final class Planner {
                     + " records late. That is the default in the jar that replaces Kafka Streams. Set exchange=packed,"
                     + " or set processing.order=arrival");
         }
-        if (last != null && (!semantics.isByTime() || order(draft, last, others).gaps().isEmpty())) {
+        if (last != null
+                && (!semantics.isByTime() || order(draft, last, others).gaps().isEmpty())) {
             return last;
         }
         // If neither keeps it, the refusal of the local exchange names a topic that the user can replace.
@@ -83,7 +93,10 @@ public final class Planner {
 
     static OrderPlan order(Draft draft, ExchangeMode exchange, List<Application> others) {
         return draft.asMember(exchange)
-                .map(own -> new OrderPlan(own.id(), own.isLocal(), Stream.concat(Stream.of(own), others.stream()).toList()))
+                .map(own -> new OrderPlan(
+                        own.id(),
+                        own.isLocal(),
+                        Stream.concat(Stream.of(own), others.stream()).toList()))
                 .orElse(OrderPlan.ARRIVAL);
     }
 }

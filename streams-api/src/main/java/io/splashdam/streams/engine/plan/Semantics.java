@@ -1,10 +1,9 @@
 package io.splashdam.streams.engine.plan;
 
-import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.task.TaskOrder;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import org.jspecify.annotations.Nullable;
-
 
 /**
  * Holds the settings that decide how an application is planned.
@@ -27,12 +26,24 @@ public record Semantics(
         DefaultSerdes serdes) {
     /** Returns the semantics of an embedded application with the order that its serdes' settings name. */
     public static Semantics embedded(String applicationId, @Nullable ExchangeMode exchange, DefaultSerdes serdes) {
-        return new Semantics(applicationId, TaskOrder.isByTime(serdes.appConfigs()), true, ProcessingGuarantee.EXACTLY_ONCE, false, exchange, ExchangeMode.LOCAL, false, serdes);
+        return new Semantics(
+                applicationId,
+                TaskOrder.isByTime(serdes.appConfigs()),
+                true,
+                ProcessingGuarantee.EXACTLY_ONCE,
+                false,
+                exchange,
+                ExchangeMode.LOCAL,
+                false,
+                serdes);
     }
 
     /** Returns true if a topology runs in the order of time, which watermarks imply. */
     public boolean keepsOrder(ExchangeMode used, ProcessorTopology topology) {
         return topology.hasWatermarks()
-                || (isByTime && waitsForPartitions && (used != ExchangeMode.TOPIC || topology.repartitions().isEmpty()));
+                || (isByTime
+                        && waitsForPartitions
+                        && (used != ExchangeMode.TOPIC
+                                || topology.repartitions().isEmpty()));
     }
 }

@@ -1,30 +1,34 @@
 package io.splashdam.streams.engine.plan;
 
-import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.serde.Codecs;
-import io.splashdam.streams.engine.topology.ProcessorTopology;
-import java.util.stream.Stream;
-import java.util.function.Function;
-import java.util.Optional;
-import io.splashdam.streams.engine.time.Upstream;
-import java.util.Set;
-import io.splashdam.streams.engine.topology.StoreSerdes;
-import org.apache.kafka.common.serialization.Serde;
-import io.splashdam.streams.engine.topology.SinkNode;
-import io.splashdam.streams.engine.topology.ProcessorNode;
-import org.jspecify.annotations.Nullable;
-import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.task.RequiredSerdes;
+import io.splashdam.streams.engine.time.Upstream;
+import io.splashdam.streams.engine.topology.OperatorKind;
+import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.streams.engine.topology.TopologyNode;
 import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds serdes for the stream that a node forwards, so that it can pass an exchange. A default serde counts only where the
  * program itself applies it to these keys or values. Immutable.
  */
 final class StreamSerdes {
-    private static final Set<OperatorKind> WITH_SAME_VALUES =
-            EnumSet.of(OperatorKind.PASS, OperatorKind.FILTER, OperatorKind.BRANCH, OperatorKind.TO_STREAM, OperatorKind.TABLE_SOURCE);
+    private static final Set<OperatorKind> WITH_SAME_VALUES = EnumSet.of(
+            OperatorKind.PASS,
+            OperatorKind.FILTER,
+            OperatorKind.BRANCH,
+            OperatorKind.TO_STREAM,
+            OperatorKind.TABLE_SOURCE);
 
     private final ProcessorTopology topology;
     private final Upstream graph;
@@ -45,8 +49,11 @@ final class StreamSerdes {
         return switch (processor.operator().kind()) {
             case FILTER, FLAT_MAP_VALUES, TO_STREAM, ASYNC, STREAM_TABLE_JOIN -> true;
             // These also pass the changes of tables.
-            case PASS, MAP_VALUES -> parents(node).allMatch(parent -> isStream(parent)
-                    || Stream.of(OperatorKind.BRANCH, OperatorKind.STREAM_JOIN, OperatorKind.DELAY).anyMatch(kind -> kind.is(parent)));
+            case PASS, MAP_VALUES ->
+                parents(node)
+                        .allMatch(parent -> isStream(parent)
+                                || Stream.of(OperatorKind.BRANCH, OperatorKind.STREAM_JOIN, OperatorKind.DELAY)
+                                        .anyMatch(kind -> kind.is(parent)));
             default -> false;
         };
     }
@@ -60,7 +67,8 @@ final class StreamSerdes {
         ProcessorNode processor = (ProcessorNode) node;
         return switch (processor.operator().kind()) {
             case SELECT_KEY, KEY_CHANGE, REGROUP, PROCESSOR -> Optional.empty();
-            case AGGREGATE -> ownStore(processor).filter(store -> store.windows().isEmpty()).map(store -> new Known(store.key()));
+            case AGGREGATE ->
+                ownStore(processor).filter(store -> store.windows().isEmpty()).map(store -> new Known(store.key()));
             default -> ofParents(node, this::keys);
         };
     }
@@ -78,7 +86,9 @@ final class StreamSerdes {
         if (keepsTable(processor)) {
             return ownStore(processor).map(store -> new Known(store.value()));
         }
-        return WITH_SAME_VALUES.contains(processor.operator().kind()) ? ofParents(node, this::readWith) : Optional.empty();
+        return WITH_SAME_VALUES.contains(processor.operator().kind())
+                ? ofParents(node, this::readWith)
+                : Optional.empty();
     }
 
     private Optional<Known> writtenWith(TopologyNode node) {
@@ -118,7 +128,8 @@ final class StreamSerdes {
     private Optional<Known> ofParents(TopologyNode node, Function<TopologyNode, Optional<Known>> serdeOf) {
         return parents(node)
                 .map(serdeOf)
-                .reduce((one, other) -> one.filter(known -> other.isPresent() && isSame(known.serde, other.get().serde)))
+                .reduce((one, other) ->
+                        one.filter(known -> other.isPresent() && isSame(known.serde, other.get().serde)))
                 .orElseThrow();
     }
 

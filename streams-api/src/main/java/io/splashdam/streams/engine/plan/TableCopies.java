@@ -1,31 +1,30 @@
 package io.splashdam.streams.engine.plan;
 
-import java.util.stream.Stream;
-import java.util.Set;
-import io.splashdam.streams.engine.topology.SinkNode;
-import io.splashdam.streams.engine.topology.Reachable;
+import io.splashdam.state.StoreShape;
+import io.splashdam.state.StoreSpec;
+import io.splashdam.state.StoreType;
+import io.splashdam.streams.engine.operator.OperatorFactory;
+import io.splashdam.streams.engine.operator.table.AggregateStore;
+import io.splashdam.streams.engine.operator.table.TableRequirements;
+import io.splashdam.streams.engine.operator.table.TableScan;
+import io.splashdam.streams.engine.operator.table.TableSource;
 import io.splashdam.streams.engine.operator.table.TableView;
 import io.splashdam.streams.engine.serde.Codecs;
-import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.engine.operator.OperatorFactory;
-import io.splashdam.streams.engine.operator.table.TableScan;
-import io.splashdam.streams.engine.topology.Repartition;
 import io.splashdam.streams.engine.topology.EditableGraph;
+import io.splashdam.streams.engine.topology.OperatorKind;
+import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.Reachable;
+import io.splashdam.streams.engine.topology.Repartition;
+import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.StoreSerdes;
-import io.splashdam.state.StoreType;
-import org.apache.kafka.common.serialization.Serde;
-import io.splashdam.streams.engine.operator.table.TableRequirements;
-import io.splashdam.state.StoreSpec;
-import io.splashdam.streams.engine.operator.table.AggregateStore;
+import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.topology.TopologyNode;
 import java.util.ArrayList;
 import java.util.List;
-import io.splashdam.streams.engine.operator.table.TableSource;
-import io.splashdam.streams.engine.topology.SubTopology;
-import io.splashdam.streams.engine.topology.ProcessorNode;
-import io.splashdam.state.StoreShape;
-import io.splashdam.streams.engine.topology.OperatorKind;
-import io.splashdam.streams.engine.topology.TopologyNode;
-
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.Serde;
 
 /**
  * Gives later tasks their own copy of a table that is used before and behind a repartitioning (ADR 139).
@@ -70,7 +69,8 @@ final class TableCopies {
         ProcessorTopology topology = draft.topology();
         StoreSpec original = topology.storeSpec(writer.stores().get(0)).orElseThrow();
         String storedName = draft.unusedName(original.storedName() + SubTopology.COPY);
-        String copy = original.name() + storedName.substring(original.storedName().length());
+        String copy =
+                original.name() + storedName.substring(original.storedName().length());
         StoreSerdes serdes = topology.storeSerdes(original.name());
         AggregateStore rows = new AggregateStore(original.name(), serdes.key(), serdes.value(), false);
         String reason = "later tasks need a copy of table " + topology.storeLabel(original.name());
@@ -81,11 +81,16 @@ final class TableCopies {
             builder.addStore(copyOf(original, copy).withStoredName(storedName), serdes);
             builder.add(new ProcessorNode(copy, List.of(writer.name()), operator(rows), List.of(copy)));
             graph.moveBehind(previous, List.of(copy));
-            String source = builder.insertExchange(exchange, writer.name(), List.of(copy), serdes.key(), serdes.value());
-            builder.useTableFirst(new Rows(TableView.ofStore(rows)), copy, graph.upstream(source).get(0));
+            String source =
+                    builder.insertExchange(exchange, writer.name(), List.of(copy), serdes.key(), serdes.value());
+            builder.useTableFirst(
+                    new Rows(TableView.ofStore(rows)),
+                    copy,
+                    graph.upstream(source).get(0));
             for (String user : users) {
                 graph.replaceParent(user, writer.name(), copy);
-                if (graph.node(user) instanceof ProcessorNode node && node.stores().contains(original.name())) {
+                if (graph.node(user) instanceof ProcessorNode node
+                        && node.stores().contains(original.name())) {
                     List<String> stores = new ArrayList<>(node.stores());
                     stores.set(stores.indexOf(original.name()), copy);
                     graph.replace(new ProcessorNode(user, node.parents(), node.operator(), stores));

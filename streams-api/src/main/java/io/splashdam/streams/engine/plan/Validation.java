@@ -1,21 +1,20 @@
 package io.splashdam.streams.engine.plan;
 
-import io.splashdam.streams.engine.topology.OperatorKind;
-import io.splashdam.streams.engine.topology.SinkNode;
-import io.splashdam.streams.engine.topology.SubTopology;
-import java.util.stream.Collectors;
-import java.util.Set;
-import java.util.List;
 import io.splashdam.streams.engine.time.OrderPlan;
-import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.engine.topology.SourceNode;
-import io.splashdam.streams.engine.topology.TopologyNode;
-import io.splashdam.streams.engine.topology.Repartition;
 import io.splashdam.streams.engine.time.Upstream;
-import java.util.SortedSet;
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.Repartition;
+import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.topology.TopologyNode;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
 
 /** The last pass of the {@link Planner}: refuses a plan that could give wrong results. */
 final class Validation {
@@ -66,7 +65,8 @@ final class Validation {
     }
 
     private static boolean isProcessorWithStore(TopologyNode node) {
-        return OperatorKind.PROCESSOR.is(node) && !((ProcessorNode) node).stores().isEmpty();
+        return OperatorKind.PROCESSOR.is(node)
+                && !((ProcessorNode) node).stores().isEmpty();
     }
 
     private static void checkWatermarks(ExecutionPlan plan) {
@@ -85,7 +85,8 @@ final class Validation {
             if (!topology.storeSerdes(store).windows().isEmpty()) {
                 repartitionsBefore(topology, store)
                         .filter(topic -> !packed.hasPositions(topic))
-                        .filter(topic -> packed.before(topic).stream().anyMatch(part -> packed.watermarkBoundMs(part) >= 0))
+                        .filter(topic ->
+                                packed.before(topic).stream().anyMatch(part -> packed.watermarkBoundMs(part) >= 0))
                         .forEach(topic -> checkReturningWatermarks(plan, store, topic));
             }
         }
@@ -104,7 +105,8 @@ final class Validation {
 
     /** The reader of a topic that leads back learns too late what is held before that topic. */
     private static void checkReturningWatermarks(ExecutionPlan plan, String store, String topic) {
-        boolean isHeld = !new Upstream(plan.topology()).holdersBefore(List.of(topic)).isEmpty();
+        boolean isHeld =
+                !new Upstream(plan.topology()).holdersBefore(List.of(topic)).isEmpty();
         if (isHeld || plan.exchange().hasTopics()) {
             throw new StartFailure("Store " + plan.topology().storeLabel(store) + " gets records through " + topic
                     + ", which leads back to the tasks that it comes from, so that their watermark would overtake these records; "
@@ -116,9 +118,10 @@ final class Validation {
     private static void checkOrder(ExecutionPlan plan) {
         SortedSet<String> gaps = plan.tasks().order().gaps();
         if (!gaps.isEmpty()) {
-            throw new StartFailure("The results of application " + plan.semantics().applicationId()
-                    + " would depend on which task is faster, because " + gaps.first()
-                    + ". To accept such results, as Kafka Streams does, set processing.order=arrival");
+            throw new StartFailure(
+                    "The results of application " + plan.semantics().applicationId()
+                            + " would depend on which task is faster, because " + gaps.first()
+                            + ". To accept such results, as Kafka Streams does, set processing.order=arrival");
         }
     }
 }

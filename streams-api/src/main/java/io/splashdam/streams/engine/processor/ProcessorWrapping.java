@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.processor;
 
-import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.operator.DeferringOperator;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.stores.BuiltInStoreBuilder;
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.processor.api.FixedKeyProcessorSupplier;
 import io.splashdam.streams.processor.api.ProcessorSupplier;

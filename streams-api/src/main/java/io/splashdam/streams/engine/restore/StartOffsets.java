@@ -199,7 +199,8 @@ public final class StartOffsets {
     void checkCommitted(Set<String> topics, SubTopology part, StateStores stores) {
         if (config.guarantee() == ProcessingGuarantee.EXACTLY_ONCE
                 && logClient.latestCommittedOffsets(config.applicationId()).keySet().stream()
-                        .noneMatch(partition -> topics.contains(partition.topic()) || part.receivedTopics().contains(partition.topic()))
+                        .noneMatch(partition -> topics.contains(partition.topic())
+                                || part.receivedTopics().contains(partition.topic()))
                 && !TaskStores.logged(part).isEmpty()
                 && !stores.isEmpty()
                 && topics.stream().noneMatch(logClient::isCreatedAgain)) {

@@ -32,7 +32,8 @@ final class ReceivedInputs {
         this.group = config.applicationId();
         this.logClient = logClient;
         this.exchanges = ownPartitions(part.sources().stream()
-                .filter(source -> source.route() instanceof KeyRoute.Received && config.exchange().hasTopics())
+                .filter(source -> source.route() instanceof KeyRoute.Received
+                        && config.exchange().hasTopics())
                 .map(source -> ExchangeMode.physical(group, source.topics().get(0))));
     }
 
@@ -42,7 +43,8 @@ final class ReceivedInputs {
 
     /** Keeps the windows closed that the task has closed while it read these inputs itself. Called by the task's thread. */
     void inheritTimes() {
-        Set<TopicPartition> inputs = ownPartitions(topics.stream().filter(topic -> task.id().partition() < logClient.partitionCount(topic)));
+        Set<TopicPartition> inputs =
+                ownPartitions(topics.stream().filter(topic -> task.id().partition() < logClient.partitionCount(topic)));
         logClient.committedMetadata(group, inputs).values().forEach(text -> task.inherit(CommitMetadata.decode(text)));
     }
 

@@ -17,7 +17,6 @@ import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.plan.EngineConfig;
-import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.restore.RestoredTask;
 import io.splashdam.streams.engine.restore.StartOffsets;

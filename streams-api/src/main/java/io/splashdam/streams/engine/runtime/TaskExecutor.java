@@ -18,7 +18,6 @@ import io.splashdam.streams.engine.time.CommitMetadata;
 import io.splashdam.streams.engine.time.IdlePartitions;
 import io.splashdam.streams.engine.time.MergeState;
 import io.splashdam.streams.engine.time.Position;
-import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.processor.TaskId;
 import java.util.HashMap;
@@ -78,9 +77,9 @@ final class TaskExecutor {
         this.deferred = new DeferredWork(timeSlice);
         this.replays = new Replays(logClient);
         this.idlePartitions = registry.order().sourcesThatMeetBehindHolders().stream()
-                        .map(sources -> new IdlePartitions(
-                                sources, new SourceProgress(config.applicationId(), logClient)::await))
-                        .toList();
+                .map(sources ->
+                        new IdlePartitions(sources, new SourceProgress(config.applicationId(), logClient)::await))
+                .toList();
     }
 
     /** Sets the order in which tasks receive the time: upstream tasks first. */

@@ -1,13 +1,13 @@
 package io.splashdam.streams.engine.serde;
 
-import java.nio.ByteBuffer;
-import java.lang.reflect.Modifier;
 import io.splashdam.streams.kstream.SessionWindowedDeserializer;
 import io.splashdam.streams.kstream.SessionWindowedSerializer;
 import io.splashdam.streams.kstream.TimeWindowedDeserializer;
 import io.splashdam.streams.kstream.TimeWindowedSerializer;
 import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.serde.ImmutableSerde;
+import java.lang.reflect.Modifier;
+import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -205,11 +205,13 @@ public final class Codecs {
             return true;
         }
         return Stream.of(reader.getClass().getMethods())
-                        .anyMatch(method -> method.getName().equals("deserialize") && isConcrete(method.getReturnType()));
+                .anyMatch(method -> method.getName().equals("deserialize") && isConcrete(method.getReturnType()));
     }
 
     private static boolean isConcrete(Class<?> type) {
-        return type.isArray() || type == ByteBuffer.class || (type != Object.class && !Modifier.isAbstract(type.getModifiers()));
+        return type.isArray()
+                || type == ByteBuffer.class
+                || (type != Object.class && !Modifier.isAbstract(type.getModifiers()));
     }
 
     /** Returns the number of bytes that follow the key if the serde writes windowed keys, and otherwise 0. */

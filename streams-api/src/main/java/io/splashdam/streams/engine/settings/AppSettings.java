@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.settings;
 
-import io.splashdam.streams.engine.plan.Semantics;
 import io.splashdam.streams.KafkaClientSupplier;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.log.HostBroker;
@@ -8,6 +7,7 @@ import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.MemberSettings;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
+import io.splashdam.streams.engine.plan.Semantics;
 import io.splashdam.streams.engine.stores.StoreSettings;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.topology.OffsetReset;
@@ -249,7 +249,10 @@ public final class AppSettings {
      */
     public Semantics semantics(LogClient logClient, @Nullable ExchangeMode chosen, ProcessorTopology declared) {
         // Threads that share the partitions cannot pass the records of an inserted exchange in memory.
-        boolean isSplit = threads() > 1 && declared.repartitions().isEmpty() && !declared.storeNames().isEmpty() && !logClient.hasGroups();
+        boolean isSplit = threads() > 1
+                && declared.repartitions().isEmpty()
+                && !declared.storeNames().isEmpty()
+                && !logClient.hasGroups();
         return new Semantics(
                 applicationId(),
                 text("processing.order").equals("time"),

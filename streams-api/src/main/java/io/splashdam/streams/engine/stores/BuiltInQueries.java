@@ -89,9 +89,13 @@ final class BuiltInQueries {
 
     private static boolean satisfies(Position position, PositionBound bound, @Nullable InputPosition input) {
         int own = input == null ? 0 : input.partition();
-        return bound.position().getTopics().stream().allMatch(topic -> bound.position().getPartitionPositions(topic).entrySet().stream()
-                .filter(required -> required.getKey() == own || (input != null && input.readsAllPartitions(topic)))
-                .allMatch(required -> position.getPartitionPositions(topic).getOrDefault(required.getKey(), Long.MIN_VALUE) >= required.getValue()));
+        return bound.position().getTopics().stream()
+                .allMatch(topic -> bound.position().getPartitionPositions(topic).entrySet().stream()
+                        .filter(required ->
+                                required.getKey() == own || (input != null && input.readsAllPartitions(topic)))
+                        .allMatch(required ->
+                                position.getPartitionPositions(topic).getOrDefault(required.getKey(), Long.MIN_VALUE)
+                                        >= required.getValue()));
     }
 
     /** Reads the first page of an iterator, and returns the iterator. */

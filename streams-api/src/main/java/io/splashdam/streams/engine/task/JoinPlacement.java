@@ -85,9 +85,11 @@ public final class JoinPlacement {
     }
 
     boolean isHashed(String topic) {
-        return partitions.applyAsInt(topic) > 1 && !hasPartitioner(topic)
-                && sinksOf(topic).allMatch(sink -> !(node(sink.parents().get(0)) instanceof SourceNode source
-                        && source.route() instanceof KeyRoute.Sent));
+        return partitions.applyAsInt(topic) > 1
+                && !hasPartitioner(topic)
+                && sinksOf(topic)
+                        .allMatch(sink -> !(node(sink.parents().get(0)) instanceof SourceNode source
+                                && source.route() instanceof KeyRoute.Sent));
     }
 
     /** Returns true if a function chooses the partitions. It may, for example, copy a small table to all of them. */

@@ -174,9 +174,7 @@ final class KeyChecks {
     }
 
     private boolean hasResponses(String topic) {
-        return placement
-                .sinksOf(topic)
-                .anyMatch(sink -> ForeignKeyNodes.TO_LEFT_ROW.equals(sink.partitioner()));
+        return placement.sinksOf(topic).anyMatch(sink -> ForeignKeyNodes.TO_LEFT_ROW.equals(sink.partitioner()));
     }
 
     private Stream<Copartition> joinsOf(String topic) {

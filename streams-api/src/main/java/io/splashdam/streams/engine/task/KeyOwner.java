@@ -32,7 +32,8 @@ public final class KeyOwner {
 
     private Field rewritten(Field key, Codec<?> writer) {
         try {
-            Field hashed = hash.ignoresWindow() && key.get() instanceof Windowed<?> windowed ? Field.of(windowed.key()) : key;
+            Field hashed =
+                    hash.ignoresWindow() && key.get() instanceof Windowed<?> windowed ? Field.of(windowed.key()) : key;
             return hashed.serialized(writer, buffer);
         } catch (Exception e) {
             if (SerdeOutage.ofSerde(e) != null) {

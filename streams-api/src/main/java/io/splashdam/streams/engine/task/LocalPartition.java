@@ -1,12 +1,12 @@
 package io.splashdam.streams.engine.task;
 
-import java.util.function.LongConsumer;
-import io.splashdam.streams.engine.time.Sequencer;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.time.Sequencer;
 import java.util.Arrays;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**

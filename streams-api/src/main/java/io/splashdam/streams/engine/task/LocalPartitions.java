@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +56,8 @@ public final class LocalPartitions {
         queuedBytes = (isFirst ? 0 : queuedBytes) + addedBytes;
         if (queuedBytes > MAX_QUEUED_BYTES) {
             throw new IllegalStateException("this record causes more than " + MAX_QUEUED_BYTES
-                    + " bytes that wait for their turn in " + topic + ". The limit is an eighth of the heap, and at most"
+                    + " bytes that wait for their turn in " + topic
+                    + ". The limit is an eighth of the heap, and at most"
                     + " 1 GB. Increase -Xmx, or set processing.order=arrival");
         }
     }

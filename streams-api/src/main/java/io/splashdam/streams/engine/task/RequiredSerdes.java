@@ -74,7 +74,8 @@ public final class RequiredSerdes {
         for (SubTopology part : topology.subTopologies()) {
             for (SourceNode source : part.sources()) {
                 if (source.topics().contains(topic)
-                        && (source.route() instanceof KeyRoute.Received || !part.childrenOf(source.name()).stream().allMatch(RequiredSerdes::ignoresValues))) {
+                        && (source.route() instanceof KeyRoute.Received
+                                || !part.childrenOf(source.name()).stream().allMatch(RequiredSerdes::ignoresValues))) {
                     return false;
                 }
             }

@@ -1,17 +1,18 @@
 package io.splashdam.streams.engine.task;
 
-import io.splashdam.streams.engine.serde.StandardCodecs;
-import io.splashdam.streams.engine.operator.Field;
-import java.util.stream.Stream;
-import java.util.Arrays;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.serde.StandardCodecs;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +53,8 @@ final class SourceHeader {
         if (origin != null && origin.hasRecord()) {
             byte[] read = origin.rawValue();
             if (!Arrays.equals(read, row.value().copyOfBytes())) {
-                row.setHeaders(Stream.concat(row.headers().stream(), Stream.of(new RecordHeader(VALUE, read))).toList());
+                row.setHeaders(Stream.concat(row.headers().stream(), Stream.of(new RecordHeader(VALUE, read)))
+                        .toList());
             }
         }
     }
@@ -72,9 +74,12 @@ final class SourceHeader {
         ByteBuffer value = ByteBuffer.wrap(headers.get(last).value());
         long offset = value.getLong();
         origin.carry(partitions.computeIfAbsent(value, SourceHeader::partition), offset);
-        row.setHeaders(last == headers.size() - 1
-                ? (last == 0 ? List.of() : headers.subList(0, last))
-                : headers.stream().filter(header -> !NAME.equals(header.key())).toList());
+        row.setHeaders(
+                last == headers.size() - 1
+                        ? (last == 0 ? List.of() : headers.subList(0, last))
+                        : headers.stream()
+                                .filter(header -> !NAME.equals(header.key()))
+                                .toList());
         return true;
     }
 
@@ -83,7 +88,9 @@ final class SourceHeader {
         for (Header header : row.headers()) {
             if (VALUE.equals(header.key())) {
                 origin.setSourceValue(Field.of(header.value(), StandardCodecs.BYTE_ARRAY));
-                row.setHeaders(row.headers().stream().filter(each -> !VALUE.equals(each.key())).toList());
+                row.setHeaders(row.headers().stream()
+                        .filter(each -> !VALUE.equals(each.key()))
+                        .toList());
             }
         }
     }

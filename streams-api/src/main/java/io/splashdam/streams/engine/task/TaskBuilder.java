@@ -1,7 +1,5 @@
 package io.splashdam.streams.engine.task;
 
-import io.splashdam.streams.engine.topology.OperatorKind;
-import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.state.store.StateStores;
@@ -27,10 +25,10 @@ import io.splashdam.streams.engine.time.CallStages;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.time.PositionHeader;
 import io.splashdam.streams.engine.time.Sequencer;
-import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.CallStore;
 import io.splashdam.streams.engine.topology.FlushStages;
 import io.splashdam.streams.engine.topology.KeyRoute;
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Profile;
@@ -294,12 +292,14 @@ public final class TaskBuilder {
     }
 
     private TaskInput source(SourceNode source, String topic) {
-        Serde<?> keySerde = source.route() instanceof KeyRoute.Direct && part.reachesStoreByKey(source)
+        Serde<?> keySerde = source.route() instanceof KeyRoute.Direct
+                        && part.reachesStoreByKey(source)
                         && !topology.globals().contains(part)
                 ? environment.serdes().placedKey(RequiredSerdes.user(topology, source.name()), source.keySerde())
                 : source.keySerde();
         boolean copiesValues = part.isSender() && source.timestampExtractor() == null;
-        RecordFormat format = format(source.name(), topic, keySerde, copiesValues ? Serdes.ByteArray() : source.valueSerde());
+        RecordFormat format =
+                format(source.name(), topic, keySerde, copiesValues ? Serdes.ByteArray() : source.valueSerde());
         List<TaskInput.Processor> processors = new ArrayList<>();
         boolean hasOwnTimes = !taskProgress.usesWatermarks() && (!stages.calls().isEmpty() || order.isTimed(part.id()));
         for (TopologyNode node : part.nodes()) {
@@ -325,7 +325,8 @@ public final class TaskBuilder {
             input.takeOrigins(position::onCarried);
         }
         if (source.route() instanceof KeyRoute.Checked checked && checked.hash().tasks() > 1) {
-            input.checkKeys(new KeyOwner(checked.hash(), environment.serdes(), RequiredSerdes.user(topology, source.name())));
+            input.checkKeys(
+                    new KeyOwner(checked.hash(), environment.serdes(), RequiredSerdes.user(topology, source.name())));
         } else if (source.route() instanceof KeyRoute.Received) {
             input.setFormats(read -> format(source.name(), read, keySerde, source.valueSerde()));
         }
@@ -394,8 +395,8 @@ public final class TaskBuilder {
                 ? null
                 : environment.localPartitions().of(topic);
         if (local != null && order.isQueued(topic)) {
-            local.forEach(each ->
-                    each.queueIn(environment.order().sequencer(), stages.of(sink.name()), order.isSequenced(part.id())));
+            local.forEach(each -> each.queueIn(
+                    environment.order().sequencer(), stages.of(sink.name()), order.isSequenced(part.id())));
         }
         SinkTarget target = local != null ? new LocalExchange(local) : output(sink);
         RecordFormat format = topology.isRepartition(topic)
@@ -414,7 +415,8 @@ public final class TaskBuilder {
             operator.sendTo(new KeyOwner(sent.hash(), serdes, RequiredSerdes.user(topology, sink.name())));
         }
         if (part.nodes().stream()
-                .anyMatch(node -> OperatorKind.FOREIGN_KEY_JOIN.is(node) && sink.parents().contains(node.name()))) {
+                .anyMatch(node ->
+                        OperatorKind.FOREIGN_KEY_JOIN.is(node) && sink.parents().contains(node.name()))) {
             operator.keepOrderOfNullKeys();
         }
         if (!format.hasValues()

@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.task;
 
-import java.util.List;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.StreamsMetrics;
@@ -32,6 +31,7 @@ import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.processor.TaskId;
 import java.io.File;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -257,7 +257,8 @@ final class TaskContext {
         @Override
         public RawStore store(String name) {
             String own = part.storeFor(name);
-            if (stores == null || !(node.stores().contains(name) || node.stores().contains(own))) {
+            if (stores == null
+                    || !(node.stores().contains(name) || node.stores().contains(own))) {
                 throw new TopologyException("processor " + label(node.name()) + " is not connected to store " + name
                         + "; name it where the processor is added, or with connectProcessorAndStateStores");
             }

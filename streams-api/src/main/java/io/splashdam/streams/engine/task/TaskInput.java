@@ -1,15 +1,8 @@
 package io.splashdam.streams.engine.task;
 
-import io.splashdam.streams.engine.topology.KeyRoute;
-import java.util.HashMap;
-import java.util.Map;
-import io.splashdam.streams.engine.serde.StandardCodecs;
-import io.splashdam.streams.engine.metrics.HotKey;
-import java.util.HexFormat;
-import java.nio.charset.StandardCharsets;
-import java.util.function.ObjLongConsumer;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.DroppedRecords.Cause;
+import io.splashdam.streams.engine.metrics.HotKey;
 import io.splashdam.streams.engine.metrics.OperatorMeter;
 import io.splashdam.streams.engine.metrics.TaskMeter;
 import io.splashdam.streams.engine.operator.Drops;
@@ -31,13 +24,20 @@ import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.UnreadableRecord;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.serde.StandardCodecs;
 import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.engine.time.PositionHeader;
 import io.splashdam.streams.engine.time.Sequencer;
+import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SourceNode;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
@@ -146,7 +146,8 @@ public final class TaskInput {
 
         this.policy = policy;
         this.isEager = policy.isDeserializingEagerly() || extractor != null || format.usesHeaders();
-        this.rewritesKeys = (!isRepartition || node.route() instanceof KeyRoute.Received) && !Codecs.isStandard(format.key());
+        this.rewritesKeys =
+                (!isRepartition || node.route() instanceof KeyRoute.Received) && !Codecs.isStandard(format.key());
         this.isSender = node.route() instanceof KeyRoute.Sent;
     }
 
@@ -302,7 +303,14 @@ public final class TaskInput {
         }
         return headers == null
                 ? row
-                : new Row(key, value, old, row.timestampMs(), isSender ? row.headers() : List.of(headers.toArray()), row.origin(), false);
+                : new Row(
+                        key,
+                        value,
+                        old,
+                        row.timestampMs(),
+                        isSender ? row.headers() : List.of(headers.toArray()),
+                        row.origin(),
+                        false);
     }
 
     private static Field deserialize(Field field, Codec<?> codec, @Nullable Headers headers) {

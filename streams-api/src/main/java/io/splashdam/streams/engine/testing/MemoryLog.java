@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.testing;
 
-import java.util.stream.Collectors;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.engine.log.LogClient;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * A log of lists: topics come into being when they are asked for. Committing is atomic because nothing else runs.

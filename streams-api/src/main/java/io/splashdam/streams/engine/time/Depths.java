@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.time;
 
 import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -133,7 +133,9 @@ public final class EventClock {
     public void keepPostponed(OperatorTimes kept, String name) {
         kept.keepAside(
                 name + OperatorTimes.POSTPONED,
-                () -> Math.max(hasOwnTime() ? passedMs : WatermarkInput.NONE, postponedMs > timeMs ? postponedMs : WatermarkInput.NONE),
+                () -> Math.max(
+                        hasOwnTime() ? passedMs : WatermarkInput.NONE,
+                        postponedMs > timeMs ? postponedMs : WatermarkInput.NONE),
                 committedMs -> postponedMs = Math.max(postponedMs, committedMs));
     }
 

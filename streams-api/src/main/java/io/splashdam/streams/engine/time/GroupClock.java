@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.time;
 
-import java.util.function.LongUnaryOperator;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 

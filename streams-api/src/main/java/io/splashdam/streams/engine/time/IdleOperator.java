@@ -72,7 +72,9 @@ public final class IdleOperator {
             time = new PendingTime();
         }
         long dueMs = WatermarkInput.NONE;
-        while (!time.isPending() && !samples.isEmpty() && Math.abs(nowMs - samples.getFirst().readAtMs) >= IDLE_AFTER_MS) {
+        while (!time.isPending()
+                && !samples.isEmpty()
+                && Math.abs(nowMs - samples.getFirst().readAtMs) >= IDLE_AFTER_MS) {
             dueMs = samples.remove().timeMs;
         }
         time.offer(dueMs, nextRound);
@@ -90,6 +92,8 @@ public final class IdleOperator {
     private List<EventClock> slowest() {
         return clock.windows.isEmpty()
                 ? List.of(clock)
-                : clock.windows.stream().filter(each -> each.unheldMs() <= clock.passedMs).toList();
+                : clock.windows.stream()
+                        .filter(each -> each.unheldMs() <= clock.passedMs)
+                        .toList();
     }
 }

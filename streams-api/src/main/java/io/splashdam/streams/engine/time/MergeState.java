@@ -42,7 +42,8 @@ public record MergeState(Position frontier, Map<Long, WriterTime> times, SortedM
         for (int i = 0; i < frontier.length(); i++) {
             bytes.writeVarlong(frontier.number(i));
         }
-        bytes.writeVarlong(times.size() + times.values().stream().filter(time -> time.passedMs() >= 0).count());
+        bytes.writeVarlong(times.size()
+                + times.values().stream().filter(time -> time.passedMs() >= 0).count());
         times.forEach((topic, time) -> {
             write(bytes, topic, time, Stamp.encodeHeld(time.heldMs()));
             if (time.passedMs() >= 0) {

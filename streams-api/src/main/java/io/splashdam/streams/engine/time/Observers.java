@@ -1,20 +1,19 @@
 package io.splashdam.streams.engine.time;
 
-import java.util.IdentityHashMap;
-import java.util.HashSet;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.time.OrderPlan.Application;
 import io.splashdam.streams.engine.time.PipelineGraph.Part;
 import io.splashdam.streams.engine.topology.OperatorSpec.OrderUse;
 import io.splashdam.streams.engine.topology.ProcessorNode;
-import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Reachable;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.streams.engine.topology.TopologyNode;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -83,7 +82,11 @@ final class Observers {
                 || stores(node)
                         .map(StoreSpec::name)
                         .anyMatch(store -> processor.mayWrite(List.of(store))
-                                && !application.topology().storeSerdes(store).windows().isEmpty());
+                                && !application
+                                        .topology()
+                                        .storeSerdes(store)
+                                        .windows()
+                                        .isEmpty());
     }
 
     /** Returns the entries with the times of a node and of the windows that wait for it, by application. */
@@ -97,8 +100,9 @@ final class Observers {
                     && (withSameTimestamps(node).contains(holder) || combinesWithOtherInput(node, holder))) {
                 Application application = node.part.application();
                 entries.computeIfAbsent(application.id(), any -> new HashSet<>())
-                        .addAll(OperatorTimes.postponedEntries(
-                                application.topology().storedName(processor.stores().get(0))));
+                        .addAll(OperatorTimes.postponedEntries(application
+                                .topology()
+                                .storedName(processor.stores().get(0))));
             }
         });
         return entries;
@@ -113,7 +117,8 @@ final class Observers {
         Set<Node> upstream = Reachable.from(
                 Stream.concat(Stream.of(window), writersOfStores(window)).toList(),
                 node -> sides.contains(node) ? Stream.empty() : before(node));
-        return upstream.contains(holder) && upstream.stream().anyMatch(node -> before(node).findAny().isEmpty());
+        return upstream.contains(holder)
+                && upstream.stream().anyMatch(node -> before(node).findAny().isEmpty());
     }
 
     /** Returns the sources from which the records of a source have their timestamps, or none if that is unknown. */
@@ -133,13 +138,20 @@ final class Observers {
 
     /** Returns the inputs of a part whose holds reach an output, also through stores. All are topics of the log. */
     Stream<String> inputsBefore(Part part, String output) {
-        List<Node> sinks = part.sinksOf(output).map(name -> new Node(part, name)).toList();
-        return Reachable.from(sinks, node -> Stream.concat(parents(node), stores(node)
-                        .filter(store -> !(nodes.get(node) instanceof ProcessorNode user && HoldGraph.ignoresTime(user, store)))
-                        .flatMap(store -> HoldGraph.usersOf(part.subTopology(), store))
-                        .map(user -> new Node(part, user.name()))))
+        List<Node> sinks =
+                part.sinksOf(output).map(name -> new Node(part, name)).toList();
+        return Reachable.from(
+                        sinks,
+                        node -> Stream.concat(
+                                parents(node),
+                                stores(node)
+                                        .filter(store -> !(nodes.get(node) instanceof ProcessorNode user
+                                                && HoldGraph.ignoresTime(user, store)))
+                                        .flatMap(store -> HoldGraph.usersOf(part.subTopology(), store))
+                                        .map(user -> new Node(part, user.name()))))
                 .stream()
-                .flatMap(node -> nodes.get(node) instanceof SourceNode source ? source.topics().stream() : Stream.empty())
+                .flatMap(node ->
+                        nodes.get(node) instanceof SourceNode source ? source.topics().stream() : Stream.empty())
                 .map(part.application()::logTopic);
     }
 
@@ -151,7 +163,8 @@ final class Observers {
     private boolean maySetTimestamps(Node node) {
         return node.part.application().isOutline()
                 || (nodes.get(node) instanceof SourceNode source && source.timestampExtractor() != null)
-                || (nodes.get(node) instanceof ProcessorNode processor && processor.operator().isCustom());
+                || (nodes.get(node) instanceof ProcessorNode processor
+                        && processor.operator().isCustom());
     }
 
     private boolean hasVersions(Node node) {

@@ -74,8 +74,7 @@ public final class OperatorTimes {
     public static List<String> entries(String store) {
         return Stream.concat(
                         Stream.of(store + EMITTED),
-                        Stream.of(store, store + POSTPONED, store + JOINED)
-                                .flatMap(OperatorTimes::ofEachOperator))
+                        Stream.of(store, store + POSTPONED, store + JOINED).flatMap(OperatorTimes::ofEachOperator))
                 .map(OperatorTimes::entry)
                 .toList();
     }

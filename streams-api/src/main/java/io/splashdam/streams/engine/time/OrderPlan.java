@@ -15,7 +15,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -229,7 +228,10 @@ public final class OrderPlan {
                 topology,
                 all,
                 exchanges,
-                !isSequenced && !isTimed && exchanges.size() <= 1 && all.stream().noneMatch(SubTopology::hasExpiry));
+                !isSequenced
+                        && !isTimed
+                        && exchanges.size() <= 1
+                        && all.stream().noneMatch(SubTopology::hasExpiry));
         for (SubTopology part : all) {
             stages.put(part.id(), calls);
             if (!orderedNodes.isEmpty()) {
@@ -339,7 +341,8 @@ public final class OrderPlan {
     public List<Set<SourceNode>> sourcesThatMeetBehindHolders() {
         return parts.values().stream()
                 .findAny()
-                .map(part -> new Upstream(part.application().topology()).sourcesThatMeetBehindHolders(this::hasPositions))
+                .map(part ->
+                        new Upstream(part.application().topology()).sourcesThatMeetBehindHolders(this::hasPositions))
                 .orElse(List.of());
     }
 
@@ -505,7 +508,8 @@ public final class OrderPlan {
      */
     public boolean isExact() {
         return gaps.isEmpty()
-                && depths.entrySet().stream().allMatch(each -> each.getValue().isEven() || !readsResults(each.getKey()));
+                && depths.entrySet().stream()
+                        .allMatch(each -> each.getValue().isEven() || !readsResults(each.getKey()));
     }
 
     /** Returns true if an operator may observe in which order different paths deliver the results of one record. */

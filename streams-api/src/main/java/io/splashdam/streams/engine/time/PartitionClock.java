@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.time;
 
-import java.util.function.LongUnaryOperator;
 import static io.splashdam.streams.engine.time.WatermarkInput.NONE;
 
 import io.splashdam.broker.cluster.TopicPartition;
@@ -10,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,7 +113,8 @@ public final class PartitionClock {
         }
         long heldMs = writers.heldMs();
         return order.extractsTimestamps()
-                || (heldMs != appliedHeldMs && (heldMs < appliedHeldMs || appliedHeldMs == NONE || heldMs == HeldTimes.NOTHING));
+                || (heldMs != appliedHeldMs
+                        && (heldMs < appliedHeldMs || appliedHeldMs == NONE || heldMs == HeldTimes.NOTHING));
     }
 
     /** Continues from the metadata of the committed offset. */

@@ -44,7 +44,8 @@ final class PartitionWatermark implements WatermarkInput {
      * @param isAtEnd is asked before the partition becomes idle. One with unread records is slow, not idle
      */
     void onWallClock(long nowMs, BooleanSupplier isAtEnd) {
-        long unusedMs = isOwnTopic && latestMs == NONE && followedMs == NONE ? IdleOperator.IDLE_AFTER_MS : Long.MAX_VALUE;
+        long unusedMs =
+                isOwnTopic && latestMs == NONE && followedMs == NONE ? IdleOperator.IDLE_AFTER_MS : Long.MAX_VALUE;
         isIdle = isIdle || (nowMs - lastReadMs >= Math.min(unusedMs, config.idleAfterMs()) && isAtEnd.getAsBoolean());
         passedMs = isIdle && config.isByWallClock() ? Math.max(0, nowMs - lastReadMs) : 0;
     }

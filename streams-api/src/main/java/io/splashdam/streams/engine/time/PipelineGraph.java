@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.time;
 
-import java.util.HashSet;
 import io.splashdam.streams.engine.time.OrderPlan.Application;
 import io.splashdam.streams.engine.topology.Reachable;
 import io.splashdam.streams.engine.topology.SinkNode;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -100,10 +100,12 @@ public final class PipelineGraph {
         }
         parts.forEach(part -> upstream.put(part, Reachable.from(List.of(part), this::writersOf)));
         Map<Part, List<Integer>> before = new HashMap<>();
-        parts.forEach(part -> before.put(part, repartitionedInto(part).stream().map(parts::indexOf).toList()));
+        parts.forEach(part -> before.put(
+                part, repartitionedInto(part).stream().map(parts::indexOf).toList()));
         Comparator<List<Integer>> byLast = Comparator.comparing(indexes -> Collections.max(indexes));
         this.forward = parts.stream()
-                .sorted(Comparator.comparing(part -> before.getOrDefault(part, List.of()), byLast.thenComparing(List::size)))
+                .sorted(Comparator.comparing(
+                        part -> before.getOrDefault(part, List.of()), byLast.thenComparing(List::size)))
                 .toList();
     }
 
@@ -207,8 +209,8 @@ public final class PipelineGraph {
     /** Returns the writers of a topic, or none if it closes a cycle. A cycle is cut before its first part. */
     List<Part> writersBefore(String topic, Part reader) {
         boolean closesCycle = writers(topic).stream()
-                .anyMatch(
-                        writer -> upstream(writer).contains(reader) && forward.indexOf(reader) <= forward.indexOf(writer));
+                .anyMatch(writer ->
+                        upstream(writer).contains(reader) && forward.indexOf(reader) <= forward.indexOf(writer));
         return closesCycle ? List.of() : writers(topic);
     }
 

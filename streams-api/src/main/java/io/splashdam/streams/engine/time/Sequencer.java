@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.time;
 
-import java.util.Objects;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -381,7 +381,8 @@ public final class Sequencer {
     /** Returns true if no earlier result of the same record can still reach the stage of an exchanged record. */
     private boolean isDue(Ticket ticket) {
         for (int i = 0; i < ticket.stage; i++) {
-            if (ticket.follows(queues.get(i).peek()) || ticket.follows(exchanges.get(i).peek())) {
+            if (ticket.follows(queues.get(i).peek())
+                    || ticket.follows(exchanges.get(i).peek())) {
                 return false;
             }
         }

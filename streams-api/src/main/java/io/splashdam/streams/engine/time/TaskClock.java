@@ -147,7 +147,9 @@ public final class TaskClock {
             }
             // A processor may keep records, or give them other timestamps.
             if (node == null || !node.operator().isCustom()) {
-                part.parentsOf(clock.node).map(this::of).forEach(parent -> addPassed(clock.node, () -> parent.passedMs));
+                part.parentsOf(clock.node)
+                        .map(this::of)
+                        .forEach(parent -> addPassed(clock.node, () -> parent.passedMs));
             }
             boolean isObserved =
                     part.childrenOf(clock.node).stream().anyMatch(child -> plan.needsOrder(part, child.name()));
@@ -252,7 +254,9 @@ public final class TaskClock {
 
     /** Returns the nodes for whose held records later nodes wait. */
     Stream<EventClock> holders() {
-        return upstreamFirst.stream().filter(step -> step.isAwaited && step.own != null).map(Step::clock);
+        return upstreamFirst.stream()
+                .filter(step -> step.isAwaited && step.own != null)
+                .map(Step::clock);
     }
 
     public List<IdleOperator> idleOperators() {

@@ -148,7 +148,9 @@ public final class UpstreamProgress {
             boolean isRepartition = writer.application().isRepartition(topic);
             long progressMs = isRepartition ? WatermarkInput.NONE : progressMs(writer, topic, reader);
             List<Task> ofWriter = tasksOf(writer);
-            List<String> inputs = plan.commitsTimes(writer) ? plan.observers().inputsBefore(writer, topic).toList() : writer.inputs();
+            List<String> inputs = plan.commitsTimes(writer)
+                    ? plan.observers().inputsBefore(writer, topic).toList()
+                    : writer.inputs();
             for (int number = 0; number < ofWriter.size(); number++) {
                 Promise own = ofWriter.get(number).promise.and(ofCycle);
                 long heldMs = Math.min(common.heldMs(), ofCycle.time().heldMs());
@@ -157,7 +159,9 @@ public final class UpstreamProgress {
                 }
                 WriterTime time = ofWriter.get(number).time(topic);
                 time = new WriterTime(
-                        isRepartition ? time.watermarkMs() : Math.min(progressMs, own.position().timeMs()),
+                        isRepartition
+                                ? time.watermarkMs()
+                                : Math.min(progressMs, own.position().timeMs()),
                         isRepartition && time.isIdle() && own.isComplete(),
                         heldMs,
                         common.passedMs());

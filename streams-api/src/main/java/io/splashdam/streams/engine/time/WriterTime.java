@@ -18,6 +18,9 @@ public record WriterTime(long watermarkMs, boolean isIdle, long heldMs, long pas
     /** Returns the time of two sinks for the same topic. */
     public WriterTime and(WriterTime other) {
         return new WriterTime(
-                Math.min(watermarkMs, other.watermarkMs), isIdle && other.isIdle, Math.min(heldMs, other.heldMs), Math.max(passedMs, other.passedMs));
+                Math.min(watermarkMs, other.watermarkMs),
+                isIdle && other.isIdle,
+                Math.min(heldMs, other.heldMs),
+                Math.max(passedMs, other.passedMs));
     }
 }

@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.topology;
 
-import java.util.function.Consumer;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.TopologyDescription;
 import io.splashdam.streams.kstream.ConnectorRef;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -155,9 +155,12 @@ public final class ProcessorTopology {
     public boolean isReadAsTable(SubTopology part, SourceNode source) {
         return part.isReadAsTable(source)
                 || part.sinks().stream()
-                        .filter(sink -> isInserted(sink.topic()) && sink.parents().contains(source.name()))
-                        .anyMatch(sink -> subTopologies().stream().anyMatch(later -> later.sources().stream()
-                                .anyMatch(next -> next.topics().contains(sink.topic()) && isReadAsTable(later, next))));
+                        .filter(sink ->
+                                isInserted(sink.topic()) && sink.parents().contains(source.name()))
+                        .anyMatch(sink -> subTopologies().stream()
+                                .anyMatch(later -> later.sources().stream()
+                                        .anyMatch(next ->
+                                                next.topics().contains(sink.topic()) && isReadAsTable(later, next))));
     }
 
     /** Returns true if the values of a repartition topic contain the old and the new value of a table's row. */

@@ -32,9 +32,25 @@ public record SourceNode(
         KeyRoute route)
         implements TopologyNode {
     /** Creates a source whose keys are not checked. */
-    public SourceNode(String name, List<String> topics, @Nullable Pattern pattern, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde,
-            @Nullable OffsetReset reset, @Nullable SourceTimestampExtractor timestampExtractor, @Nullable Watermarks watermarks) {
-        this(name, topics, pattern, keySerde, valueSerde, reset, timestampExtractor, watermarks, KeyRoute.Direct.UNCHECKED);
+    public SourceNode(
+            String name,
+            List<String> topics,
+            @Nullable Pattern pattern,
+            @Nullable Serde<?> keySerde,
+            @Nullable Serde<?> valueSerde,
+            @Nullable OffsetReset reset,
+            @Nullable SourceTimestampExtractor timestampExtractor,
+            @Nullable Watermarks watermarks) {
+        this(
+                name,
+                topics,
+                pattern,
+                keySerde,
+                valueSerde,
+                reset,
+                timestampExtractor,
+                watermarks,
+                KeyRoute.Direct.UNCHECKED);
     }
 
     /** Creates a source that uses the timestamps of the records. */
@@ -80,7 +96,8 @@ public record SourceNode(
     }
 
     SourceNode copy(String otherName, KeyRoute other) {
-        return new SourceNode(otherName, topics, pattern, keySerde, valueSerde, reset, timestampExtractor, watermarks, other);
+        return new SourceNode(
+                otherName, topics, pattern, keySerde, valueSerde, reset, timestampExtractor, watermarks, other);
     }
 
     /** Returns the source that the application has declared, if the planner has put an exchange in its place. */

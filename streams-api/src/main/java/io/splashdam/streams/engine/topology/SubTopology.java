@@ -56,9 +56,11 @@ public record SubTopology(int id, List<TopologyNode> nodes, List<StoreSpec> stor
 
     /** Returns true if the records of a source become the rows of a table. */
     public boolean isReadAsTable(SourceNode source) {
-        return source.route() instanceof KeyRoute.Sent sent ? sent.isTable() : childrenOf(source.name()).stream()
-                .anyMatch(child ->
-                        child instanceof ProcessorNode node && node.operator().isTableSource());
+        return source.route() instanceof KeyRoute.Sent sent
+                ? sent.isTable()
+                : childrenOf(source.name()).stream()
+                        .anyMatch(child -> child instanceof ProcessorNode node
+                                && node.operator().isTableSource());
     }
 
     /** Returns the stores that would miss their keys if the sub-topology had another number of tasks. */

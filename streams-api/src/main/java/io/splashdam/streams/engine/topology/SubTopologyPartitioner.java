@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.topology;
 
-import java.util.Comparator;
 import io.splashdam.state.StoreSpec;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,7 +52,8 @@ final class SubTopologyPartitioner {
         for (SubTopology part : earlier) {
             nextId = Math.max(nextId, part.id() + 1);
             part.nodes().stream()
-                    .sorted(Comparator.comparing(node -> !(node instanceof ProcessorNode user) || user.stores().isEmpty()))
+                    .sorted(Comparator.comparing(node -> !(node instanceof ProcessorNode user)
+                            || user.stores().isEmpty()))
                     .map(node -> root(node.name()))
                     .filter(groups::containsKey)
                     .findFirst()

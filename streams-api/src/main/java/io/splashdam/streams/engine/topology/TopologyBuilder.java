@@ -1,7 +1,5 @@
 package io.splashdam.streams.engine.topology;
 
-import java.util.stream.Stream;
-import org.apache.kafka.common.serialization.Serde;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.ConnectorRef;
@@ -13,6 +11,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.jspecify.annotations.Nullable;
 
@@ -45,12 +45,14 @@ public final class TopologyBuilder {
         copy.storeSerdes.putAll(graph.storeSerdes());
         copy.repartitions.putAll(graph.repartitions());
         graph.joined().forEach((join, inputs) -> copy.joined.put(join, new LinkedHashSet<>(inputs)));
-        graph.globals().forEach(part -> copy.globalSources.add(part.sources().get(0).name()));
+        graph.globals()
+                .forEach(part -> copy.globalSources.add(part.sources().get(0).name()));
         copy.connectors.addAll(graph.connectors());
         copy.tableUses.addAll(graph.tableUses());
         copy.callSites.nodes().putAll(graph.callSites().nodes());
         copy.callSites.stores().putAll(graph.callSites().stores());
-        copy.earlierParts = Stream.concat(graph.subTopologies().stream(), graph.globals().stream()).toList();
+        copy.earlierParts = Stream.concat(graph.subTopologies().stream(), graph.globals().stream())
+                .toList();
         return copy;
     }
 
@@ -102,7 +104,9 @@ public final class TopologyBuilder {
         }
         CallSite call = CallSite.current(calls);
         // The methods of the Processor API add one node each. Comparing records would slow down the start.
-        if (lastCall == null || !call.toString().equals(lastCall.toString()) || call.method().startsWith("add")) {
+        if (lastCall == null
+                || !call.toString().equals(lastCall.toString())
+                || call.method().startsWith("add")) {
             lastCall = new CallSite(call.method(), call.place(), ++calls);
         }
         return lastCall;
@@ -288,16 +292,23 @@ public final class TopologyBuilder {
      * @return the name of the new source
      */
     public String insertExchange(
-            Repartition exchange, String parent, List<String> children, @Nullable Serde<?> keys, @Nullable Serde<?> values) {
+            Repartition exchange,
+            String parent,
+            List<String> children,
+            @Nullable Serde<?> keys,
+            @Nullable Serde<?> values) {
         String topic = exchange.topic();
         String sink = topic + "-sink";
         String source = topic + "-source";
         List<String> order = List.copyOf(nodes.keySet());
         addRepartition(exchange);
-        onBehalfOf(parent, () -> add(new SinkNode(sink, List.of(parent), topic, keys, values))
-                .add(new SourceNode(source, List.of(topic), keys, values, null)));
+        onBehalfOf(
+                parent,
+                () -> add(new SinkNode(sink, List.of(parent), topic, keys, values))
+                        .add(new SourceNode(source, List.of(topic), keys, values, null)));
         EditableGraph graph = edit();
-        graph.moveBehind(order.get(children.stream().mapToInt(order::indexOf).min().orElseThrow() - 1), List.of(sink, source));
+        graph.moveBehind(
+                order.get(children.stream().mapToInt(order::indexOf).min().orElseThrow() - 1), List.of(sink, source));
         children.forEach(child -> graph.replaceParent(child, parent, source));
         joined.forEach((join, inputs) -> {
             if (graph.withAncestors(join).contains(source) && inputs.remove(parent)) {
@@ -314,15 +325,19 @@ public final class TopologyBuilder {
         addRepartition(exchange);
         edit().replace(new SourceNode(input.name(), List.of(topic), input.keySerde(), input.valueSerde(), null)
                 .withRoute(new KeyRoute.Received(input)));
-        onBehalfOf(input.name(), () -> add(sender)
-                .add(new SinkNode(topic + "-sink", List.of(sender.name()), topic, input.keySerde(), input.valueSerde())));
+        onBehalfOf(
+                input.name(),
+                () -> add(sender)
+                        .add(new SinkNode(
+                                topic + "-sink", List.of(sender.name()), topic, input.keySerde(), input.valueSerde())));
         earlierParts = new ArrayList<>(earlierParts);
         earlierParts.add(new SubTopology(subTopology, List.of(sender), List.of()));
     }
 
     /** Sets the number of partitions of a repartition topic. Does nothing for other topics. */
     public void setPartitions(String topic, int count) {
-        repartitions.computeIfPresent(topic, (any, old) -> new Repartition(topic, count, old.hasChangeValues(), old.reason()));
+        repartitions.computeIfPresent(
+                topic, (any, old) -> new Repartition(topic, count, old.hasChangeValues(), old.reason()));
     }
 
     /**
@@ -362,12 +377,14 @@ public final class TopologyBuilder {
 
     /** Adds a child and some stores to the {@link TableUse}s whose path begins with a node. */
     public void extendTableUses(String first, String child, List<String> further) {
-        List<TableUse> uses =
-                tableUses.stream().filter(use -> use.path().get(0).equals(first)).toList();
+        List<TableUse> uses = tableUses.stream()
+                .filter(use -> use.path().get(0).equals(first))
+                .toList();
         List<String> path = new ArrayList<>(uses.get(0).path());
         path.add(1, child);
         tableUses.replaceAll(use -> uses.contains(use) ? new TableUse(use.store(), path, use.table()) : use);
-        further.forEach(store -> tableUses.add(new TableUse(store, path, uses.get(0).table())));
+        further.forEach(
+                store -> tableUses.add(new TableUse(store, path, uses.get(0).table())));
     }
 
     /** Returns the graph of everything that has been added so far. */

@@ -1,11 +1,12 @@
 package io.splashdam.streams.engine.commit;
 
-import io.splashdam.streams.engine.log.LogAccessFailure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
+
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import java.util.Map;
 import org.apache.kafka.clients.producer.KafkaProducer;

@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.simulation;
 
-import io.splashdam.streams.engine.plan.ExecutionPlan;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.memory.MemoryBackend;
 import io.splashdam.streams.engine.commit.OpenCallsCheck;
 import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.ExecutionPlan;
 import io.splashdam.streams.engine.plan.GroupLayout;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.plan.TaskPlan;
@@ -191,7 +191,8 @@ final class Deployment {
         plan = planned.tasks();
         if (!isLocal()) {
             plan.repartitionPartitionCounts()
-                    .forEach((topic, count) -> log.createTopicIfAbsent(ExchangeMode.physical(application.id(), topic), count, Map.of()));
+                    .forEach((topic, count) ->
+                            log.createTopicIfAbsent(ExchangeMode.physical(application.id(), topic), count, Map.of()));
         }
         layout = new GroupLayout(application.topology(), plan, application.id(), log::partitionCount);
         unassigned.clear();

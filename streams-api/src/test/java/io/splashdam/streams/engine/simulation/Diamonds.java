@@ -49,7 +49,11 @@ final class Diamonds {
             case 1 -> second.leftJoin(first.toTable(), Values::combine);
             case 2 -> second.leftJoin(first.groupByKey().reduce(Values::combine), Values::combine);
             default ->
-                first.merge(second).groupByKey().reduce(Values::combine).toStream().filter((key, value) -> true);
+                first.merge(second)
+                        .groupByKey()
+                        .reduce(Values::combine)
+                        .toStream()
+                        .filter((key, value) -> true);
         };
     }
 

@@ -2,19 +2,20 @@ package io.splashdam.streams.engine.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+
+import io.splashdam.broker.process.Soak;
+import io.splashdam.broker.simulation.QuietLogging;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.TopologyTestDriver;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.kstream.Async;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import io.splashdam.broker.simulation.QuietLogging;
-import io.splashdam.streams.kstream.Async;
-import org.apache.kafka.common.serialization.Serdes;
-import io.splashdam.broker.process.Soak;
 
 /** Runs random {@link Diamonds} in the simulation and in our test driver, and compares them with the {@link Reference}. */
 @ExtendWith(QuietLogging.class)

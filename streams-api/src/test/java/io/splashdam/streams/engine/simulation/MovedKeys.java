@@ -49,10 +49,13 @@ final class MovedKeys {
         Map<TopicPartition, Long> timesMs = new HashMap<>();
         for (SourceRecord record : input.subList(firstRecord, input.size())) {
             String topic = record.partition().topic();
-            TopicPartition to = partitions.containsKey(topic) ? new TopicPartition(topic, random.nextInt(partitions.get(topic))) : record.partition();
+            TopicPartition to = partitions.containsKey(topic)
+                    ? new TopicPartition(topic, random.nextInt(partitions.get(topic)))
+                    : record.partition();
             Message old = record.message();
             long timeMs = Math.max(old.timestampMs(), timesMs.containsKey(to) ? 0 : startMs);
-            changed.add(new SourceRecord(to, timesMs.merge(to, timeMs, Math::max), Message.of(timeMs, old.keyText(), old.valueText())));
+            changed.add(new SourceRecord(
+                    to, timesMs.merge(to, timeMs, Math::max), Message.of(timeMs, old.keyText(), old.valueText())));
         }
         changed.sort(pipeline.orderOfPositions());
         return changed;
@@ -76,19 +79,26 @@ final class MovedKeys {
             return Catalog.ofNewApplication(pipeline::partitionCount);
         }
         ExecutionPlan plan = earlier.get(id);
-        return new Catalog(topic -> partitions.getOrDefault(topic, pipeline.partitionCount(topic)), Set.of(), Layout.NONE, null, new KeyFacts() {
-            @Override
-            public int tasks(StoreSpec store) {
-                return plan.topology().subTopologies().stream()
-                        .filter(part -> part.storesByKey().contains(store.name()))
-                        .mapToInt(part -> plan.tasks().partitions().get(part.id()))
-                        .sum();
-            }
+        return new Catalog(
+                topic -> partitions.getOrDefault(topic, pipeline.partitionCount(topic)),
+                Set.of(),
+                Layout.NONE,
+                null,
+                new KeyFacts() {
+                    @Override
+                    public int tasks(StoreSpec store) {
+                        return plan.topology().subTopologies().stream()
+                                .filter(part -> part.storesByKey().contains(store.name()))
+                                .mapToInt(part -> plan.tasks().partitions().get(part.id()))
+                                .sum();
+                    }
 
-            @Override
-            public Sample unread(SourceNode source, KeyRoute.Hash hash) {
-                return source.topics().stream().anyMatch(partitions::containsKey) ? Sample.OTHER_HASH : Sample.PLACED;
-            }
-        });
+                    @Override
+                    public Sample unread(SourceNode source, KeyRoute.Hash hash) {
+                        return source.topics().stream().anyMatch(partitions::containsKey)
+                                ? Sample.OTHER_HASH
+                                : Sample.PLACED;
+                    }
+                });
     }
 }

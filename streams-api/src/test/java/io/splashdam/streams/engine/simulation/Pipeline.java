@@ -1,12 +1,12 @@
 package io.splashdam.streams.engine.simulation;
 
-import io.splashdam.streams.engine.plan.PlannedJoins;
 import io.splashdam.streams.engine.plan.Draft;
-import io.splashdam.streams.engine.plan.StartFailure;
-import io.splashdam.streams.engine.plan.ExecutionPlan;
-import io.splashdam.streams.engine.plan.Semantics;
-import io.splashdam.streams.engine.plan.Planner;
 import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.ExecutionPlan;
+import io.splashdam.streams.engine.plan.PlannedJoins;
+import io.splashdam.streams.engine.plan.Planner;
+import io.splashdam.streams.engine.plan.Semantics;
+import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -60,7 +60,13 @@ record Pipeline(
     }
 
     Pipeline() {
-        this(new LinkedHashMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new ArrayList<>(), new MovedKeys());
+        this(
+                new LinkedHashMap<>(),
+                new TreeMap<>(),
+                new TreeMap<>(),
+                new TreeMap<>(),
+                new ArrayList<>(),
+                new MovedKeys());
     }
 
     static DefaultSerdes serdes(Serde<String> values, Map<String, Object> settings) {
@@ -85,7 +91,10 @@ record Pipeline(
             TaskPlan declared = TaskPlan.of(PlannedJoins.of(applications.get(id)), this::partitionCount);
             return plan.tasks().order().isExact()
                     && plan.topology().subTopologies().stream().noneMatch(SubTopology::isSender)
-                    && plan.tasks().repartitionPartitionCounts().entrySet().containsAll(declared.repartitionPartitionCounts().entrySet());
+                    && plan.tasks()
+                            .repartitionPartitionCounts()
+                            .entrySet()
+                            .containsAll(declared.repartitionPartitionCounts().entrySet());
         } catch (StartFailure refused) {
             return false;
         }
@@ -110,7 +119,8 @@ record Pipeline(
     private Draft layOut(String id, Map<String, ExchangeMode> exchanges) {
         return Planner.layOut(
                 applications.get(id),
-                Semantics.embedded(id, exchanges.getOrDefault(id, ExchangeMode.PACKED), serdes(Serdes.String(), Map.of())),
+                Semantics.embedded(
+                        id, exchanges.getOrDefault(id, ExchangeMode.PACKED), serdes(Serdes.String(), Map.of())),
                 moved.catalog(id, this));
     }
 

@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.simulation;
 
-import java.util.stream.LongStream;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Computes windows and joins without the engine, as the lines of {@link Results}. No record is late. */
@@ -43,7 +43,8 @@ final class PlainLoops {
         return records.stream()
                 .flatMap(record -> Stream.of(record.timestampMs() - differenceMs, record.timestampMs() + 1)
                         .map(startMs -> record.keyText() + "/" + startMs + "-" + (startMs + differenceMs) + "="
-                                + timesMs(records, record.keyText(), startMs, startMs + differenceMs).count()))
+                                + timesMs(records, record.keyText(), startMs, startMs + differenceMs)
+                                        .count()))
                 .filter(line -> !line.endsWith("=0"))
                 .distinct();
     }

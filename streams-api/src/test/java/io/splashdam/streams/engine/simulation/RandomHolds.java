@@ -141,7 +141,9 @@ final class RandomHolds {
         for (String topic : pipeline.inputs().keySet()) {
             for (int number = 0; number < partitions; number++) {
                 input.add(new SourceRecord(
-                        new TopicPartition(topic, number), endMs, Message.of(endMs, keyOf(END, number, partitions), END)));
+                        new TopicPartition(topic, number),
+                        endMs,
+                        Message.of(endMs, keyOf(END, number, partitions), END)));
             }
         }
         input.sort(pipeline.orderOfPositions());

@@ -28,7 +28,8 @@ final class RandomPipeline {
         while (true) {
             long seed = findSeed(random, calls);
             Pipeline pipeline = of(seed, calls);
-            List<SourceRecord> input = pipeline.moved().choose(pipeline, RandomInput.of(pipeline, random, true, random.nextInt(3) * 1_000), random);
+            List<SourceRecord> input = pipeline.moved()
+                    .choose(pipeline, RandomInput.of(pipeline, random, true, random.nextInt(3) * 1_000), random);
             if (!pipeline.moved().isEmpty() && !pipeline.inputs().containsKey(Pipeline.RAW)) {
                 return new Scenario(pipeline, input, true, false, Reference.runByKey(of(seed, null), input));
             }

@@ -30,7 +30,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serdes;
 
-
 /**
  * Generates chains of operators that hold time (ADR 142). Only the first one has a grace period for the disorder of the
  * input, and no record at the end closes the later ones. {@link PlainLoops} give the results.
@@ -64,7 +63,7 @@ final class RandomStages {
     Scenario scenario() {
         // With stream time, the other partitions may just stop.
         int ending = hasWatermarks || random.nextInt(5) > 0 ? partitions : 1;
-        describe("disorder " + disorderMs + (hasWatermarks ? ", watermarks" : "") );
+        describe("disorder " + disorderMs + (hasWatermarks ? ", watermarks" : ""));
         describe(ending < partitions ? IDLE : "all partitions end");
         stream = input("in");
         loop = input -> RandomHolds.recordsOf("in", input);
@@ -152,7 +151,8 @@ final class RandomStages {
         if (choice == 0 && (isFirst || disorderMs == 0)) {
             describe("outerJoin " + topic + ", grace " + grace);
             JoinWindows windows = JoinWindows.ofTimeDifferenceAndGrace(Duration.ofMillis(400), grace);
-            stream = stream.outerJoin(input(topic).filter((key, value) -> !value.equals(MARK)), Values::combine, windows);
+            stream = stream.outerJoin(
+                    input(topic).filter((key, value) -> !value.equals(MARK)), Values::combine, windows);
             var before = loop;
             loop = input -> PlainLoops.join(before.apply(input), RandomHolds.recordsOf(topic, input), 400, true);
         } else if (choice == 1) {
@@ -190,7 +190,8 @@ final class RandomStages {
             Duration advance = size.dividedBy(kind.equals("hopping") ? 2 : 1);
             counts = (kind.equals("sliding")
                             ? grouped.windowedBy(SlidingWindows.ofTimeDifferenceAndGrace(size, grace))
-                            : grouped.windowedBy(TimeWindows.ofSizeAndGrace(size, grace).advanceBy(advance)))
+                            : grouped.windowedBy(
+                                    TimeWindows.ofSizeAndGrace(size, grace).advanceBy(advance)))
                     .withLateRecords(LATE)
                     .emitStrategy(emit)
                     .count();
@@ -198,7 +199,9 @@ final class RandomStages {
                     ? PlainLoops.slidingWindows(all, sizeMs)
                     : PlainLoops.windows(all, sizeMs, advance.toMillis());
         }
-        stream = (isSuppressed ? counts.suppress(Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded())) : counts)
+        stream = (isSuppressed
+                        ? counts.suppress(Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded()))
+                        : counts)
                 .toStream()
                 .map((key, count) -> KeyValue.pair(key.key(), Values.window(key) + "=" + count));
         loop = loop.andThen(all -> windows.apply(all)
@@ -213,7 +216,8 @@ final class RandomStages {
     private void finishApplication() {
         String id = "app" + (pipeline.applications().size() + 1);
         describe("end of " + id);
-        pipeline.applications().put(id, builder.build().unwrap(ProcessorTopology.class).snapshot());
+        pipeline.applications()
+                .put(id, builder.build().unwrap(ProcessorTopology.class).snapshot());
         builder = new StreamsBuilder();
     }
 

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.simulation;
 
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.engine.task.PartitionHash;
@@ -20,7 +21,6 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Function;
-import io.splashdam.broker.cluster.TopicPartition;
 
 /**
  * Generates joins of tables, mostly by a foreign key, whose producers lag behind each other without a limit. The final

@@ -1,17 +1,17 @@
 package io.splashdam.streams.engine.simulation;
 
-import io.splashdam.streams.engine.plan.PlannedJoins;
-import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.PlannedJoins;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.runtime.SimulatedThread;
 import io.splashdam.streams.engine.task.Outputs;
 import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.task.TaskInput;
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.ArrayDeque;
@@ -48,12 +48,16 @@ final class Reference {
     private Reference(Pipeline pipeline) {
         this.pipeline = pipeline;
         this.partitions = new HashMap<>(pipeline.partitions());
-        pipeline.applications().forEach((id, topology) -> addTasks(id, hasProcessor(topology) ? pipeline.cut(id) : PlannedJoins.of(topology)));
+        pipeline.applications()
+                .forEach((id, topology) ->
+                        addTasks(id, hasProcessor(topology) ? pipeline.cut(id) : PlannedJoins.of(topology)));
     }
 
     /** The stream time of a processor advances with all sources of its task, so it depends on the cuts (ADR 139). */
     private static boolean hasProcessor(ProcessorTopology topology) {
-        return topology.subTopologies().stream().flatMap(part -> part.nodes().stream()).anyMatch(OperatorKind.PROCESSOR::is);
+        return topology.subTopologies().stream()
+                .flatMap(part -> part.nodes().stream())
+                .anyMatch(OperatorKind.PROCESSOR::is);
     }
 
     /** @param input has the records of each partition in the order of their offsets */

@@ -137,7 +137,11 @@ final class SimulatedLog implements LogClient {
 
     @Override
     public void growTopic(String topic, int partitions) {
-        topics.put(topic, Stream.concat(topics.get(topic).stream(), Stream.generate(SimulatedPartition::new)).limit(partitions).toList());
+        topics.put(
+                topic,
+                Stream.concat(topics.get(topic).stream(), Stream.generate(SimulatedPartition::new))
+                        .limit(partitions)
+                        .toList());
     }
 
     @Override

@@ -1,7 +1,5 @@
 package io.splashdam.streams.engine.testing;
 
-import io.splashdam.streams.engine.plan.ExchangeMode;
-import io.splashdam.streams.engine.plan.DriverPlan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.cluster.TopicPartition;
@@ -11,7 +9,9 @@ import io.splashdam.state.memory.MemoryBackend;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.engine.log.SourceBatch;
+import io.splashdam.streams.engine.plan.DriverPlan;
 import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.runtime.TaskEngine;
 import io.splashdam.streams.engine.task.DefaultSerdes;
@@ -215,7 +215,8 @@ class WatermarkWalkTest {
             Map<TaskId, StateBackend> kept,
             @org.jspecify.annotations.Nullable Random random) {
         ProcessorTopology topology = topology(kind).unwrap(ProcessorTopology.class);
-        TaskPlan taskPlan = DriverPlan.of("app", topology, ExchangeMode.LOCAL, true, log::partitionCount).tasks();
+        TaskPlan taskPlan = DriverPlan.of("app", topology, ExchangeMode.LOCAL, true, log::partitionCount)
+                .tasks();
         EngineConfig config =
                 new EngineConfig("app", new DefaultSerdes(null, null), OffsetReset.EARLIEST, 1 << 20, 1 << 20);
         TaskEngine engine = new TaskEngine(

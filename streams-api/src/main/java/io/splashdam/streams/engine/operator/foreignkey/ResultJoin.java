@@ -38,7 +38,8 @@ public final class ResultJoin implements Operator {
 
     @Override
     public void process(Row in) {
-        ResultMessage message = (ResultMessage) Objects.requireNonNull(in.value().get());
+        ResultMessage message =
+                (ResultMessage) Objects.requireNonNull(in.value().get());
         byte[] key = in.key().toArray(keySerde, bytes);
         int slot = statuses.slot(key, 0, key.length);
         statuses.load();
@@ -74,7 +75,13 @@ public final class ResultJoin implements Operator {
         int slot = rows.slot(key, 0, key.length);
         rows.load();
         Object left = right != null || join.isLeft() ? values.get(slot) : null;
-        return left == null ? null : join.joiner().apply(in.key().get(), left, Field.of(right, foreignValueSerde).get());
+        return left == null
+                ? null
+                : join.joiner()
+                        .apply(
+                                in.key().get(),
+                                left,
+                                Field.of(right, foreignValueSerde).get());
     }
 
     @Override

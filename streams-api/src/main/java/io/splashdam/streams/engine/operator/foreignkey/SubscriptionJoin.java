@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.operator.foreignkey;
 
-import io.splashdam.streams.engine.operator.foreignkey.ResultMessage.Kind;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.NextKeys;
@@ -9,6 +8,7 @@ import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.operator.foreignkey.ResultMessage.Kind;
 import io.splashdam.streams.engine.operator.table.TableView;
 import io.splashdam.streams.engine.serde.Codec;
 
@@ -64,7 +64,8 @@ public final class SubscriptionJoin implements Operator {
             Kind kind = subscription.instruction().isDeletion()
                     ? Kind.UNSUBSCRIBED
                     : isAnswered ? Kind.PARTNER : Kind.NO_PARTNER;
-            byte[] foreignKey = !isForward || in.key().isNull() ? null : in.key().toArray(foreignKeySerde, bytes);
+            byte[] foreignKey =
+                    !isForward || in.key().isNull() ? null : in.key().toArray(foreignKeySerde, bytes);
             Object response = isForward
                     ? ResultMessage.response(kind, subscription, foreignKey, value)
                     : new SubscriptionResponse(subscription.hash(), value, subscription.primaryPartition());

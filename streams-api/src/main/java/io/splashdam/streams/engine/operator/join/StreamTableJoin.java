@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.operator.join;
 
-import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.operator.Drops;
@@ -13,6 +12,7 @@ import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.table.TableHistory;
 import io.splashdam.streams.engine.operator.table.TableView;
+import io.splashdam.streams.engine.topology.OperatorKind;
 import java.util.List;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;

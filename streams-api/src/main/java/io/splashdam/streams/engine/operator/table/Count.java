@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.operator.table;
 
-import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.operator.Field;
@@ -10,6 +9,7 @@ import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.serde.StandardCodecs;
+import io.splashdam.streams.engine.topology.OperatorKind;
 
 /**
  * Counts the records of each key. Neither keys nor values are deserialized.

@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.operator.table;
 
-import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -9,6 +8,7 @@ import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.time.EventClock;
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.errors.StreamsException;
 import io.splashdam.streams.kstream.Windowed;
 import java.util.List;

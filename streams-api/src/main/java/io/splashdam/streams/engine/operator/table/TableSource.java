@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.operator.table;
 
-import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.operator.DropNullKeys;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.NextKeys;
@@ -8,6 +7,7 @@ import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.topology.OperatorKind;
 
 /**
  * Reads a stream as a table that has the last value of each key. The table is kept in a store only if a downstream

@@ -47,10 +47,7 @@ final class EmittedTime {
     void set(long emittedMs, @Nullable Origin origin) {
         timeMs = emittedMs;
         progress.emittedMs().put(store, emittedMs);
-        if (origin == null
-                || !origin.hasRecord()
-                || !origin.hasOwnOffset()
-                || !progress.hasCommitMetadata()) {
+        if (origin == null || !origin.hasRecord() || !origin.hasOwnOffset() || !progress.hasCommitMetadata()) {
             writeStored.accept(emittedMs);
         }
     }

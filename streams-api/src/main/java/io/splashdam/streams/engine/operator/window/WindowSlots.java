@@ -64,7 +64,8 @@ final class WindowSlots {
             store.useWatermarks();
         }
         taskProgress.keepTime(store.entries().name(), () -> streamTimeMs, this::onWatermark);
-        clock.declareTime(() -> streamTimeMs, windows instanceof TimeWindows ? this::firstOpenMs : this::closedUpToMs, graceMs);
+        clock.declareTime(
+                () -> streamTimeMs, windows instanceof TimeWindows ? this::firstOpenMs : this::closedUpToMs, graceMs);
     }
 
     /** Advances stream time without a record. The store keeps the closed windows until {@link #expire} is called. */

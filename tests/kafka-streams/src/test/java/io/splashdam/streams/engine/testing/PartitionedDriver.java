@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.testing;
 
-import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.StoreSpec;
@@ -15,6 +14,7 @@ import io.splashdam.streams.engine.runtime.GlobalStores;
 import io.splashdam.streams.engine.runtime.TaskEngine;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.task.DefaultSerdes;
+import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SubTopology;
@@ -62,7 +62,8 @@ public final class PartitionedDriver implements AutoCloseable {
                 .withExchange(exchange);
         TaskPlan taskPlan = TaskPlan.of(topology, log::partitionCount, exchange);
         if (topology.hasWatermarks()) {
-            taskPlan = taskPlan.withOrder(OrderPlan.alone("test", exchange == ExchangeMode.LOCAL, topology), log::partitionCount);
+            taskPlan = taskPlan.withOrder(
+                    OrderPlan.alone("test", exchange == ExchangeMode.LOCAL, topology), log::partitionCount);
         }
         if (exchange == ExchangeMode.TOPIC) {
             taskPlan.repartitionPartitionCounts()
