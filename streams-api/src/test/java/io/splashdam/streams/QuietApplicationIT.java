@@ -14,10 +14,12 @@ import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.Repartitioned;
 import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.state.Stores;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -149,6 +151,48 @@ class QuietApplicationIT {
             Rig.catchUp(rig.start(Mode.EMBEDDED, builder -> countByDay(builder, "in")));
             assertThat(counts(rig)).containsExactly(count);
         }
+    }
+
+    /** Each version gets its own segment. The second start has an empty state directory, and restores the store. */
+    @ParameterizedTest
+    @CsvSource({"true, price 1", "false, price null"})
+    void oldVersionSurvivesWithTheRecommendedCompactionLag(boolean isFollowed, String price) throws Exception {
+        String changelog = "app-prices-changelog";
+        String lag = "min.compaction.lag.ms";
+        var settings = new HashMap<>(Map.of("cleanup.policy", "compact", "segment.ms", "1", lag, "2d"));
+        try (Rig rig = open(Map.of("log.cleaner.backoff.ms", "1h"));
+                LogCapture log = new LogCapture()) {
+            rig.client.createTopic(changelog, 1, settings);
+            rig.client.createTopic("prices", 1, Map.of());
+            rig.client.createTopic("orders", 1, Map.of());
+            KafkaStreams app = rig.start(Mode.EMBEDDED, QuietApplicationIT::price, "repartition.purge.interval.ms", 0);
+            for (int version = 1; version <= 3; version++) {
+                rig.lines.writeByKey("prices", "k", String.valueOf(version), version * 10L);
+                Rig.catchUp(app);
+                Rig.eventually(() -> assertThat(log.text()).contains(changelog, "Set " + lag + "=" + Long.MAX_VALUE));
+                if (isFollowed && version == 1) {
+                    settings.put(lag, String.valueOf(Long.MAX_VALUE));
+                    var topics = Broker.of(rig.splashdam).topics();
+                    topics.replaceConfigs(changelog, settings, false).join();
+                }
+            }
+        }
+        TimeLapse.pass(temp.resolve("data"), MONTH);
+
+        try (Rig rig = open(Map.of())) {
+            rig.lines.writeByKey("orders", "k", "order", 15);
+            String empty = temp.resolve("empty").toString();
+            Rig.catchUp(rig.start(Mode.EMBEDDED, QuietApplicationIT::price, "state.dir", empty));
+            assertThat(counts(rig)).containsExactly(price);
+        }
+    }
+
+    private static void price(StreamsBuilder builder) {
+        var store = Stores.persistentVersionedKeyValueStore("prices", Duration.ofDays(1));
+        var prices = builder.table("prices", Materialized.<String, String>as(store));
+        builder.<String, String>stream("orders")
+                .leftJoin(prices, (order, price) -> "price " + price)
+                .to("out");
     }
 
     private static void countByDay(StreamsBuilder builder, String topic) {

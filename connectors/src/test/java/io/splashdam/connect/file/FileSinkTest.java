@@ -92,6 +92,25 @@ class FileSinkTest {
     }
 
     @Test
+    void anotherDirectoryContinuesAtTheCommittedOffsets(@TempDir Path other) throws Exception {
+        try (Sink sink = open()) {
+            write(sink);
+        }
+        Files.writeString(directory.resolve(".written-app-out"), "unknown");
+        assertThatThrownBy(this::open).hasMessageContainingAll("unknown line", "another directory");
+
+        var context = new Context("app-out", List.of(FIRST, SECOND), Map.of(FIRST, 10L, SECOND, 4L), Map.of());
+        try (Sink sink = FileSink.into(other).open(context)) {
+            assertThat(sink.positions()).isEqualTo(context.committed());
+            sink.write(List.of(record(FIRST, 10, "d")), Map.of(FIRST, 11L));
+        }
+
+        assertThatBothAreWritten();
+        assertThat(other.resolve("orders-0-00000000000000000010-00000000000000000010.txt"))
+                .hasContent("d\n");
+    }
+
+    @Test
     void writesShareAFileUntilItIsOldEnough() throws Exception {
         try (Sink sink = open()) {
             sink.write(List.of(record(FIRST, 7, "a")), Map.of(FIRST, 8L));

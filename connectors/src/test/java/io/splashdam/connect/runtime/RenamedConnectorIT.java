@@ -96,6 +96,23 @@ class RenamedConnectorIT {
     }
 
     @Test
+    void aTableWhoseColumnHasLostItsTimeZoneIsReadAgain() throws Exception {
+        sql("ALTER TABLE items ADD changed TIMESTAMP WITH TIME ZONE DEFAULT '2020-01-01 00:00:00+00'");
+        sql("INSERT INTO items VALUES (1, DEFAULT), (2, DEFAULT)");
+        JdbcSource source = JdbcSource.of(DATABASE, "items", "n").withTimestamp("changed", Duration.ZERO);
+        assertThat(copy("old", source, "in", 2)).isNull();
+        sql("ALTER TABLE items ALTER COLUMN changed SET DATA TYPE TIMESTAMP");
+        sql("INSERT INTO items VALUES (3, '2020-02-01 00:00:00')");
+        assertThat(copy("old", source, "in", 1)).contains("has a time zone", "new connector name", "repeat records");
+
+        assertThat(copy("new", source, "in", 3)).isNull();
+
+        assertThat(TopicRecords.values(log, "in", 5))
+                .map(row -> row.replaceFirst(",.*", "}"))
+                .isEqualTo(json(1, 2, 1, 2, 3));
+    }
+
+    @Test
     void aTopicThatHasLostRecordsIsCopiedIntoANewTopic() {
         var source = new TopicSource(() -> Embedded.on(splashdam), "origin");
         copy("old", source, "first", 2);

@@ -38,6 +38,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs clusters whose nodes authenticate each other. */
 @Timeout(240)
@@ -104,6 +106,29 @@ class SecuredClusterIT {
             assertNothingIsServedWithoutLogin(cluster.controllerAddress(1));
             cluster.start(3, Map.of("controller.quorum.bootstrap.servers", cluster.address(1)));
             replicate(cluster, "second", 3);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void nodeStartsAfterARefusedUserIsCorrectedOrDeleted(boolean isCorrected) throws Exception {
+        try (var cluster = new LocalCluster(directory, 1, Map.of())) {
+            Path users = cluster.directory(1).resolve(NewUsers.FILE);
+            Files.createDirectories(users.getParent());
+            String lines = NewUsers.lines("ann", "secret", new SecureRandom());
+            Files.writeString(users, lines.replaceFirst(" \\d+ ", " 1 "));
+            assertThatThrownBy(() -> cluster.start(1, Map.of()))
+                    .hasMessageContainingAll("cannot be created", "iterations", "remove that cause, or delete the");
+
+            if (isCorrected) {
+                Files.writeString(users, lines);
+            } else {
+                Files.delete(users);
+            }
+
+            var security = cluster.start(1, Map.of()).image().security();
+            assertThat(security.users().containsKey("ann")).isEqualTo(isCorrected);
+            assertThat(users).doesNotExist();
         }
     }
 

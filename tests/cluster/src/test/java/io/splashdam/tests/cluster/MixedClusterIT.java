@@ -3,8 +3,13 @@ package io.splashdam.tests.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.tests.cluster.NodeProcess.Roles;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
 /** Brokers of Apache Kafka and of Splashdam replicate the same partitions. */
@@ -22,6 +27,32 @@ class MixedClusterIT extends ClusterFixture {
     @Test
     void kafkaJoinsSplashdam() throws Exception {
         runRounds(Product.SPLASHDAM, Product.KAFKA);
+    }
+
+    @Test
+    void brokerJoinsAfterTheShareGroupIsDeleted() throws Exception {
+        String[] oneReplica = {
+            "offsets.topic.replication.factor=1",
+            "min.insync.replicas=1",
+            "share.coordinator.state.topic.replication.factor=1",
+            "share.coordinator.state.topic.min.isr=1",
+            "share.coordinator.state.topic.num.partitions=1"
+        };
+        cluster.add(1, Product.KAFKA, Roles.BOTH, oneReplica).start();
+        cluster.create(new NewTopic("jobs", 1, (short) 1));
+        Admin admin = cluster.admin();
+        var offsets = Map.of(new TopicPartition("jobs", 0), 0L);
+        admin.alterShareGroupOffsets("workers", offsets).all().get();
+        NodeProcess added = cluster.add(1, Product.SPLASHDAM, Roles.BROKER).node(2);
+        added.launch();
+        Eventually.holds(added + " exits", () -> assertThat(added.isAlive()).isFalse());
+        assertThat(added.log()).contains("group workers", "delete them before this broker joins");
+
+        admin.deleteShareGroups(List.of("workers")).all().get();
+
+        added.launch();
+        added.awaitReady();
+        cluster.awaitSettled();
     }
 
     private void runRounds(Product quorum, Product joining) throws Exception {
