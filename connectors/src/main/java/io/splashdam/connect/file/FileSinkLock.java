@@ -81,8 +81,9 @@ final class FileSinkLock implements AutoCloseable {
                 continue;
             }
             if (words.length != 5) {
-                throw new IOException(written + " has the unknown line '" + line + "': use the version of Splashdam"
-                        + " that wrote it, or another directory");
+                throw new IOException(
+                        written + " has the unknown line '" + line + "': use the version of Splashdam"
+                                + " that wrote it, or another directory. After a crash, another directory can miss or repeat the last records");
             }
             int hyphen = words[0].lastIndexOf('-');
             TopicPartition partition =

@@ -116,7 +116,8 @@ public final class Compatibility {
         if (!response.groups().isEmpty()) {
             var group = response.groups().get(0);
             throw new JoinRefusedException("the cluster has the " + group.groupType() + " group " + group.groupId()
-                    + ", but such groups are not supported yet: delete them before this broker joins");
+                    + ", but such groups are not supported yet: delete them before this broker joins,"
+                    + " which loses their offsets");
         }
     }
 }
