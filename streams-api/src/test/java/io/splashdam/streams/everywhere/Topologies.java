@@ -33,7 +33,12 @@ final class Topologies {
     private Topologies() {}
 
     private static KStream<String, String> read(StreamsBuilder builder, String topic) {
-        return builder.stream(topic, Consumed.with(Serdes.String(), Serdes.String()));
+        return builder.stream(topic, placed());
+    }
+
+    /** The test chooses the partitions itself, and its batches are in the order of time only within a partition. */
+    private static Consumed<String, String> placed() {
+        return Consumed.with(Serdes.String(), Serdes.String()).withProducerPartitioning();
     }
 
     private static Produced<String, String> text() {
@@ -84,7 +89,7 @@ final class Topologies {
         StreamsBuilder builder = new StreamsBuilder();
         read(builder, "left")
                 .join(
-                        builder.table("right", Consumed.with(Serdes.String(), Serdes.String())),
+                        builder.table("right", placed()),
                         (one, other) -> one + "/" + other,
                         Joined.with(Serdes.String(), Serdes.String(), Serdes.String()))
                 .to("out", text());
