@@ -4,6 +4,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Represents a record of a topic that a {@link Sink} is to write. The arrays must not be modified.
  *
  * @param topicId the id of the topic, or an empty string if the brokers do not report it
+ * @param fieldTypes the types of the fields of a value that was decoded with a schema, in their order; otherwise empty
  */
 // Instances are never compared, and copying the arrays would cost time for each record.
 @SuppressWarnings("ArrayRecordComponent")
@@ -22,7 +24,20 @@ public record SinkRecord(
         byte @Nullable [] key,
         byte @Nullable [] value,
         List<Header> headers,
-        String topicId) {
+        String topicId,
+        Map<String, FieldType> fieldTypes) {
+    /** Creates a record without a schema. */
+    public SinkRecord(
+            TopicPartition partition,
+            long offset,
+            long timestampMs,
+            byte @Nullable [] key,
+            byte @Nullable [] value,
+            List<Header> headers,
+            String topicId) {
+        this(partition, offset, timestampMs, key, value, headers, topicId, Map.of());
+    }
+
     /** Creates a record of a topic whose id is unknown. */
     public SinkRecord(
             TopicPartition partition,

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.connect.FieldType;
 import io.splashdam.connect.RejectedRecords;
 import io.splashdam.connect.RetriableFailure;
 import io.splashdam.connect.Sink;
@@ -15,9 +16,12 @@ import io.splashdam.schemas.client.RegistryClient;
 import io.splashdam.schemas.client.WireFormat;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.SerializationException;
 import org.jspecify.annotations.Nullable;
@@ -28,9 +32,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class SinkDecoder {
     private static final JsonFactory JSON = new JsonFactory();
+    private static final int MAX_CACHED_TYPES = 1000;
 
     private final Decoding decoding;
     private final Map<String, ?> registrySettings;
+    private final IdentityHashMap<Map<String, String>, Map<String, FieldType>> fieldTypes = new IdentityHashMap<>();
     private @Nullable RegistryClient registry;
 
     SinkDecoder(Decoding decoding, Map<String, ?> registrySettings) {
@@ -81,7 +87,21 @@ final class SinkDecoder {
                 key,
                 value,
                 record.headers(),
-                record.topicId());
+                record.topicId(),
+                isDeletion ? Map.of() : fieldTypes(bytes));
+    }
+
+    /** Returns the same instance for records of the same type. The registry has cached the schema for {@link #row}. */
+    private Map<String, FieldType> fieldTypes(byte[] bytes) {
+        if (fieldTypes.size() > MAX_CACHED_TYPES) {
+            fieldTypes.clear();
+        }
+        var schema = Objects.requireNonNull(registry).schema(WireFormat.id(bytes));
+        return fieldTypes.computeIfAbsent(schema.rowTypes(WireFormat.payload(bytes)), names -> {
+            Map<String, FieldType> types = new LinkedHashMap<>();
+            names.forEach((field, name) -> types.put(field, FieldType.parse(name)));
+            return Collections.unmodifiableMap(types);
+        });
     }
 
     private String row(byte[] bytes) throws IOException {

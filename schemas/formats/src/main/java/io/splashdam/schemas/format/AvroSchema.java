@@ -42,6 +42,7 @@ public final class AvroSchema implements ParsedSchema {
     private final Map<String, String> references;
     private final String text;
     private final String identity;
+    private final Map<String, String> rowTypes;
 
     // Only the deprecated method prints a schema without the types of its references.
     @SuppressWarnings("deprecation")
@@ -58,6 +59,7 @@ public final class AvroSchema implements ParsedSchema {
         boolean mayNameClasses =
                 !references.isEmpty() || CLASS_PROPERTIES.stream().anyMatch(text::contains);
         this.schema = mayNameClasses ? Parsed.of(submitted, references, true).schema() : parsed.schema();
+        this.rowTypes = RowTypes.OfAvro.fields(schema);
     }
 
     static ParsedSchema parse(String text, Map<String, String> references) {
@@ -246,6 +248,11 @@ public final class AvroSchema implements ParsedSchema {
     @Override
     public String toRow(ByteBuffer payload) {
         return AvroToJson.convert(schema, payload, true);
+    }
+
+    @Override
+    public Map<String, String> rowTypes(ByteBuffer payload) {
+        return rowTypes;
     }
 
     @Override

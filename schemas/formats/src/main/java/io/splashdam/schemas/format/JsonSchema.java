@@ -19,6 +19,8 @@ public final class JsonSchema implements ParsedSchema {
     /** Created by the first validation, because a registry needs none. */
     private volatile @Nullable JsonValidator validator;
 
+    private volatile @Nullable Map<String, String> rowTypes;
+
     private JsonSchema(JsonNode tree, JsonNode bundle) {
         this.tree = tree;
         this.bundle = bundle;
@@ -102,6 +104,16 @@ public final class JsonSchema implements ParsedSchema {
     @Override
     public String toJson(ByteBuffer payload) {
         return Json.readDocument(Json.utf8(payload.duplicate())).toString();
+    }
+
+    @Override
+    public Map<String, String> rowTypes(ByteBuffer payload) {
+        Map<String, String> types = rowTypes;
+        if (types == null) {
+            types = RowTypes.OfJson.fields(bundle);
+            rowTypes = types;
+        }
+        return types;
     }
 
     @Override

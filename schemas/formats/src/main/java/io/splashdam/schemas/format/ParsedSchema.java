@@ -2,6 +2,7 @@ package io.splashdam.schemas.format;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +69,12 @@ public interface ParsedSchema {
     default String toRow(ByteBuffer payload) {
         return toJson(payload);
     }
+
+    /**
+     * Returns the types of the fields that {@link #toRow} prints, in their order, with the names of the connectors'
+     * {@code FieldType}. The map is empty if the payload has no fields, and the same instance for payloads of one type.
+     */
+    Map<String, String> rowTypes(ByteBuffer payload);
 
     /**
      * Returns the payload for JSON in the form of {@link #toJson}.

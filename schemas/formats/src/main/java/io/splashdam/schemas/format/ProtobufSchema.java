@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.errors.SerializationException;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ public final class ProtobufSchema implements ParsedSchema {
     private final FileDescriptor descriptor;
     private final ProtobufSymbols symbols;
     private final String identity;
+    private final Map<Descriptor, Map<String, String>> rowTypes = new ConcurrentHashMap<>();
     private final String text;
 
     private ProtobufSchema(FileDescriptor descriptor, ProtobufSymbols symbols, @Nullable String text) {
@@ -225,6 +227,11 @@ public final class ProtobufSchema implements ParsedSchema {
     public String toRow(ByteBuffer payload) {
         ByteBuffer rest = payload.duplicate();
         return ProtobufToJson.convert(readMessageIndexes(rest), rest, symbols, true);
+    }
+
+    @Override
+    public Map<String, String> rowTypes(ByteBuffer payload) {
+        return rowTypes.computeIfAbsent(readMessageIndexes(payload.duplicate()), RowTypes.OfProtobuf::fields);
     }
 
     @Override
