@@ -70,8 +70,6 @@
                 <includedLicense>BSD-3-Clause</includedLicense>
                 <includedLicense>MIT</includedLicense>
                 <includedLicense>CC0-1.0</includedLicense>
-                <includedLicense>MPL 2.0</includedLicense>
-                <includedLicense>EPL 1.0</includedLicense>
                 <includedLicense>Go License</includedLicense>
               </includedLicenses>
             </configuration>

@@ -407,7 +407,7 @@ class ResetIT {
 
     /** Empties the table, runs the pipeline, and returns what it has written. */
     private Map<String, Long> run(String... options) throws SQLException {
-        sql("TRUNCATE TABLE sums");
+        sql("DELETE FROM sums");
         ok("run FILE --exit-at-end" + String.join("", options));
         return rows();
     }
@@ -446,6 +446,6 @@ class ResetIT {
     }
 
     private String url() {
-        return "jdbc:h2:mem:" + temp.getFileName() + ";DB_CLOSE_DELAY=-1";
+        return "jdbc:sqlite:" + temp.resolve("sums.db");
     }
 }

@@ -28,12 +28,22 @@ class FlightsIT {
     @Test
     void eachValidFlightIsInTheTableOnce() throws Exception {
         Path samples = copySamples();
+        createTable(Files.readString(samples.resolve("flights.properties"))
+                .replaceAll("(?s).*(CREATE TABLE[^\n]*).*", "$1"));
         run("1 14 Kansas City MO", "2 -11 Los Angeles CA", "6 63 Ontario CA", "7 0 Houston TX");
         Files.writeString(
                 samples.resolve("flights.csv"),
                 "8,2001-01-01 00:40:00,9,370,PHX,LAX\n",
                 java.nio.file.StandardOpenOption.APPEND);
         run("1 14 Kansas City MO", "2 -11 Los Angeles CA", "6 63 Ontario CA", "7 0 Houston TX", "8 9 Phoenix AZ");
+    }
+
+    private void createTable(String sql) throws IOException, SQLException {
+        Path file = Files.createDirectories(temp.resolve("data")).resolve("flights.db");
+        try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
+                Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
     }
 
     private Path copySamples() throws IOException {
@@ -55,7 +65,8 @@ class FlightsIT {
         } finally {
             process.destroyForcibly();
         }
-        assertThat(output()).contains("splashdam run: table: jdbc:h2:./data/flights: cannot read the table none: ");
+        assertThat(output())
+                .contains("splashdam run: table: jdbc:sqlite:data/flights.db: cannot read the table none: ");
         assertThat(process.exitValue()).as(output()).isEqualTo(1);
     }
 
@@ -68,7 +79,7 @@ class FlightsIT {
         }
         assertThat(process.exitValue()).as(output()).isZero();
         assertThat(output()).containsPattern("done after \\d+ s: airports .* read .*; table .* written");
-        assertThat(rows(temp.resolve("data/flights"))).containsExactly(rows);
+        assertThat(rows(temp.resolve("data/flights.db"))).containsExactly(rows);
     }
 
     private Process start(String... more) throws IOException {
@@ -91,7 +102,7 @@ class FlightsIT {
 
     private static List<String> rows(Path database) throws SQLException {
         List<String> rows = new ArrayList<>();
-        try (Connection connection = DriverManager.getConnection("jdbc:h2:" + database + ";IFEXISTS=TRUE", "sa", "");
+        try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + database);
                 Statement statement = connection.createStatement();
                 ResultSet found = statement.executeQuery("SELECT id, delay, city, state FROM flights ORDER BY id")) {
             while (found.next()) {

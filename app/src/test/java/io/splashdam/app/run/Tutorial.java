@@ -43,7 +43,7 @@ public final class Tutorial {
     private final List<String> reports = new ArrayList<>(Files.readAllLines(STARTER.resolve("input/reports.csv")));
     private int writtenLines;
 
-    public Tutorial(Path project) throws IOException, SQLException {
+    public Tutorial(Path project) throws IOException, InterruptedException {
         this.project = project;
         for (Path file : files(STARTER)) {
             Path copy = project.resolve(STARTER.relativize(file).toString());
@@ -52,7 +52,7 @@ public final class Tutorial {
         }
         compile();
         Files.writeString(project.resolve("input/reports.csv"), "");
-        sql(Files.readString(project.resolve("tables.sql")));
+        shell(Files.readString(project.resolve("tables.sql")));
     }
 
     static List<Path> files(Path directory) throws IOException {
@@ -112,6 +112,10 @@ public final class Tutorial {
     public Process startAny(String command) throws IOException {
         List<String> words = JavaCommand.of(Main.class);
         words.addAll(List.of(command.replaceAll(" \\d{4}\\b", " 0").split(" ")));
+        return launch(words);
+    }
+
+    private Process launch(List<String> words) throws IOException {
         return new ProcessBuilder(words)
                 .directory(project.toFile())
                 .redirectErrorStream(true)
@@ -180,8 +184,8 @@ public final class Tutorial {
         assertThat(sql("SELECT SUM(quakes) FROM periods"))
                 .containsExactly(Integer.toString(
                         totals.values().stream().mapToInt(Integer::intValue).sum()));
-        assertThat(sql("SELECT CONCAT_WS(' ', network, CAST(EXTRACT(EPOCH FROM starts) AS BIGINT), quakes,"
-                        + " CAST(strongest * 100 AS INT)) FROM periods"))
+        assertThat(sql("SELECT CONCAT_WS(' ', network, UNIXEPOCH(starts), quakes,"
+                        + " CAST(ROUND(strongest * 100) AS INT)) FROM periods"))
                 .containsExactlyInAnyOrderElementsOf(periods.entrySet().stream()
                         .map(period -> period.getKey() + " " + period.getValue().getCount() + " "
                                 + Math.round(period.getValue().getMax() * 100))
@@ -191,13 +195,18 @@ public final class Tutorial {
                         totals.entrySet().stream().map(Object::toString).toList());
     }
 
-    /** Runs a statement, and returns the first column of its result. */
-    List<String> sql(String text) throws SQLException {
+    /** Runs the page's shell function {@code sql}, and returns its output. */
+    String shell(String sql) throws IOException, InterruptedException {
+        return awaitExit(launch(JavaCommand.of("Sql.java", "quakes.db", sql)), 0);
+    }
+
+    /** Runs a query, and returns the first column of its result. */
+    private List<String> sql(String text) throws SQLException {
         List<String> rows = new ArrayList<>();
-        try (Connection connection = DriverManager.getConnection("jdbc:h2:" + project.resolve("quakes"));
+        try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + project.resolve("quakes.db"));
                 Statement statement = connection.createStatement();
-                ResultSet found = statement.execute(text) ? statement.getResultSet() : null) {
-            while (found != null && found.next()) {
+                ResultSet found = statement.executeQuery(text)) {
+            while (found.next()) {
                 rows.add(found.getString(1));
             }
         }

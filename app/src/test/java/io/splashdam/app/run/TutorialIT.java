@@ -62,9 +62,13 @@ class TutorialIT {
         tutorial.applyDiff(1);
         assertThat(tutorial.run(RUN, 5)).contains("store summaries", "windows", "splashdam reset");
         tutorial.run("reset quakes.properties --embedded data --execute", 0);
-        tutorial.sql("DELETE FROM periods; DELETE FROM totals");
+        tutorial.shell("DELETE FROM periods; DELETE FROM totals");
         tutorial.run(TO_THE_END, 0);
         tutorial.expectSums(Duration.ofHours(12));
+        String query = "SELECT * FROM periods WHERE network = 'us' LIMIT 3";
+        String rows = tutorial.shell(query);
+        assertThat(Tutorial.blocks("console"))
+                .anySatisfy(block -> assertThat(block).endsWith("$ sql \"" + query + "\"\n" + rows));
     }
 
     @ParameterizedTest

@@ -8,10 +8,13 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.ServiceLoader;
-import java.util.regex.Pattern;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,8 +27,7 @@ import org.jspecify.annotations.Nullable;
 public record Database(String url, Map<String, String> properties, int timeoutMs) {
     private static final int DEFAULT_TIMEOUT_MS = 60_000;
 
-    /** H2 refuses a setting that is given twice, and {@code DB_CLOSE_ON_EXIT=FALSE} with {@code AUTO_SERVER}. */
-    private static final Pattern H2_EXIT_SETTINGS = Pattern.compile("(?i)DB_CLOSE_ON_EXIT|AUTO_SERVER");
+    private static final Map<String, Lock> WRITE_LOCKS = new ConcurrentHashMap<>();
 
     /** Validates the timeout and copies the properties. */
     public Database {
@@ -47,12 +49,23 @@ public record Database(String url, Map<String, String> properties, int timeoutMs
         return parameters < 0 ? url : url.substring(0, parameters);
     }
 
-    boolean isH2File() {
+    /**
+     * Returns the lock under which a sink changes rows. The sinks of a file take turns (ADR 155): SQLite's own lock
+     * lets a busy sink starve the others, and H2 may save half of another transaction at a commit.
+     */
+    Lock writeLock() {
+        return isH2File() || url.startsWith(SqliteFile.PREFIX)
+                ? WRITE_LOCKS.computeIfAbsent(toString(), file -> new ReentrantLock(true))
+                : new ReentrantLock();
+    }
+
+    private boolean isH2File() {
         return url.matches("(?s)jdbc:h2:(?!mem:|tcp:|ssl:).*");
     }
 
+    /** Opens a connection for a sink. */
     Connection connect() throws IOException {
-        return connect(Map.of());
+        return connect(Map.of(), true);
     }
 
     /**
@@ -61,9 +74,9 @@ public record Database(String url, Map<String, String> properties, int timeoutMs
      */
     Connection connectForText() throws IOException {
         if (!url.startsWith("jdbc:postgresql:")) {
-            return connect();
+            return connect(Map.of(), false);
         }
-        Connection connection = connect(Map.of("binaryTransfer", "false", "prepareThreshold", "0"));
+        Connection connection = connect(Map.of("binaryTransfer", "false", "prepareThreshold", "0"), false);
         try (Statement statement = connection.createStatement()) {
             statement.execute("SET bytea_output = 'hex'");
             statement.execute("SET intervalstyle = 'postgres'");
@@ -101,16 +114,19 @@ public record Database(String url, Map<String, String> properties, int timeoutMs
         return failure;
     }
 
-    private Connection connect(Map<String, String> moreProperties) throws IOException {
+    private Connection connect(Map<String, String> moreProperties, boolean isWriting) throws IOException {
         try {
             Properties given = new Properties();
             given.putAll(properties);
             given.putAll(moreProperties);
-            if (isH2File() && !H2_EXIT_SETTINGS.matcher(url + given.keySet()).find()) {
-                // Otherwise H2's shutdown hook rolls back and commits the sessions of connectors that still write.
-                given.put("DB_CLOSE_ON_EXIT", "FALSE");
-            }
-            Connection connection = driver().connect(url, given);
+            defaults(isWriting).forEach((name, value) -> {
+                if (!isGiven(name)) {
+                    given.put(name, value);
+                }
+            });
+            Connection connection = url.startsWith(SqliteFile.PREFIX)
+                    ? SqliteFile.connect(driver(), url, given, isWriting)
+                    : driver().connect(url, given);
             if (connection == null) {
                 throw new IOException(this + ": the driver does not accept this address");
             }
@@ -120,6 +136,20 @@ public record Database(String url, Map<String, String> properties, int timeoutMs
         } catch (SQLException e) {
             throw SqlFailure.of(this, "connecting", e);
         }
+    }
+
+    private Map<String, String> defaults(boolean isWriting) {
+        if (isH2File() && !isGiven("AUTO_SERVER")) {
+            // Otherwise H2's shutdown hook and its background thread save the file without the write lock.
+            return isWriting
+                    ? Map.of("DB_CLOSE_ON_EXIT", "FALSE", "WRITE_DELAY", "0")
+                    : Map.of("DB_CLOSE_ON_EXIT", "FALSE");
+        }
+        return url.startsWith(SqliteFile.PREFIX) ? SqliteFile.defaults(isWriting, timeoutMs) : Map.of();
+    }
+
+    private boolean isGiven(String property) {
+        return (url + properties.keySet()).toLowerCase(Locale.ROOT).contains(property.toLowerCase(Locale.ROOT));
     }
 
     /**
@@ -149,11 +179,12 @@ public record Database(String url, Map<String, String> properties, int timeoutMs
     }
 
     private String jar() {
-        return url.startsWith("jdbc:postgresql:")
-                ? "postgresql-VERSION.jar (Maven: org.postgresql:postgresql)"
-                : url.startsWith("jdbc:sqlite:")
-                        ? "sqlite-jdbc-VERSION.jar (Maven: org.xerial:sqlite-jdbc)"
-                        : "its jar";
+        return switch (url.replaceFirst("(?s)^jdbc:(\\w+):.*", "$1")) {
+            case "postgresql" -> "postgresql-VERSION.jar (Maven: org.postgresql:postgresql)";
+            case "sqlite" -> "sqlite-jdbc-VERSION.jar (Maven: org.xerial:sqlite-jdbc)";
+            case "h2" -> "h2-VERSION.jar (Maven: com.h2database:h2)";
+            default -> "its jar";
+        };
     }
 
     private void setTimeout(Connection connection) throws SQLException {

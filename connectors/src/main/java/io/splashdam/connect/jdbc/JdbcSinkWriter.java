@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class JdbcSinkWriter implements Sink {
     private final JdbcSink sink;
     private final Connection connection;
-    private final Lock storeLock;
+    private final Lock writeLock;
     private final SinkOffsets offsets;
     private final SinkStatements statements;
     private final TableWriter table;
@@ -34,7 +34,7 @@ final class JdbcSinkWriter implements Sink {
     private JdbcSinkWriter(JdbcSink sink, String id, Connection connection) throws IOException, SQLException {
         this.sink = sink;
         this.connection = connection;
-        this.storeLock = H2StoreLock.of(sink.database(), connection);
+        this.writeLock = sink.database().writeLock();
         this.offsets = new SinkOffsets(sink, id, connection);
         DatabaseTable found = DatabaseTable.find(sink.database(), connection, sink.table());
         SinkLayout layout = SinkLayout.of(sink, found, connection);
@@ -60,6 +60,8 @@ final class JdbcSinkWriter implements Sink {
         for (Map.Entry<String, String> topic : context.topicIds().entrySet()) {
             offsets.discardOfEarlierTopic(topic.getKey(), topic.getValue());
         }
+        // SQLite waits for another writer only if the transaction has not read anything yet.
+        connection.commit();
         for (TopicPartition partition : context.partitions()) {
             offsets.takeOver(partition, context.topicIds().get(partition.topic()));
         }
@@ -73,7 +75,7 @@ final class JdbcSinkWriter implements Sink {
 
     /** No change of a row, not even its rollback, happens outside the lock. */
     private <E extends Exception> void transact(Transaction<E> transaction) throws IOException, SQLException, E {
-        storeLock.lock();
+        writeLock.lock();
         try {
             transaction.run();
         } catch (Throwable failure) {
@@ -84,7 +86,7 @@ final class JdbcSinkWriter implements Sink {
             }
             throw failure;
         } finally {
-            storeLock.unlock();
+            writeLock.unlock();
         }
     }
 

@@ -6,6 +6,10 @@ import io.splashdam.connect.jdbc.JdbcSink;
 import io.splashdam.connect.pipeline.Pipeline;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -36,8 +40,7 @@ public final class Shop {
             "8mb");
 
     private static final String DEAD_LETTERS = "orders-dead";
-    private static final String DATABASE = "jdbc:h2:mem:shop;INIT=CREATE TABLE IF NOT EXISTS"
-            + " cities(city VARCHAR PRIMARY KEY, since VARCHAR, orders BIGINT)";
+    private static final String DATABASE = "jdbc:sqlite:file:/shop?vfs=memdb";
     private static final long STEP_MS = 200;
     private static final int ORDERS_PER_STEP = 50;
 
@@ -53,9 +56,13 @@ public final class Shop {
         splashdam.client().createTopicIfAbsent(Checkout.ORDERS, 4, Map.of());
         splashdam.client().createTopicIfAbsent(Checkout.CUSTOMERS, 4, Map.of("cleanup.policy", "compact"));
         splashdam.client().createTopicIfAbsent(DEAD_LETTERS, 1, Map.of());
-        try (Storefront storefront = new Storefront(bootstrap);
+        // The database is in memory, and exists as long as a connection is open.
+        try (Connection database = DriverManager.getConnection(DATABASE);
+                Statement sql = database.createStatement();
+                Storefront storefront = new Storefront(bootstrap);
                 Pipeline checkout = checkout(splashdam);
                 KafkaConsumer<String, String> shipping = shipping(bootstrap)) {
+            sql.execute("CREATE TABLE cities (city TEXT PRIMARY KEY, since TEXT, orders INT)");
             checkout.start();
             shipping.subscribe(List.of(Checkout.CHARGED));
             onStart.run();
@@ -63,6 +70,8 @@ public final class Shop {
                 storefront.sell(ORDERS_PER_STEP);
                 shipping.poll(Duration.ZERO);
             }
+        } catch (SQLException e) {
+            throw new IllegalStateException("Expected a database in memory, but found " + e, e);
         }
     }
 

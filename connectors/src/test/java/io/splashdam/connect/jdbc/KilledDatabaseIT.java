@@ -2,7 +2,6 @@ package io.splashdam.connect.jdbc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
@@ -24,57 +23,60 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Kills a process in which two sinks write to one file of H2. Rows and offsets must agree afterwards. */
-class KilledH2IT {
-    private static final int ROUNDS = Integer.getInteger("h2.rounds", Soak.size(1_000, 4));
+/** Kills a process in which two sinks write to one file of a database. Rows and offsets must agree afterwards. */
+class KilledDatabaseIT {
+    private static final int ROUNDS = Integer.getInteger("kill.rounds", Soak.size(500, 2));
     private static final int BATCH = 5;
     private static final List<String> TABLES = List.of("a", "b");
     private static final TopicPartition PARTITION = new TopicPartition("t", 0);
 
     private static volatile boolean isStopping;
 
-    private String url;
-    private Path output;
+    @TempDir
+    Path directory;
 
-    @BeforeEach
-    void createTables(@TempDir Path directory) throws SQLException {
-        url = "jdbc:h2:" + directory.resolve("db");
-        output = directory.resolve("output");
+    @ParameterizedTest
+    @ValueSource(strings = {"sqlite", "h2"})
+    @Tag("scaled")
+    void transactionsAreCompleteAndNothingIsLeftBehind(String product) throws Exception {
+        String url = createTables(product);
+        for (int round = 0; round < ROUNDS; round++) {
+            writeUntil(url, ProcessHandle::destroyForcibly);
+        }
+
+        assertThat(directory.resolve("tmp")).isEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sqlite", "h2"})
+    void sinksFinishTheirWritesAfterSigterm(String product) throws Exception {
+        String output = writeUntil(createTables(product), ProcessHandle::destroy);
+
+        assertThat(output).contains("a has closed", "b has closed");
+    }
+
+    private String createTables(String product) throws SQLException {
+        String url = "jdbc:" + product + ":" + directory.resolve("db");
         try (Connection connection = DriverManager.getConnection(url, "", "");
                 Statement sql = connection.createStatement()) {
-            sql.execute("CREATE TABLE a (id INT PRIMARY KEY); CREATE TABLE b (id INT PRIMARY KEY)");
+            sql.executeUpdate("CREATE TABLE a (id INT PRIMARY KEY); CREATE TABLE b (id INT PRIMARY KEY)");
         }
+        return url;
     }
 
-    @Test
-    @Tag("scaled")
-    void transactionsAreCompleteAndNoRowStaysLocked() throws Exception {
-        for (int round = 0; round < ROUNDS; round++) {
-            writeUntil(ProcessHandle::destroyForcibly);
-        }
-    }
-
-    @Test
-    void sinksFinishTheirWritesAfterSigterm() throws Exception {
-        writeUntil(ProcessHandle::destroy);
-
-        assertThat(Files.readString(output)).contains("a has closed", "b has closed");
-    }
-
-    private void writeUntil(Consumer<ProcessHandle> signal) throws Exception {
-        // H2 saves often, so that each round saves something.
-        Process child = new ProcessBuilder(JavaCommand.of(KilledH2IT.class, url + ";WRITE_DELAY=10"))
+    private String writeUntil(String url, Consumer<ProcessHandle> signal) throws Exception {
+        Path output = directory.resolve("output");
+        String temporary = "-Djava.io.tmpdir=" + Files.createDirectories(directory.resolve("tmp"));
+        Process child = new ProcessBuilder(JavaCommand.of(temporary, KilledDatabaseIT.class, url))
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();
@@ -82,50 +84,32 @@ class KilledH2IT {
             await().atMost(Duration.ofMinutes(2))
                     .untilAsserted(
                             () -> assertThat(Files.readString(output)).contains("a has written", "b has written"));
+            if (url.startsWith("jdbc:sqlite:")) {
+                // Only SQLite lets another process read meanwhile.
+                expectRowsUpToOffsets(url);
+            }
             signal.accept(child.toHandle());
             child.onExit().get(2, TimeUnit.MINUTES);
         } finally {
             child.destroyForcibly();
         }
-        assertTimeoutPreemptively(Duration.ofMinutes(1), () -> expectWholeTransactions(url), "a row is locked");
+        assertTimeoutPreemptively(Duration.ofMinutes(1), () -> expectNoLockedRow(url), "a row is locked");
+        expectRowsUpToOffsets(url);
+        assertThat(Files.readString(output)).doesNotContain("Exception", "WARNING");
+        return Files.readString(output);
     }
 
-    @Test
-    void noThreadSavesTheFileWithoutTheLock() throws Exception {
-        Database database = Database.at(url, "", "");
-        Set<Thread> earlier = savingThreads();
-        try (Connection connection = database.connect();
-                Statement sql = connection.createStatement()) {
-            sql.execute("INSERT INTO a VALUES (1)");
-            connection.commit();
-            await().until(() -> !earlier.containsAll(savingThreads()));
-
-            H2StoreLock.of(database, connection);
-
-            await().until(() -> earlier.containsAll(savingThreads()));
-        }
-    }
-
-    private static Set<Thread> savingThreads() {
-        return Thread.getAllStackTraces().keySet().stream()
-                .filter(thread -> thread.getName().equals("H2-save"))
-                .collect(Collectors.toSet());
-    }
-
-    @Test
-    void aFileWhoseLockCannotBeFoundIsRefused() throws SQLException {
-        try (Connection withoutLock = DriverManager.getConnection("jdbc:sqlite::memory:")) {
-            assertThatThrownBy(() -> H2StoreLock.of(Database.at("jdbc:h2:./shop", "", ""), withoutLock))
-                    .isInstanceOf(IOException.class)
-                    .hasMessageContainingAll("jdbc:h2:./shop", "use a database server");
-        }
-    }
-
-    private static void expectWholeTransactions(String url) throws SQLException {
+    private static void expectNoLockedRow(String url) throws SQLException {
         try (Connection connection = DriverManager.getConnection(url, "", "");
                 Statement sql = connection.createStatement()) {
             assertThat(sql.executeUpdate("UPDATE splashdam_offsets SET epoch = epoch + 1"))
                     .isEqualTo(TABLES.size());
+        }
+    }
+
+    private static void expectRowsUpToOffsets(String url) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url, "", "");
+                Statement sql = connection.createStatement()) {
             for (String table : TABLES) {
                 ResultSet row = sql.executeQuery("SELECT next_offset, (SELECT COUNT(id) FROM " + table + ")"
                         + " FROM splashdam_offsets WHERE connector = '" + table + "'");
@@ -135,7 +119,7 @@ class KilledH2IT {
         }
     }
 
-    /** Writes until it is killed. After SIGTERM, each sink writes 200 more batches. */
+    /** Writes until it is killed. After SIGTERM, each sink writes 50 more batches. */
     public static void main(String[] args) {
         for (String table : TABLES) {
             JdbcSink connector = JdbcSink.into(Database.at(args[0], "", ""), table);
@@ -152,14 +136,14 @@ class KilledH2IT {
         var context = new SinkConnector.Context(connector.table(), List.of(PARTITION), Map.of(), Map.of());
         try (Sink sink = connector.open(context)) {
             long start = sink.positions().getOrDefault(PARTITION, 0L);
-            int batchesLeft = 200;
+            int batchesLeft = 50;
             for (long at = start; !isStopping || batchesLeft-- > 0; at += BATCH) {
                 sink.write(
                         LongStream.range(at, at + BATCH)
-                                .mapToObj(KilledH2IT::record)
+                                .mapToObj(KilledDatabaseIT::record)
                                 .toList(),
                         Map.of(PARTITION, at + BATCH));
-                if (at == start + 200 * BATCH) {
+                if (at == start + 50 * BATCH) {
                     System.out.println(connector.table() + " has written");
                 }
             }
