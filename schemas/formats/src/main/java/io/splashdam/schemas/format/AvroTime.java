@@ -20,6 +20,7 @@ record AvroTime(Temporal origin, ChronoUnit unit, Function<String, Temporal> par
             "date", new AvroTime(LocalDate.EPOCH, ChronoUnit.DAYS, LocalDate::parse),
             "time-millis", new AvroTime(LocalTime.MIN, ChronoUnit.MILLIS, LocalTime::parse),
             "time-micros", new AvroTime(LocalTime.MIN, ChronoUnit.MICROS, LocalTime::parse),
+            "time-nanos", new AvroTime(LocalTime.MIN, ChronoUnit.NANOS, LocalTime::parse),
             "timestamp-millis", new AvroTime(Instant.EPOCH, ChronoUnit.MILLIS, Instant::parse),
             "timestamp-micros", new AvroTime(Instant.EPOCH, ChronoUnit.MICROS, Instant::parse),
             "timestamp-nanos", new AvroTime(Instant.EPOCH, ChronoUnit.NANOS, Instant::parse),
@@ -30,6 +31,7 @@ record AvroTime(Temporal origin, ChronoUnit unit, Function<String, Temporal> par
             "io.debezium.time.Date", "date",
             "io.debezium.time.Time", "time-millis",
             "io.debezium.time.MicroTime", "time-micros",
+            "io.debezium.time.NanoTime", "time-nanos",
             "io.debezium.time.Timestamp", "local-timestamp-millis",
             "io.debezium.time.MicroTimestamp", "local-timestamp-micros",
             "io.debezium.time.NanoTimestamp", "local-timestamp-nanos");

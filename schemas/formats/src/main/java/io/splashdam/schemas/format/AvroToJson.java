@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
@@ -71,14 +73,35 @@ final class AvroToJson {
                 }
                 out.writeEndObject();
             }
-            case RECORD -> {
-                out.writeStartObject();
-                for (Schema.Field field : type.getFields()) {
-                    out.writeFieldName(field.name());
-                    write(field.schema());
-                }
-                out.writeEndObject();
+            case RECORD -> writeRecord(type);
+        }
+    }
+
+    private void writeRecord(Schema type) throws IOException {
+        if (isRow && DebeziumValues.isValue(type)) {
+            Map<String, Object> fields = new HashMap<>();
+            for (Schema.Field field : type.getFields()) {
+                readScalar(field.name(), field.schema(), fields);
             }
+            DebeziumValues.write(type, fields, out);
+            return;
+        }
+        out.writeStartObject();
+        for (Schema.Field field : type.getFields()) {
+            out.writeFieldName(field.name());
+            write(field.schema());
+        }
+        out.writeEndObject();
+    }
+
+    private void readScalar(String name, Schema type, Map<String, Object> fields) throws IOException {
+        switch (type.getType()) {
+            case NULL -> {}
+            case UNION -> readScalar(name, select(type.getTypes()), fields);
+            case INT, LONG -> fields.put(name, in.readLong());
+            case STRING -> fields.put(name, readString());
+            case BYTES -> fields.put(name, read(in.readLong()));
+            default -> throw new IOException("The field " + name + " of a type of Debezium has an unknown type.");
         }
     }
 
@@ -112,7 +135,10 @@ final class AvroToJson {
 
     private void writeInteger(Schema type, long value) throws IOException {
         AvroTime time = isRow ? AvroTime.ofColumn(type) : AvroTime.of(type);
-        String text = time == null ? null : time.format(value);
+        String text = isRow ? DebeziumValues.text(type, value) : null;
+        if (text == null && time != null) {
+            text = time.format(value);
+        }
         if (text == null) {
             out.writeNumber(value);
         } else {
@@ -122,7 +148,10 @@ final class AvroToJson {
 
     private void writeBytes(Schema type, byte[] value) throws IOException {
         LogicalTypes.Decimal decimal = decimal(type);
-        if (decimal != null) {
+        String bits = isRow ? DebeziumValues.bits(type, value) : null;
+        if (bits != null) {
+            out.writeString(bits);
+        } else if (decimal != null) {
             require(value.length <= Json.MAX_DIGITS, "A decimal has too many digits.");
             out.writeNumber(new BigDecimal(new BigInteger(value), decimal.getScale()).toPlainString());
         } else if (isUuid(type)) {

@@ -43,19 +43,15 @@ final class RowTypes {
         private static String name(Schema type) {
             AvroTime time = AvroTime.ofColumn(type);
             LogicalTypes.Decimal decimal = AvroToJson.decimal(type);
-            String connectName = String.valueOf(type.getProp("connect.name"));
+            String ofDebezium = DebeziumValues.rowType(type);
             if (time != null) {
                 return name(time);
             } else if (decimal != null) {
                 return "decimal(" + decimal.getPrecision() + "," + decimal.getScale() + ")";
-            } else if (AvroToJson.isUuid(type) || connectName.equals("io.debezium.data.Uuid")) {
+            } else if (AvroToJson.isUuid(type)) {
                 return "uuid";
-            } else if (connectName.equals("io.debezium.data.VariableScaleDecimal")) {
-                return "decimal";
-            } else if (connectName.equals("io.debezium.time.ZonedTimestamp")) {
-                return "timestamptz";
-            } else if (connectName.matches("io\\.debezium\\.(data\\..*|time\\..*Duration)")) {
-                return "text";
+            } else if (ofDebezium != null) {
+                return ofDebezium;
             }
             return switch (type.getType()) {
                 case BOOLEAN, INT, LONG, FLOAT, DOUBLE -> type.getType().getName();
