@@ -36,8 +36,10 @@ public interface SinkConnector {
         NOTHING,
         /** A value becomes one line of JSON. */
         VALUES,
-        /** In addition, the key of a record without a value becomes the text of its only field. */
-        VALUES_AND_DELETED_KEYS
+        /** In addition, the key of a record without a value becomes JSON too, or a plain text if it is a string. */
+        VALUES_AND_DELETED_KEYS,
+        /** All keys are decoded in this way. */
+        VALUES_AND_KEYS
     }
 
     /**

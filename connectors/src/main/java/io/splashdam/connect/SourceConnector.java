@@ -25,6 +25,11 @@ public interface SourceConnector {
         return sourcePartition + ": " + offset;
     }
 
+    /** Returns the settings with which the topic of this source is created, unless the user gives others. */
+    default Map<String, String> topicDefaults() {
+        return Map.of();
+    }
+
     /** Returns what the user has to know before the source starts from its beginning again, without a full stop. */
     default String resetAdvice() {
         return "it reads only what its origin still has; all other records of its topic are lost";

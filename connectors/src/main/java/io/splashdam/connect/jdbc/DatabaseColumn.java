@@ -14,7 +14,8 @@ import java.util.Locale;
  * @param typeName in lower case
  * @param scale number of digits for the fractional seconds of a timestamp
  */
-record DatabaseColumn(String name, String quoted, int type, String typeName, int scale, boolean isNullable) {
+record DatabaseColumn(
+        String name, String quoted, int type, String typeName, int precision, int scale, boolean isNullable) {
     static DatabaseColumn of(ResultSetMetaData columns, int index, String quote) throws SQLException {
         String name = columns.getColumnLabel(index);
         String typeName = columns.getColumnTypeName(index);
@@ -23,6 +24,7 @@ record DatabaseColumn(String name, String quoted, int type, String typeName, int
                 quoted(name, quote),
                 columns.getColumnType(index),
                 typeName == null ? "" : typeName.toLowerCase(Locale.ROOT),
+                columns.getPrecision(index),
                 columns.getScale(index),
                 columns.isNullable(index) != ResultSetMetaData.columnNoNulls);
     }
@@ -38,6 +40,15 @@ record DatabaseColumn(String name, String quoted, int type, String typeName, int
 
     boolean hasTimeZone() {
         return type == Types.TIMESTAMP_WITH_TIMEZONE || typeName.equals("timestamptz");
+    }
+
+    boolean isTemporal() {
+        return typeName.startsWith("date") || typeName.startsWith("time") || typeName.startsWith("interval");
+    }
+
+    /** Returns true for booleans and bit strings. The drivers of MySQL also report {@code TINYINT(1)} in this way. */
+    boolean isBits() {
+        return type == Types.BIT || type == Types.BOOLEAN || typeName.equals("bit");
     }
 
     boolean isBinary() {

@@ -8,8 +8,10 @@ import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,12 @@ record DatabaseTable(String name, String sql, Dialect dialect, List<DatabaseColu
      * @throws IOException with one line if there is none
      */
     static DatabaseTable find(Database database, Connection connection, String name) throws IOException, SQLException {
+        return Objects.requireNonNull(find(database, connection, name, false));
+    }
+
+    /** Finds a table. If it is optional, returns null if the database reports that it does not exist. */
+    static @Nullable DatabaseTable find(Database database, Connection connection, String name, boolean isOptional)
+            throws IOException, SQLException {
         String quote = connection.getMetaData().getIdentifierQuoteString().strip();
         boolean isPlain = !name.startsWith("(") && !quote.isEmpty() && !name.contains(quote);
         List<SQLException> failures = new ArrayList<>();
@@ -41,7 +49,7 @@ record DatabaseTable(String name, String sql, Dialect dialect, List<DatabaseColu
         if (found == null && isPlain) {
             found = first(connection, name, quote, inAnotherCase(connection, name, quote), failures);
         }
-        if (found == null) {
+        if (found == null && !(isOptional && SqlFailure.isMissingTable(failures))) {
             SQLException first = failures.get(0);
             throw new IOException(database + ": cannot read the table " + name + ": " + SqlFailure.line(first), first);
         }
@@ -195,22 +203,18 @@ record DatabaseTable(String name, String sql, Dialect dialect, List<DatabaseColu
     }
 
     /**
-     * Returns the column with exactly this name, or the only one whose name differs in case.
+     * Returns the column with exactly this name, or the only one whose name differs in case and underscores.
      *
      * @throws IOException with one line if there is none, or more than one
      */
     DatabaseColumn column(String wanted) throws IOException {
-        List<DatabaseColumn> found = columns.stream()
-                .filter(databaseColumn -> databaseColumn.name().equalsIgnoreCase(wanted))
-                .toList();
-        List<DatabaseColumn> exact = found.stream()
-                .filter(databaseColumn -> databaseColumn.name().equals(wanted))
-                .toList();
-        if (exact.size() == 1 || found.size() == 1) {
-            return (exact.size() == 1 ? exact : found).get(0);
+        List<String> names = columns.stream().map(DatabaseColumn::name).toList();
+        int index = new JsonRow(names).index(wanted);
+        if (index >= 0 && Collections.frequency(names, names.get(index)) == 1) {
+            return columns.get(index);
         }
-        String names = columns.stream().map(DatabaseColumn::name).collect(Collectors.joining(", "));
-        throw new IOException(name + (found.isEmpty() ? " has no column " : " has more than one column ") + wanted
-                + "; its columns are " + names);
+        boolean isAmbiguous = names.stream().anyMatch(wanted::equalsIgnoreCase);
+        throw new IOException(name + (isAmbiguous ? " has more than one column " : " has no column ") + wanted
+                + "; its columns are " + String.join(", ", names));
     }
 }

@@ -22,7 +22,11 @@ record JdbcPosition(@Nullable String timestamp, String incrementing) {
         if (matcher.matches() && hasTimestamp == (matcher.group(1) != null)) {
             return new JdbcPosition(matcher.group(1), matcher.group(2));
         }
-        throw new IOException("the source offset '" + text + "' was written with another configuration of the columns"
+        throw ofAnotherMode(text);
+    }
+
+    static IOException ofAnotherMode(String text) {
+        return new IOException("the source offset '" + text + "' was written with another configuration of the columns"
                 + " incrementing and timestamp; choose a new connector name to read the table from its beginning,"
                 + " which can repeat records");
     }

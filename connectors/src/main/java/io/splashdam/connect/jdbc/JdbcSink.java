@@ -13,6 +13,7 @@ import java.util.List;
  * Database shop = Database.at("jdbc:postgresql://db/shop", "shop", password);
  * JdbcSink.into(shop, "prices")
  * JdbcSink.into(shop, "prices", List.of("item", "price")).replacing("item")
+ * JdbcSink.into(shop, "prices").replacing("item").creatingTable()
  * }</pre>
  *
  * If a field is absent, an existing row keeps the value of its column, and a new row gets the default. A null is
@@ -20,18 +21,32 @@ import java.util.List;
  *
  * @param columns the columns to write, each from the field with its name; other fields are ignored. If there are none,
  *     all columns of the table are used, and a record with a field that has no column is rejected
- * @param keyColumns a record replaces the row with the same values in these columns. If there is exactly one, a record
- *     without a value deletes the row whose key is the record's key. If there are none, each record becomes a new row.
- *     If there are no {@code columns} either, a record with the fields of the table's primary key replaces its row
+ * @param keyColumns a record replaces the row with the same values in these columns. A record without a value deletes
+ *     the row that its key names: a JSON object with these fields, or the text of the only column. If there are none, each
+ *     record becomes a new row. If there are no {@code columns} either, a record with the fields of the table's primary
+ *     key replaces its row
+ * @param usesRecordKey {@code pk.mode=record_key}: the key of every record names its row, and not only that of a deletion
  * @param offsetTable is created if it does not exist
+ * @param createsTable {@code auto.create}: the first records create a missing table, with {@code keyColumns} as its key
+ * @param addsColumns {@code auto.evolve}: a field without a column gets one. Has no effect with {@code columns}
  */
 public record JdbcSink(
-        Database database, String table, List<String> columns, List<String> keyColumns, String offsetTable)
+        Database database,
+        String table,
+        List<String> columns,
+        List<String> keyColumns,
+        boolean usesRecordKey,
+        String offsetTable,
+        boolean createsTable,
+        boolean addsColumns)
         implements SinkConnector {
     /** Validates the settings and copies the lists of columns. */
     public JdbcSink {
         columns = List.copyOf(columns);
         keyColumns = List.copyOf(keyColumns);
+        if (usesRecordKey && keyColumns.isEmpty()) {
+            throw new IllegalArgumentException("key.columns is missing; name the columns for the key of a record");
+        }
         if (!columns.isEmpty() && !columns.containsAll(keyColumns)) {
             throw new IllegalArgumentException("key.columns=" + keyColumns + ": expected only columns of " + columns);
         }
@@ -44,7 +59,7 @@ public record JdbcSink(
 
     /** Returns a sink that writes the given columns, and inserts a new row for each record. */
     public static JdbcSink into(Database database, String table, List<String> columns) {
-        return new JdbcSink(database, table, columns, List.of(), "splashdam_offsets");
+        return new JdbcSink(database, table, columns, List.of(), false, "splashdam_offsets", false, false);
     }
 
     /**
@@ -53,7 +68,26 @@ public record JdbcSink(
      * @param keys the columns of a primary key or unique constraint
      */
     public JdbcSink replacing(String... keys) {
-        return new JdbcSink(database, table, columns, List.of(keys), offsetTable);
+        return new JdbcSink(database, table, columns, List.of(keys), false, offsetTable, createsTable, addsColumns);
+    }
+
+    /**
+     * Returns a copy of this sink that replaces the row that the key of a record names, as for the updates of a table.
+     *
+     * @param keys one column for a key that is a text, or a column for each field of a key that is a JSON object
+     */
+    public JdbcSink replacingByRecordKey(String... keys) {
+        return new JdbcSink(database, table, columns, List.of(keys), true, offsetTable, createsTable, addsColumns);
+    }
+
+    /** Returns a copy of this sink that creates a missing table, and adds a column for each new field. */
+    public JdbcSink creatingTable() {
+        return new JdbcSink(database, table, columns, keyColumns, usesRecordKey, offsetTable, true, true);
+    }
+
+    /** Returns a copy of this sink that adds a column for each new field, but requires that the table exists. */
+    public JdbcSink addingColumns() {
+        return new JdbcSink(database, table, columns, keyColumns, usesRecordKey, offsetTable, false, true);
     }
 
     @Override
@@ -69,7 +103,7 @@ public record JdbcSink(
 
     @Override
     public Decoding decoding() {
-        return Decoding.VALUES_AND_DELETED_KEYS;
+        return usesRecordKey ? Decoding.VALUES_AND_KEYS : Decoding.VALUES_AND_DELETED_KEYS;
     }
 
     @Override

@@ -6,7 +6,6 @@ import io.splashdam.connect.Sink;
 import io.splashdam.connect.SinkConnector;
 import io.splashdam.connect.SinkRecord;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -14,6 +13,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 
@@ -23,10 +23,9 @@ final class JdbcSinkWriter implements Sink {
     private final Connection connection;
     private final Lock writeLock;
     private final SinkOffsets offsets;
-    private final SinkStatements statements;
-    private final TableWriter table;
-    private final JsonRow rows;
-    private final boolean isIdempotent;
+
+    /** Null until the first records have created the table. */
+    private @Nullable SinkTable table;
 
     /** The next offsets of the parts of the current {@link #write} that are already committed. */
     private final Map<TopicPartition, Long> committed = new HashMap<>();
@@ -36,14 +35,7 @@ final class JdbcSinkWriter implements Sink {
         this.connection = connection;
         this.writeLock = sink.database().writeLock();
         this.offsets = new SinkOffsets(sink, id, connection);
-        DatabaseTable found = DatabaseTable.find(sink.database(), connection, sink.table());
-        SinkLayout layout = SinkLayout.of(sink, found, connection);
-        this.statements = new SinkStatements(found, layout, found.columnsWithoutDefault(connection));
-        this.table = new TableWriter(
-                connection, layout.columns(), RowKeys.of(connection, found, layout.columns(), layout.keys()));
-        this.rows = new JsonRow(layout.fields(), sink.columns().isEmpty());
-        this.isIdempotent = layout.isKeyGiven() || (!layout.keys().isEmpty() && !found.canGenerateKey(connection));
-        connection.commit();
+        this.table = SinkTable.find(sink, connection);
     }
 
     static JdbcSinkWriter open(JdbcSink sink, SinkConnector.Context context) throws IOException {
@@ -57,6 +49,9 @@ final class JdbcSinkWriter implements Sink {
 
     private void takeOver(SinkConnector.Context context) throws IOException, SQLException {
         offsets.create();
+        if (table == null) {
+            offsets.discardAll();
+        }
         for (Map.Entry<String, String> topic : context.topicIds().entrySet()) {
             offsets.discardOfEarlierTopic(topic.getKey(), topic.getValue());
         }
@@ -97,7 +92,7 @@ final class JdbcSinkWriter implements Sink {
 
     @Override
     public boolean isIdempotent() {
-        return isIdempotent;
+        return table == null ? !sink.keyColumns().isEmpty() : table.isIdempotent();
     }
 
     @Override
@@ -108,22 +103,49 @@ final class JdbcSinkWriter implements Sink {
     @Override
     public void write(List<SinkRecord> records, Map<TopicPartition, Long> nextOffsets)
             throws IOException, RejectedRecords {
-        List<RowChange> changes = changes(records);
         try {
-            transact(() -> writeChanges(changes, nextOffsets));
+            if (table == null) {
+                transact(() -> define(records));
+            }
+            if (table != null) {
+                List<RowChange> changes = changes(records);
+                transact(() -> writeChanges(changes, nextOffsets));
+            }
         } catch (SQLException e) {
             throw SqlFailure.of(sink.database(), "writing into " + sink.table(), e);
         }
         committed.clear();
     }
 
-    private List<RowChange> changes(List<SinkRecord> records) throws RejectedRecords {
+    /** Creates the table, or adds the columns that it lacks. Records without a value need no table. */
+    private void define(List<SinkRecord> records) throws IOException, SQLException, RejectedRecords {
+        TableDefinition.apply(sink, connection, records);
+        table = SinkTable.find(sink, connection);
+    }
+
+    private SinkTable table() {
+        return Objects.requireNonNull(table);
+    }
+
+    private List<RowChange> changes(List<SinkRecord> records) throws IOException, SQLException, RejectedRecords {
+        try {
+            return convert(records);
+        } catch (RejectedRecords e) {
+            if (!sink.addsColumns()) {
+                throw e;
+            }
+            transact(() -> define(records));
+            return convert(records);
+        }
+    }
+
+    private List<RowChange> convert(List<SinkRecord> records) throws RejectedRecords {
         Map<SinkRecord, String> reasons = new IdentityHashMap<>();
         List<RowChange> changes = new ArrayList<>(records.size());
         for (SinkRecord record : records) {
             if (!isCommitted(record)) {
                 try {
-                    changes.add(change(record));
+                    changes.add(table().change(record));
                 } catch (BadRowException e) {
                     reasons.put(record, String.valueOf(e.getMessage()));
                 }
@@ -135,22 +157,6 @@ final class JdbcSinkWriter implements Sink {
         return changes;
     }
 
-    private RowChange change(SinkRecord record) throws BadRowException {
-        byte[] value = record.value();
-        byte[] key = record.key();
-        if (value != null) {
-            @Nullable Object[] values = rows.read(value);
-            return new RowChange(record, statements.write(values), values);
-        }
-        RowStatement delete = statements.delete();
-        if (key == null || delete == null) {
-            throw new BadRowException("has no value, and a row can only be deleted if key.columns is a single column");
-        }
-        @Nullable Object[] values = rows.absent();
-        values[delete.parameters().get(0)] = new String(key, StandardCharsets.UTF_8);
-        return new RowChange(record, delete, values);
-    }
-
     private boolean isCommitted(SinkRecord record) {
         return !committed.isEmpty() && record.offset() < committed.getOrDefault(record.partition(), 0L);
     }
@@ -158,7 +164,7 @@ final class JdbcSinkWriter implements Sink {
     private void writeChanges(List<RowChange> changes, Map<TopicPartition, Long> nextOffsets)
             throws SQLException, IOException, RejectedRecords {
         try {
-            table.write(changes);
+            table().writer().write(changes);
             commit(nextOffsets);
         } catch (SQLException e) {
             if (SqlFailure.isUnrelatedToRow(e)) {
@@ -175,7 +181,7 @@ final class JdbcSinkWriter implements Sink {
      */
     private void writeAccepted(List<RowChange> changes, Map<TopicPartition, Long> nextOffsets)
             throws SQLException, IOException, RejectedRecords {
-        Map<SinkRecord, String> refused = RejectedRows.write(connection, table, changes);
+        Map<SinkRecord, String> refused = RejectedRows.write(connection, table().writer(), changes);
         if (!refused.isEmpty()) {
             throw new RejectedRecords(refused);
         }

@@ -71,6 +71,11 @@ public record JdbcSource(
 
     @Override
     public Source open(Map<String, String> committed) throws IOException {
+        for (String partition : committed.keySet()) {
+            if (TableComparison.isOwn(partition)) {
+                throw JdbcPosition.ofAnotherMode(partition);
+            }
+        }
         return JdbcSourceReader.open(this, JdbcPosition.parse(committed.get(table), timestamp != null));
     }
 

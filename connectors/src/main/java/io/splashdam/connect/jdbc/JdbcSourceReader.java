@@ -1,6 +1,5 @@
 package io.splashdam.connect.jdbc;
 
-import io.splashdam.connect.RetriableFailure;
 import io.splashdam.connect.Source;
 import io.splashdam.connect.SourceOutput;
 import io.splashdam.connect.SourceRecord;
@@ -29,7 +28,6 @@ final class JdbcSourceReader implements Source {
     private final DatabaseTable databaseTable;
     private final SourceColumn id;
     private final @Nullable SourceColumn time;
-    private final List<DatabaseColumn> money;
     private final RowReader reader;
     private @Nullable JdbcPosition position;
     private boolean isAtEnd;
@@ -44,12 +42,7 @@ final class JdbcSourceReader implements Source {
         String timestamp = source.timestamp();
         this.time =
                 timestamp == null ? null : new SourceColumn(databaseTable.column(timestamp), databaseTable.dialect());
-        this.money =
-                databaseTable.columns().stream().filter(DatabaseColumn::isMoney).toList();
         this.reader = new RowReader(databaseTable);
-        for (DatabaseColumn databaseColumn : databaseTable.columns()) {
-            SourceColumn.checkType(databaseTable, databaseColumn);
-        }
     }
 
     static JdbcSourceReader open(JdbcSource source, @Nullable JdbcPosition position) throws IOException {
@@ -137,14 +130,7 @@ final class JdbcSourceReader implements Source {
 
     private String sql() {
         String idName = id.column().quoted();
-        StringBuilder sql = new StringBuilder("SELECT *");
-        money.forEach(databaseColumn ->
-                sql.append(", CAST(").append(databaseColumn.quoted()).append(" AS numeric)"));
-        sql.append(" FROM ")
-                .append(databaseTable.sql())
-                .append(" WHERE ")
-                .append(idName)
-                .append(" IS NOT NULL");
+        StringBuilder sql = new StringBuilder(reader.select() + " WHERE " + idName + " IS NOT NULL");
         SourceColumn timestamp = time;
         if (timestamp == null) {
             sql.append(position == null ? "" : " AND " + idName + " > ?");
@@ -199,20 +185,16 @@ final class JdbcSourceReader implements Source {
     }
 
     private void read(ResultSet rows, SourceOutput output, long maxBytes) throws SQLException, IOException {
-        if (!reader.fits(rows.getMetaData())) {
-            throw new RetriableFailure(source.table() + ": the columns of the table have changed", null);
-        }
-        int idIndex = databaseTable.columns().indexOf(id.column()) + 1;
+        reader.expectSameColumns(rows);
         SourceColumn timestamp = time;
-        int timeIndex = timestamp == null ? 0 : databaseTable.columns().indexOf(timestamp.column()) + 1;
         long bytes = 0;
         isAtEnd = true;
         while (bytes < maxBytes && rows.next()) {
             isAtEnd = false;
             try {
-                String key = String.valueOf(id.value(rows, idIndex));
+                String key = String.valueOf(reader.value(rows, id.column()));
                 position = new JdbcPosition(
-                        timestamp == null ? null : String.valueOf(timestamp.value(rows, timeIndex)), key);
+                        timestamp == null ? null : String.valueOf(reader.value(rows, timestamp.column())), key);
                 bytes += read(rows, output, key);
             } catch (BadRowException e) {
                 throw new IOException(source.table() + ": " + e.getMessage(), e);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads the fields of a JSON object that the sink writes to columns. Immutable and thread-safe.
  *
- * <p>A value is a {@link String}, a {@link Literal}, null for JSON's null, or {@link #ABSENT} if the object has no such
+ * <p>A value is a {@link String}, a {@link Literal}, a {@link Nested}, null for JSON's null, or {@link #ABSENT} if the object has no such
  * field.
  */
 final class JsonRow {
@@ -34,6 +35,18 @@ final class JsonRow {
 
     /** A number, true or false, exactly as written in the object. */
     record Literal(String text) {
+        boolean isBoolean() {
+            return text.equals("true") || text.equals("false");
+        }
+
+        @Override
+        public String toString() {
+            return text;
+        }
+    }
+
+    /** An object or an array, exactly as written in the object. */
+    record Nested(String text) {
         @Override
         public String toString() {
             return text;
@@ -44,12 +57,9 @@ final class JsonRow {
     private final Map<String, Integer> indexes = new HashMap<>();
     private final Map<String, Integer> indexesInLowerCase = new HashMap<>();
     private final Map<String, Integer> indexesWithoutUnderscores = new HashMap<>();
-    private final boolean isComplete;
 
-    /** @param isComplete true to reject an object with other fields, instead of ignoring them */
-    JsonRow(List<String> fields, boolean isComplete) {
+    JsonRow(List<String> fields) {
         this.fields = List.copyOf(fields);
-        this.isComplete = isComplete;
         for (int i = 0; i < fields.size(); i++) {
             String lowerCase = fields.get(i).toLowerCase(Locale.ROOT);
             indexes.put(fields.get(i), i);
@@ -71,15 +81,17 @@ final class JsonRow {
         return values;
     }
 
+    /** Receives the fields of an object in their order. */
+    interface FieldVisitor {
+        void visit(String name, @Nullable Object value) throws BadRowException;
+    }
+
     /**
-     * Returns the value of each field. If there is no field with the exact name, one is used that differs only in case
-     * or in underscores, as {@code maxDepth} does from {@code max_depth}.
+     * Reads the fields of an object.
      *
-     * @throws BadRowException if the value is not a JSON object, has none of the fields, or contains a string that is
-     *     not valid Unicode
+     * @throws BadRowException if the value is not a JSON object, or contains a string that is not valid Unicode
      */
-    @Nullable
-    Object[] read(byte[] value) throws BadRowException {
+    static void forEachField(byte[] value, FieldVisitor visitor) throws BadRowException {
         if (value.length > 0 && value[0] == 0) {
             throw new BadRowException(NO_OBJECT + "; if it has a schema, set schema.registry.url for the pipeline");
         }
@@ -87,42 +99,39 @@ final class JsonRow {
             if (in.nextToken() != JsonToken.START_OBJECT) {
                 throw new BadRowException(NO_OBJECT);
             }
-            @Nullable Object[] values = absent();
-            boolean isEmpty = true;
             while (in.nextToken() == JsonToken.FIELD_NAME) {
-                int index = index(in.currentName(), values);
-                JsonToken token = in.nextToken();
-                if (index < 0) {
-                    in.skipChildren();
-                } else {
-                    values[index] = value(in, token, value);
-                    isEmpty = false;
-                }
+                visitor.visit(in.currentName(), value(in, in.nextToken(), value));
             }
             if (in.nextToken() != null) {
                 throw new BadRowException("the value has more text after its JSON object");
             }
-            if (isEmpty) {
-                throw new BadRowException("the value has none of the fields " + String.join(", ", fields));
-            }
-            return values;
         } catch (IOException e) {
             throw new BadRowException(NO_OBJECT);
         }
     }
 
-    /** Returns the index of a field, or -1 to ignore it. */
-    private int index(String name, @Nullable Object[] values) throws BadRowException {
+    /** Returns the elements of an array, in the forms of values. */
+    static List<@Nullable Object> elements(Nested array) throws BadRowException {
+        byte[] bytes = array.text().getBytes(StandardCharsets.UTF_8);
+        List<@Nullable Object> elements = new ArrayList<>();
+        try (JsonParser in = JSON.createParser(bytes)) {
+            in.nextToken();
+            while (in.nextToken() != JsonToken.END_ARRAY) {
+                elements.add(value(in, in.currentToken(), bytes));
+            }
+            return elements;
+        } catch (IOException e) {
+            throw new IllegalStateException("Expected an array that has been parsed before, but it is " + array, e);
+        }
+    }
+
+    /**
+     * Returns the index of the field with this name, or else of the only one that differs in case or in underscores, as
+     * {@code maxDepth} does from {@code max_depth}. Returns -1 if there is none.
+     */
+    int index(String name) {
         Integer exact = indexes.get(name);
-        int index = exact != null ? exact : similarIndex(name.toLowerCase(Locale.ROOT));
-        if (isComplete && index < 0) {
-            throw new BadRowException("the field " + name + " has no column among " + String.join(", ", fields)
-                    + "; add one to the table and start again, or set columns to those that are to be written");
-        }
-        if (isComplete && values[index] != ABSENT) {
-            throw new BadRowException("the field " + name + " is the second one for the column " + fields.get(index));
-        }
-        return exact != null || (index >= 0 && values[index] == ABSENT) ? index : -1;
+        return exact != null ? exact : similarIndex(name.toLowerCase(Locale.ROOT));
     }
 
     private int similarIndex(String lowerCase) {
@@ -140,7 +149,7 @@ final class JsonRow {
             int start = (int) in.currentTokenLocation().getByteOffset();
             in.skipChildren();
             int end = (int) in.currentLocation().getByteOffset();
-            return new String(object, start, end - start, StandardCharsets.UTF_8);
+            return new Nested(new String(object, start, end - start, StandardCharsets.UTF_8));
         }
         if (token != JsonToken.VALUE_STRING) {
             return new Literal(in.getText());

@@ -2,6 +2,7 @@ package io.splashdam.connect.jdbc;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.splashdam.connect.RetriableFailure;
 import io.splashdam.connect.jdbc.JsonRow.Literal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -9,30 +10,54 @@ import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts the rows of a table to JSON objects with a field per column. The query selects all columns of the table,
- * followed by each money column a second time as a number.
+ * followed by the {@linkplain SourceColumn#expression expressions} of some of them.
  */
 final class RowReader {
     private static final JsonFactory JSON = new JsonFactory();
 
     private final List<SourceColumn> columns = new ArrayList<>();
     private final List<Integer> indexes = new ArrayList<>();
+    private final Map<DatabaseColumn, Integer> positions = new IdentityHashMap<>();
+    private final DatabaseTable databaseTable;
+    private final StringBuilder selected = new StringBuilder("*");
     private final int count;
 
-    RowReader(DatabaseTable databaseTable) {
+    /** Throws an exception with one line if the type of a column has no text. */
+    RowReader(DatabaseTable databaseTable) throws IOException {
+        this.databaseTable = databaseTable;
         int lastIndex = databaseTable.columns().size();
         for (DatabaseColumn databaseColumn : databaseTable.columns()) {
-            columns.add(new SourceColumn(databaseColumn, databaseTable.dialect()));
-            indexes.add(databaseColumn.isMoney() ? ++lastIndex : columns.size());
+            SourceColumn.checkType(databaseTable, databaseColumn);
+            positions.put(databaseColumn, columns.size());
+            SourceColumn column = new SourceColumn(databaseColumn, databaseTable.dialect());
+            String expression = column.expression();
+            columns.add(column);
+            indexes.add(expression == null ? columns.size() : ++lastIndex);
+            selected.append(expression == null ? "" : ", " + expression);
         }
         this.count = lastIndex;
     }
 
-    /** Returns true if the columns of a result are the same as those of the table when it was opened. */
-    boolean fits(ResultSetMetaData described) throws SQLException {
+    /** Returns the query for all rows. */
+    String select() {
+        return "SELECT " + selected + " FROM " + databaseTable.sql();
+    }
+
+    /** Throws if the columns of a result differ from those of the table when it was opened. */
+    void expectSameColumns(ResultSet rows) throws SQLException, RetriableFailure {
+        if (!fits(rows.getMetaData())) {
+            throw new RetriableFailure(databaseTable.name() + ": the columns of the table have changed", null);
+        }
+    }
+
+    private boolean fits(ResultSetMetaData described) throws SQLException {
         if (described.getColumnCount() != count) {
             return false;
         }
@@ -54,13 +79,24 @@ final class RowReader {
      * @throws BadRowException if a value has no text from which an equal value could be written
      */
     byte[] json(ResultSet row) throws SQLException, IOException, BadRowException {
+        return json(row, databaseTable.columns());
+    }
+
+    /** Returns the value of a column in the current row, like {@link SourceColumn#value}. */
+    @Nullable
+    Object value(ResultSet row, DatabaseColumn column) throws SQLException, BadRowException {
+        int index = positions.getOrDefault(column, -1);
+        return columns.get(index).value(row, indexes.get(index));
+    }
+
+    /** Returns some columns of the current row as a JSON object. */
+    byte[] json(ResultSet row, List<DatabaseColumn> wanted) throws SQLException, IOException, BadRowException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
         try (JsonGenerator json = JSON.createGenerator(bytes)) {
             json.writeStartObject();
-            for (int i = 0; i < columns.size(); i++) {
-                SourceColumn column = columns.get(i);
-                Object value = column.value(row, indexes.get(i));
-                json.writeFieldName(column.column().name());
+            for (DatabaseColumn column : wanted) {
+                Object value = value(row, column);
+                json.writeFieldName(column.name());
                 if (value == null) {
                     json.writeNull();
                 } else if (value instanceof Literal literal) {

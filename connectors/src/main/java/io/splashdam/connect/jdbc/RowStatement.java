@@ -12,6 +12,16 @@ import org.jspecify.annotations.Nullable;
  *     refuse to insert a row without a value for a NOT NULL column even if the row exists and would only be updated
  * @param updateParameters the parameters of {@code update}, in the same way
  * @param empty {@code sql} without any row. It requires the same table, columns, constraint and privileges
+ * @param noRow the error if {@code sql} changes no row; null if that is none
  */
 record RowStatement(
-        String sql, List<Integer> parameters, @Nullable String update, List<Integer> updateParameters, String empty) {}
+        String sql,
+        List<Integer> parameters,
+        @Nullable String update,
+        List<Integer> updateParameters,
+        String empty,
+        @Nullable String noRow) {
+    RowStatement(String sql, List<Integer> parameters, String empty) {
+        this(sql, parameters, null, List.of(), empty, null);
+    }
+}

@@ -1,6 +1,11 @@
 package io.splashdam.connect.jdbc;
 
+import io.splashdam.connect.FieldType;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Types;
@@ -18,6 +23,13 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
     static final String HEX_PREFIX = "\\x";
 
     private static final Pattern HEX = Pattern.compile("\\\\x([0-9a-fA-F]{2})*+");
+
+    private static final Pattern SQLITE_REAL = Pattern.compile("real|floa|doub");
+
+    /** A double keeps every number with so many digits. */
+    private static final int EXACT_DIGITS = 15;
+
+    private static final int MAX_CHARS_SHOWN = 60;
 
     private static final Set<Integer> TYPES_WITHOUT_EMPTY_TEXT = Set.of(
             Types.TINYINT,
@@ -65,15 +77,101 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
         return dialect == Dialect.H2 && column.typeName().equals("json") ? "? FORMAT JSON" : "?";
     }
 
-    void bind(PreparedStatement statement, int index, @Nullable Object value) throws SQLException {
+    /**
+     * Returns a value in the form that {@link #bind} takes.
+     *
+     * @param type the type of the field in the record's schema, if it has one
+     * @throws BadRowException if the database would accept the value, but store another one
+     */
+    @Nullable
+    Object convert(@Nullable Object value, @Nullable FieldType type) throws BadRowException {
         if (value == null || isEmptyForNull(value)) {
+            return null;
+        }
+        if (dialect == Dialect.SQLITE) {
+            if (value instanceof JsonRow.Literal number && !isText() && !isKeptBySqlite(number.text())) {
+                throw mismatch(
+                        value, "SQLite would round it; use a column of the type TEXT to keep it, or REAL to round it");
+            }
+            return value;
+        }
+        if (dialect == Dialect.POSTGRESQL) {
+            return PostgresText.of(this, value, type != null && type.kind() == FieldType.Kind.BYTES);
+        }
+        if (column.isBinary() && !column.isBits()) {
+            checkBytes(value);
+        } else if (column.isTemporal()) {
+            checkTime(value);
+        }
+        return value;
+    }
+
+    /** Refuses a number for a date, a time or an interval. PostgreSQL would read 1234 as 12:34, or as seconds. */
+    void checkTime(Object value) throws BadRowException {
+        if (value instanceof JsonRow.Literal) {
+            throw mismatch(
+                    value,
+                    "a number does not name its unit; write a text in ISO 8601. For Debezium, set "
+                            + (column.typeName().contains("interval")
+                                    ? "interval.handling.mode=string"
+                                    : "value.converter=AvroConverter"));
+        }
+    }
+
+    void checkBytes(Object value) throws BadRowException {
+        if (!isHex(value) && !value.equals("")) {
+            throw mismatch(
+                    value,
+                    "it could be text or Base64; write hexadecimal digits after \\x, or bytes with a schema."
+                            + " For Debezium, set value.converter=AvroConverter");
+        }
+    }
+
+    BadRowException mismatch(Object value, String reason) {
+        String text = value.toString().replaceAll("\\p{Cntrl}", " ");
+        return new BadRowException("the column " + column.name() + " of the type " + column.typeName() + " cannot take "
+                + (text.length() <= MAX_CHARS_SHOWN ? text : text.substring(0, MAX_CHARS_SHOWN) + "…") + ": " + reason);
+    }
+
+    /** SQLite has whole numbers of 64 bits and doubles. A column may round to its scale, as in other databases. */
+    private boolean isKeptBySqlite(String literal) {
+        if (literal.length() <= EXACT_DIGITS
+                || SQLITE_REAL.matcher(column.typeName()).find()) {
+            return true;
+        }
+        double near = Double.parseDouble(literal);
+        if (near == 0 || Double.isInfinite(near)) {
+            return literal.matches("-?[0.]+");
+        }
+        BigDecimal exact = new BigDecimal(literal);
+        if (exact.scale() == 0 && exact.unscaledValue().bitLength() < Long.SIZE) {
+            return true;
+        }
+        if (column.scale() > 0 && exact.scale() > column.scale()) {
+            exact = exact.setScale(column.scale(), RoundingMode.HALF_UP);
+        }
+        exact = exact.stripTrailingZeros();
+        return BigDecimal.valueOf(near).compareTo(exact) == 0
+                || new BigDecimal(near, new MathContext(exact.precision())).compareTo(exact) == 0;
+    }
+
+    void bind(PreparedStatement statement, int index, @Nullable Object value) throws SQLException {
+        if (value == null) {
             statement.setNull(index, Types.NULL);
         } else if (dialect == Dialect.POSTGRESQL) {
             statement.setObject(index, value.toString(), Types.OTHER);
         } else if (dialect == Dialect.SQLITE) {
             bindToSqlite(statement, index, value);
+        } else if (dialect == Dialect.MYSQL
+                && column.isBits()
+                && value.toString().matches(value instanceof String ? "[01]+" : "-?\\d+")) {
+            // MySQL would store the characters of a text.
+            statement.setBigDecimal(
+                    index, new BigDecimal(new BigInteger(value.toString(), value instanceof String ? 2 : 10)));
         } else if (column.isBinary() && isHex(value)) {
             statement.setBytes(index, bytes(value));
+        } else if (value instanceof JsonRow.Literal literal && literal.isBoolean() && !isText()) {
+            statement.setBoolean(index, literal.text().equals("true"));
         } else {
             statement.setString(index, value.toString());
         }
@@ -133,7 +231,7 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
         return value instanceof String text && HEX.matcher(text).matches();
     }
 
-    private static byte[] bytes(Object hex) {
+    static byte[] bytes(Object hex) {
         return HexFormat.of().parseHex(hex.toString().substring(HEX_PREFIX.length()));
     }
 }

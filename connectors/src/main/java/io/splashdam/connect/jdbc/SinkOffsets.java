@@ -109,6 +109,20 @@ final class SinkOffsets {
                 hasRows ? ". Existing rows remain unless their keys are written again" : "");
     }
 
+    /** Discards all offsets, because the table with their rows no longer exists. */
+    void discardAll() throws SQLException {
+        if (update(
+                        "UPDATE " + sink.offsetTable()
+                                + " SET next_offset = -1 WHERE connector = ? AND next_offset >= 0",
+                        id)
+                > 0) {
+            log.warn(
+                    "Table {} does not exist; {} creates it, and writes its topics from their beginning",
+                    sink.table(),
+                    id);
+        }
+    }
+
     private boolean hasRow(String query, Object... parameters) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(query)) {
             bind(statement, parameters);

@@ -24,7 +24,7 @@ final class SinkStatements {
     private final boolean isKeyGiven;
     private final Set<String> withoutDefault;
     private final RowStatement complete;
-    private final @Nullable RowStatement delete;
+    private final RowStatement delete;
 
     /**
      * Statements for records with missing fields, by the indexes of their columns. The least recently used one is
@@ -51,7 +51,10 @@ final class SinkStatements {
         this.isKeyGiven = layout.isKeyGiven();
         this.withoutDefault = Set.copyOf(withoutDefault);
         this.complete = write(IntStream.range(0, columns.size()).boxed().toList());
-        this.delete = isKeyGiven && keys.size() == 1 ? delete(columns.get(keys.get(0))) : null;
+        this.delete = new RowStatement(
+                "DELETE FROM " + databaseTable.sql() + whereKey(),
+                keys,
+                "DELETE FROM " + databaseTable.sql() + " WHERE 1 = 0");
     }
 
     /**
@@ -71,16 +74,17 @@ final class SinkStatements {
                 }
             }
         }
-        if (absent == 0) {
-            return complete;
-        }
-        List<Integer> present = new ArrayList<>(values.length - absent);
+        return absent == 0 ? complete : incomplete.computeIfAbsent(present(values), this::write);
+    }
+
+    private static List<Integer> present(@Nullable Object[] values) {
+        List<Integer> present = new ArrayList<>(values.length);
         for (int i = 0; i < values.length; i++) {
             if (values[i] != JsonRow.ABSENT) {
                 present.add(i);
             }
         }
-        return incomplete.computeIfAbsent(present, this::write);
+        return present;
     }
 
     /** Returns true if the values become a new row, because they do not identify one. */
@@ -90,8 +94,7 @@ final class SinkStatements {
                 String name = columns.get(key).column().name();
                 // The database can provide the value of a primary key, for example from a sequence.
                 if (isKeyGiven || withoutDefault.contains(name)) {
-                    throw new BadRowException(
-                            "the value has no field " + name + ", which belongs to the key of the row");
+                    throw RecordKey.missing(name);
                 }
                 return true;
             }
@@ -105,35 +108,54 @@ final class SinkStatements {
         String values = " VALUES (" + list(present, SinkColumn::parameter) + ")";
         String nothing = " SELECT " + names(present) + " FROM " + databaseTable.sql() + " WHERE 1 = 0";
         if (keys.isEmpty() || !present.containsAll(keys)) {
-            return new RowStatement(insert + values, present, null, List.of(), insert + nothing);
+            return new RowStatement(insert + values, present, insert + nothing);
         }
         if (databaseTable.dialect() == Dialect.H2) {
             String merge = "MERGE" + start + " KEY (" + names(keys) + ")";
-            return new RowStatement(merge + values, present, null, List.of(), merge + nothing);
+            return new RowStatement(merge + values, present, merge + nothing);
         }
         List<Integer> others =
                 present.stream().filter(column -> !keys.contains(column)).toList();
         String replace = databaseTable.dialect() == Dialect.MYSQL ? onDuplicateKey(others) : onConflict(others);
-        boolean isUpdateFirst = present.size() < columns.size();
-        List<Integer> updated = others.isEmpty() ? keys : others;
-        List<Integer> updateParameters = new ArrayList<>(updated);
-        updateParameters.addAll(keys);
+        RowStatement update = update(present, null);
         return new RowStatement(
                 insert + values + replace,
                 present,
-                isUpdateFirst ? update(updated) : null,
-                updateParameters,
-                insert + nothing + replace);
+                present.size() < columns.size() ? update.sql() : null,
+                update.parameters(),
+                insert + nothing + replace,
+                null);
     }
 
-    private String update(List<Integer> updated) {
-        return "UPDATE " + databaseTable.sql() + " SET "
-                + list(updated, column -> column.quoted() + " = " + column.parameter())
-                + " WHERE "
-                + keys.stream()
-                        .map(columns::get)
-                        .map(key -> key.quoted() + " = " + key.parameter())
-                        .collect(Collectors.joining(" AND "));
+    /**
+     * Returns the statement for values that can change an existing row, but are too few for a new one.
+     *
+     * @param noRow the error if there is no such row
+     */
+    RowStatement updateOnly(@Nullable Object[] values, String noRow) throws BadRowException {
+        if (isInsert(values)) {
+            throw new BadRowException(noRow);
+        }
+        return update(present(values), noRow);
+    }
+
+    private RowStatement update(List<Integer> present, @Nullable String noRow) {
+        List<Integer> parameters = new ArrayList<>(present);
+        if (present.size() > keys.size()) {
+            parameters.removeAll(keys);
+        }
+        String start = "UPDATE " + databaseTable.sql() + " SET ";
+        String sql = start + list(parameters, column -> column.quoted() + " = " + column.parameter()) + whereKey();
+        String empty = start + list(parameters, column -> column.quoted() + " = " + column.quoted()) + " WHERE 1 = 0";
+        parameters.addAll(keys);
+        return new RowStatement(sql, parameters, null, List.of(), empty, noRow);
+    }
+
+    private String whereKey() {
+        return keys.stream()
+                .map(columns::get)
+                .map(key -> key.quoted() + " = " + key.parameter())
+                .collect(Collectors.joining(" AND ", " WHERE ", ""));
     }
 
     private String onConflict(List<Integer> others) {
@@ -150,16 +172,9 @@ final class SinkStatements {
                         column -> column.quoted() + " = VALUES(" + column.quoted() + ")");
     }
 
-    /** Returns the statement that deletes a row by its key, or null unless exactly one key column is given. */
-    @Nullable
+    /** Returns the statement that deletes a row by its key. The table must have a key. */
     RowStatement delete() {
         return delete;
-    }
-
-    private RowStatement delete(SinkColumn key) {
-        String delete = "DELETE FROM " + databaseTable.sql() + " WHERE ";
-        return new RowStatement(
-                delete + key.quoted() + " = " + key.parameter(), keys, null, List.of(), delete + "1 = 0");
     }
 
     private String names(List<Integer> indexes) {

@@ -2,6 +2,7 @@ package io.splashdam.connect.jdbc;
 
 import io.splashdam.connect.jdbc.JsonRow.Literal;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
@@ -50,6 +51,22 @@ record SourceColumn(DatabaseColumn column, Dialect dialect) {
         }
     }
 
+    /** Returns the SQL from which the value is read, if the driver would change that of the column itself. Otherwise null. */
+    @Nullable
+    String expression() {
+        String name = column.quoted();
+        if (dialect != Dialect.MYSQL) {
+            return column.isMoney() ? "CAST(" + name + " AS numeric)" : null;
+        } else if (column.isBits()) {
+            return name + " + 0";
+        } else if (column.type() == Types.REAL) {
+            // The server prints only six digits of a float.
+            return name + " + 0e0";
+        }
+        // The drivers move times that do not exist in the local time zone, and refuse dates such as 0000-00-00.
+        return column.isTemporal() || column.typeName().equals("year") ? "CAST(" + name + " AS CHAR)" : null;
+    }
+
     /**
      * Returns the value of this column in a row.
      *
@@ -60,8 +77,23 @@ record SourceColumn(DatabaseColumn column, Dialect dialect) {
         return switch (dialect) {
             case POSTGRESQL -> ofPostgres(row.getString(index));
             case SQLITE -> ofSqlite(row.getObject(index));
+            case MYSQL -> expression() == null ? ofOther(row, index) : ofMysql(row.getString(index));
             default -> ofOther(row, index);
         };
+    }
+
+    private @Nullable Object ofMysql(@Nullable String text) {
+        if (text == null) {
+            return null;
+        } else if (column.isBits()
+                && column.precision() > 1
+                && column.typeName().equals("bit")) {
+            String digits = new BigInteger(text).toString(2);
+            return "0".repeat(Math.max(0, column.precision() - digits.length())) + digits;
+        } else if (column.isBits()) {
+            return new Literal(text.equals("0") ? "false" : text.equals("1") ? "true" : text);
+        }
+        return column.type() == Types.REAL ? new Literal(Float.toString(Float.parseFloat(text))) : iso(text, false);
     }
 
     private @Nullable Object ofPostgres(@Nullable String text) {

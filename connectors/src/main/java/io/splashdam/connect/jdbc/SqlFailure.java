@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLRecoverableException;
 import java.sql.SQLTransientException;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -67,6 +68,13 @@ final class SqlFailure {
      */
     static boolean isUnrelatedToRow(SQLException failure) {
         return any(failure, e -> isRetriableState(e) || isOfSchemaOrFiles(e));
+    }
+
+    /** Returns true if the queries for the spellings of a table's name show that it does not exist, and is not just forbidden. */
+    static boolean isMissingTable(List<SQLException> failures) {
+        SQLException first = failures.get(0);
+        return (state(first).matches("42P01|42S0[234]") || line(first).contains("no such table"))
+                && failures.stream().noneMatch(each -> state(each).equals("42501"));
     }
 
     private static boolean isOfSchemaOrFiles(SQLException failure) {

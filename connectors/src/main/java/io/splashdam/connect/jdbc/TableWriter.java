@@ -5,6 +5,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -69,7 +70,10 @@ final class TableWriter {
             }
         }
         if (!left.isEmpty()) {
-            execute(statement.sql(), statement.parameters(), left);
+            int[] changed = execute(statement.sql(), statement.parameters(), left);
+            if (statement.noRow() != null && Arrays.stream(changed).anyMatch(count -> count == 0)) {
+                throw new SQLException(statement.noRow());
+            }
         }
     }
 

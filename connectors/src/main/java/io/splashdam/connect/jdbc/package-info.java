@@ -3,6 +3,7 @@
  *
  * <pre>
  *   JdbcSource ─ rows in the order of a growing column ─► records; source offset: the column's value
+ *   JdbcTableSource ─ all rows, compared with the last reading ─► changes; source offsets: a digest of each row
  *   JdbcSink:  records ─► rows ┐
  *              next offsets  ──┴─ one database transaction, rejected if a later instance has incremented the epoch
  * </pre>

@@ -66,7 +66,11 @@ final class ConnectorProperties {
     }
 
     boolean flag(String key) {
-        String value = text(key, "false").toLowerCase(Locale.ROOT);
+        return flag(key, false);
+    }
+
+    boolean flag(String key, boolean byDefault) {
+        String value = text(key, Boolean.toString(byDefault)).toLowerCase(Locale.ROOT);
         if (!value.equals("true") && !value.equals("false")) {
             throw new IllegalArgumentException(prefix + key + "=" + value + ": expected true or false");
         }

@@ -76,6 +76,7 @@ public record PipelineSettings(
         String listen = left.remove("listen");
         String http = left.remove("http");
         Map<String, String> connectors = take(left, key -> key.startsWith("source.") || key.startsWith("sink."));
+        insertDatabases(connectors, left);
         if (!needsLog) {
             // A diagram needs no secrets.
             connectors.replaceAll((key, value) ->
@@ -118,6 +119,32 @@ public record PipelineSettings(
                 topics,
                 broker,
                 worker);
+    }
+
+    /** Replaces {@code sink.out.database=shop} with the keys behind {@code database.shop.}, unless the sink has its own. */
+    private static void insertDatabases(Map<String, String> connectors, Map<String, String> left) {
+        Map<String, Map<String, String>> databases = new TreeMap<>();
+        Map<String, String> references = take(
+                connectors,
+                key -> key.matches("[^.]+\\.[^.]+\\.database")
+                        && "jdbc".equals(connectors.get(key.replaceFirst("database$", "type"))));
+        references.forEach((reference, name) -> {
+            String from = "database." + name + ".";
+            Map<String, String> keys = databases.computeIfAbsent(name, any -> take(left, key -> key.startsWith(from)));
+            if (!keys.containsKey(from + "url")) {
+                throw usage(reference + "=" + name + ": there is no such database; correct the name, or add " + from
+                        + "url");
+            }
+            keys.forEach((key, value) -> {
+                String setting = key.substring(from.length());
+                if (!setting.matches("url|user|password|driver\\..+|connection\\.timeout\\.ms")) {
+                    throw usage(
+                            key
+                                    + " is not a known setting; expected url, user, password, driver.… or connection.timeout.ms");
+                }
+                connectors.putIfAbsent(reference.replaceFirst("database$", "") + setting, value);
+            });
+        });
     }
 
     /** Returns those of the shared settings that are only for the clients of Kafka and a schema registry, which connectors use too. */

@@ -9,6 +9,7 @@ import io.splashdam.connect.jdbc.JdbcSink;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Locale;
 
 /** Creates sink connectors from their settings. */
@@ -29,16 +30,29 @@ final class SinkTypes {
                         connectorProperties.text("extension", "txt"),
                         connectorProperties.bytes("roll.bytes", FileSink.ROLL_BYTES),
                         connectorProperties.number("roll.ms", FileSink.ROLL_MS));
-            case "jdbc" ->
-                new JdbcSink(
-                        SourceTypes.database(connectorProperties),
-                        connectorProperties.required("table"),
-                        connectorProperties.list("columns"),
-                        connectorProperties.list("key.columns"),
-                        connectorProperties.text("offset.table", "splashdam_offsets"));
+            case "jdbc" -> jdbc(connectorProperties);
             case "http" -> http(connectorProperties);
             default -> throw new IllegalArgumentException("type=" + type + ": expected file, jdbc or http");
         };
+    }
+
+    private static JdbcSink jdbc(ConnectorProperties connectorProperties) {
+        List<String> columns = connectorProperties.list("columns");
+        boolean createsTable = connectorProperties.flag("auto.create");
+        connectorProperties.warnUnless(columns.isEmpty(), "auto.evolve", "a sink without columns");
+        String keyMode = connectorProperties.text("pk.mode", "record_value");
+        if (!keyMode.equals("record_key") && !keyMode.equals("record_value")) {
+            throw new IllegalArgumentException("pk.mode=" + keyMode + ": expected record_key or record_value");
+        }
+        return new JdbcSink(
+                SourceTypes.database(connectorProperties),
+                connectorProperties.required("table"),
+                columns,
+                connectorProperties.list("key.columns"),
+                keyMode.equals("record_key"),
+                connectorProperties.text("offset.table", "splashdam_offsets"),
+                createsTable,
+                connectorProperties.flag("auto.evolve", createsTable));
     }
 
     private static HttpSink http(ConnectorProperties connectorProperties) {

@@ -10,6 +10,7 @@ import io.splashdam.connect.format.TextEncoding;
 import io.splashdam.connect.format.TextLines;
 import io.splashdam.connect.jdbc.Database;
 import io.splashdam.connect.jdbc.JdbcSource;
+import io.splashdam.connect.jdbc.JdbcTableSource;
 import io.splashdam.connect.topic.TopicSource;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import java.io.IOException;
@@ -122,12 +123,27 @@ final class SourceTypes {
     }
 
     private static SourceConnector jdbc(ConnectorProperties connectorProperties) {
+        String incrementing = connectorProperties.optional("incrementing");
         String timestamp = connectorProperties.optional("timestamp");
+        if (incrementing == null && timestamp == null) {
+            return new JdbcTableSource(
+                    database(connectorProperties),
+                    connectorProperties.required("table"),
+                    connectorProperties.list("key"),
+                    Duration.ofMillis(connectorProperties.number("refresh.ms", JdbcTableSource.REFRESH_MS)),
+                    connectorProperties.number("max.rows", JdbcTableSource.MAX_ROWS),
+                    connectorProperties.flag("once"),
+                    InstantSource.system());
+        }
+        if (incrementing == null || incrementing.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "incrementing is missing; name a column with unique values, or remove timestamp to read the whole table");
+        }
         connectorProperties.warnUnless(timestamp != null, "timestamp.delay.ms", "timestamp");
         return new JdbcSource(
                 database(connectorProperties),
                 connectorProperties.required("table"),
-                connectorProperties.required("incrementing"),
+                incrementing,
                 timestamp,
                 timeZone(connectorProperties),
                 Duration.ofMillis(connectorProperties.number("timestamp.delay.ms", 0)),

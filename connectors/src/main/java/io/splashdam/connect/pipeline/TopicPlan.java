@@ -251,6 +251,11 @@ final class TopicPlan {
             boolean isShared = readers.getOrDefault(topic, List.of()).size() > 1;
             settings.putIfAbsent(isShared ? "retention.ms" : CLEANUP, isShared ? "-1" : "compact");
         }
+        for (ConnectorDefinition connector : parts.connectors()) {
+            if (connector.source() != null && connector.topic().equals(topic)) {
+                connector.source().topicDefaults().forEach(settings::putIfAbsent);
+            }
+        }
         return new TopicDefinition(topic, partitions, settings);
     }
 }

@@ -72,14 +72,19 @@ final class SinkDecoder {
     }
 
     private SinkRecord decode(SinkRecord record) throws IOException {
-        boolean isDeletion = record.value() == null && decoding == Decoding.VALUES_AND_DELETED_KEYS;
-        byte[] bytes = isDeletion ? record.key() : record.value();
-        // Confluent's wire format begins with a zero, and text does not.
-        if (decoding == Decoding.NOTHING || bytes == null || bytes.length == 0 || bytes[0] != 0) {
-            return record;
+        byte[] key = record.key();
+        byte[] value = record.value();
+        boolean needsKey =
+                decoding == Decoding.VALUES_AND_KEYS || (decoding == Decoding.VALUES_AND_DELETED_KEYS && value == null);
+        Map<String, FieldType> types = Map.of();
+        if (needsKey && key != null && hasSchema(key)) {
+            key = withoutQuotes(row(key)).getBytes(UTF_8);
         }
-        byte[] key = isDeletion ? onlyField(row(bytes)).getBytes(UTF_8) : record.key();
-        byte[] value = isDeletion ? null : row(bytes).getBytes(UTF_8);
+        if (decoding != Decoding.NOTHING && value != null && hasSchema(value)) {
+            String row = row(value);
+            types = fieldTypes(value);
+            value = row.getBytes(UTF_8);
+        }
         return new SinkRecord(
                 record.partition(),
                 record.offset(),
@@ -88,7 +93,12 @@ final class SinkDecoder {
                 value,
                 record.headers(),
                 record.topicId(),
-                isDeletion ? Map.of() : fieldTypes(bytes));
+                types);
+    }
+
+    /** Confluent's wire format begins with a zero, and text does not. */
+    private static boolean hasSchema(byte[] bytes) {
+        return bytes.length > 0 && bytes[0] == 0;
     }
 
     /** Returns the same instance for records of the same type. The registry has cached the schema for {@link #row}. */
@@ -118,15 +128,9 @@ final class SinkDecoder {
         }
     }
 
-    private static String onlyField(String json) throws IOException {
+    private static String withoutQuotes(String json) throws IOException {
         try (JsonParser key = JSON.createParser(json)) {
-            boolean isObject = key.nextToken() == JsonToken.START_OBJECT;
-            JsonToken field = isObject ? key.nextValue() : key.currentToken();
-            String text = key.getText();
-            if (!field.isScalarValue() || field == JsonToken.VALUE_NULL || key.nextToken() == JsonToken.FIELD_NAME) {
-                throw new SerializationException("a record without a value needs a key with exactly one simple field");
-            }
-            return text;
+            return key.nextToken() == JsonToken.VALUE_STRING ? key.getText() : json;
         }
     }
 }

@@ -16,6 +16,7 @@ import io.splashdam.streams.engine.time.WriterHeader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -100,7 +101,9 @@ final class SourceTask extends ConnectorTask implements SourceOutput {
     void open() throws IOException {
         clearPending();
         SourceOffsets.createTopic(logClient, applicationId);
-        logClient.createTopicIfAbsent(topic, settings.topicPartitions(), settings.topicConfig());
+        Map<String, String> topicConfig = new HashMap<>(connector.topicDefaults());
+        topicConfig.putAll(settings.topicConfig());
+        logClient.createTopicIfAbsent(topic, settings.topicPartitions(), topicConfig);
         String deadLetterTopic = settings.deadLetterTopic();
         if (deadLetterTopic != null) {
             logClient.createTopicIfAbsent(deadLetterTopic, 1, settings.deadLetterTopicConfig());

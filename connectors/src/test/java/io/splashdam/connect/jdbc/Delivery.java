@@ -1,10 +1,14 @@
 package io.splashdam.connect.jdbc;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.connect.CollectingOutput;
 import io.splashdam.connect.RejectedRecords;
 import io.splashdam.connect.Sink;
 import io.splashdam.connect.SinkConnector;
 import io.splashdam.connect.SinkRecord;
+import io.splashdam.connect.Source;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -39,11 +43,51 @@ final class Delivery {
         return records;
     }
 
+    /** Returns records from pairs of key and value. */
+    static List<SinkRecord> keyed(String... keysAndValues) {
+        List<SinkRecord> records = new ArrayList<>();
+        for (int i = 0; i < keysAndValues.length; i += 2) {
+            records.add(new SinkRecord(
+                    PARTITION, i / 2, 0, bytes(keysAndValues[i]), bytes(keysAndValues[i + 1]), List.of()));
+        }
+        return records;
+    }
+
+    private static byte[] bytes(String text) {
+        return text == null ? null : text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Reads a table once, in small polls. Returns the keys and values of the new records in turns. */
+    static List<String> read(JdbcTableSource source, CollectingOutput output) throws IOException {
+        int before = output.keys.size();
+        try (Source open = source.once().open(Map.copyOf(output.offsets))) {
+            while (!open.isExhausted()) {
+                open.poll(output, 150);
+            }
+        }
+        List<String> records = new ArrayList<>();
+        for (int i = before; i < output.keys.size(); i++) {
+            records.addAll(Arrays.asList(output.keys.get(i), output.values.get(i)));
+        }
+        return records;
+    }
+
+    /** Writes the changes of a table since its last reading. */
+    static void copy(JdbcTableSource source, CollectingOutput output, JdbcSink sink) throws IOException {
+        List<SinkRecord> changes = keyed(read(source, output).toArray(String[]::new));
+        assertThat(output.rejected).isEmpty();
+        assertThat(changes.isEmpty() ? Map.of() : deliver(sink, changes)).isEmpty();
+    }
+
+    static Map<Long, String> deliver(JdbcSink sink, List<SinkRecord> records) throws IOException {
+        try (Sink open = open(sink)) {
+            return deliver(open, records);
+        }
+    }
+
     /** Writes the values as one batch. Returns the reasons for the rejected ones, by offset. */
     static Map<Long, String> deliver(JdbcSink sink, String... values) throws IOException {
-        try (Sink open = open(sink)) {
-            return deliver(open, records(values));
-        }
+        return deliver(sink, records(values));
     }
 
     /** Writes the records, and repeats the call without the rejected ones until all others are written. */

@@ -17,12 +17,15 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -303,6 +306,231 @@ abstract class JdbcContract {
         source.close();
         assertThat(read.keys).containsExactly("1", "2", "3", "4");
         assertThat(read.values.get(3).toLowerCase(Locale.ROOT)).isEqualTo("{\"id\":4,\"who\":\"b\",\"age\":null}");
+    }
+
+    // ---------------------------------------------------------------- whole tables
+
+    @Test
+    void aWholeTableGivesOnlyItsChangesAndDeletions() throws Exception {
+        Tables.execute(connection, "INSERT INTO prices (item, amount) VALUES ('b', 2), ('a', 1), ('c', 3)");
+        JdbcTableSource source = JdbcTableSource.of(database(), "prices");
+        CollectingOutput read = new CollectingOutput();
+        Delivery.read(source, read);
+        assertThat(read.keys).containsExactly("a", "b", "c");
+        assertThat(Delivery.read(source, read)).isEmpty();
+
+        Tables.execute(
+                connection, "UPDATE prices SET amount = 7 WHERE item = 'c'", "DELETE FROM prices WHERE item = 'a'");
+
+        assertThat(Delivery.read(source, read))
+                .extracting(text -> text == null ? null : text.toLowerCase(Locale.ROOT))
+                .containsExactly("c", "{\"item\":\"c\",\"price\":null,\"amount\":7,\"changed\":null}", "a", null);
+        assertThat(read.offsets).hasSize(2);
+    }
+
+    @Test
+    void aWholeTableIsReadAgainAfterItsPause() throws Exception {
+        Tables.execute(connection, "INSERT INTO prices (item) VALUES ('a')");
+        AtomicLong nowMs = new AtomicLong();
+        var source = new JdbcTableSource(
+                database(),
+                "prices",
+                List.of(),
+                Duration.ofSeconds(5),
+                2,
+                false,
+                () -> Instant.ofEpochMilli(nowMs.get()));
+        CollectingOutput read = new CollectingOutput();
+        try (Source open = source.open(Map.of())) {
+            open.poll(read, 1000);
+            Tables.execute(connection, "UPDATE prices SET item = 'b'");
+            nowMs.set(4_999);
+            open.poll(read, 1000);
+            assertThat(read.keys).containsExactly("a");
+            nowMs.set(5_000);
+            open.poll(read, 1000);
+            assertThat(read.keys).containsExactly("a", "b", "a");
+            Tables.execute(connection, "INSERT INTO prices (item) VALUES ('c'), ('d')");
+            nowMs.set(10_000);
+            assertThatThrownBy(() -> open.poll(read, 1000))
+                    .hasMessageStartingWith("prices has more than max.rows=2 rows");
+        }
+    }
+
+    @Test
+    void aRowWithoutAKeyOfItsOwnIsReportedOnce() throws Exception {
+        Tables.execute(connection, "INSERT INTO prices (item, amount) VALUES ('a', 1), ('b', 1), ('c', NULL)");
+        JdbcTableSource source = JdbcTableSource.of(database(), "prices").keyedBy("amount");
+        CollectingOutput read = new CollectingOutput();
+
+        Delivery.read(source, read);
+        Delivery.read(source, read);
+
+        assertThat(read.keys).containsExactly("1");
+        assertThat(read.rejected)
+                .hasSize(2)
+                .anyMatch(line -> line.contains("is NULL"))
+                .anyMatch(line -> line.contains("same key"));
+        assertThatThrownBy(() -> Delivery.read(
+                        JdbcTableSource.of(database(), "(SELECT item FROM prices) q"), new CollectingOutput()))
+                .hasMessageContaining("has no primary key; set key");
+        assertThatThrownBy(() -> JdbcSource.of(database(), "prices", "amount").open(read.offsets))
+                .hasMessageContaining("another configuration");
+        assertThatThrownBy(() -> source.open(Map.of("prices", "id 7"))).hasMessageContaining("another configuration");
+    }
+
+    /** The source is interrupted between any two polls, while the table changes. */
+    @Test
+    void aTableWithAKeyOfTwoColumnsIsMirroredThroughRestarts() throws Exception {
+        long seed = Long.getLong("changes.seed", System.nanoTime());
+        Random random = new Random(seed);
+        Tables.execute(
+                connection,
+                "DROP TABLE IF EXISTS stock",
+                "DROP TABLE IF EXISTS mirror",
+                "CREATE TABLE stock (shop INT, item VARCHAR(9), amount INT, PRIMARY KEY (item, shop))");
+        JdbcTableSource source = JdbcTableSource.of(database(), "stock");
+        CollectingOutput read = new CollectingOutput();
+        for (int round = 0; round < 30; round++) {
+            int shop = random.nextInt(4);
+            Tables.execute(connection, "DELETE FROM stock WHERE shop = " + shop);
+            for (int item = random.nextInt(5); item > 0; item--) {
+                Tables.execute(
+                        connection,
+                        "INSERT INTO stock VALUES (" + shop + ", 'i\"" + item + "', " + random.nextInt(2) + ")");
+            }
+            try (Source open = source.open(Map.copyOf(read.offsets))) {
+                for (int polls = random.nextInt(4); polls > 0; polls--) {
+                    open.poll(read, 1);
+                }
+            }
+        }
+        Tables.execute(connection, "INSERT INTO stock VALUES (9, 'last', 0)");
+        Delivery.read(source, read);
+        List<SinkRecord> records = new ArrayList<>();
+        Map<String, String> latest = new HashMap<>();
+        for (int i = 0; i < read.keys.size(); i++) {
+            assertThat(latest.put(read.keys.get(i), read.values.get(i)))
+                    .as("-Dchanges.seed=" + seed)
+                    .isNotEqualTo(read.values.get(i));
+            records.add(record(i, read.keys.get(i), read.values.get(i)));
+        }
+
+        assertThat(Delivery.deliver(
+                        JdbcSink.into(database(), "mirror")
+                                .replacing("shop", "item")
+                                .creatingTable(),
+                        records))
+                .isEmpty();
+
+        String rows = "SELECT shop, item, CAST(amount AS INT) FROM %s ORDER BY 1, 2";
+        assertThat(Tables.rows(connection, rows.formatted("mirror")))
+                .as("-Dchanges.seed=" + seed)
+                .isEqualTo(Tables.rows(connection, rows.formatted("stock")));
+    }
+
+    // ---------------------------------------------------------------- change data
+
+    @Test
+    void aKeyWithTheFieldsOfThePrimaryKeyDeletesItsRow() throws Exception {
+        Tables.execute(
+                connection,
+                "DROP TABLE IF EXISTS stock",
+                "CREATE TABLE stock (shop_id INT, item VARCHAR(9), PRIMARY KEY (shop_id, item))",
+                "INSERT INTO stock VALUES (1, 'a'), (1, 'b'), (2, 'a')");
+
+        var rejected = Delivery.deliver(
+                JdbcSink.into(database(), "stock"),
+                Delivery.keyed(
+                        "{\"item\":\"a\",\"shopId\":1}",
+                        null,
+                        "{\"item\":\"b\"}",
+                        null,
+                        "1",
+                        null,
+                        "\0\0\0\1",
+                        null,
+                        null,
+                        null));
+
+        assertThat(Tables.rows(connection, "SELECT * FROM stock ORDER BY 1")).containsExactly("1 b", "2 a");
+        assertThat(rejected).containsOnlyKeys(1L, 2L, 3L, 4L);
+        assertThat(rejected.get(1L)).contains("expected a JSON object with the fields");
+        assertThat(rejected.get(3L)).contains("the key is binary");
+    }
+
+    @Test
+    void debeziumsPlaceholderKeepsTheValueOfAnExistingRow() throws Exception {
+        Tables.execute(
+                connection,
+                "DROP TABLE IF EXISTS notes",
+                "CREATE TABLE notes (id INT PRIMARY KEY, n INT, body VARCHAR(99))");
+
+        var rejected = Delivery.deliver(
+                JdbcSink.into(database(), "notes"),
+                "{\"id\":1,\"n\":1,\"body\":\"long\"}",
+                "{\"id\":1,\"n\":2,\"body\":\"__debezium_unavailable_value\"}",
+                "{\"id\":2,\"n\":3,\"body\":\"__debezium_unavailable_value\"}");
+
+        assertThat(Tables.rows(connection, "SELECT * FROM notes")).containsExactly("1 2 long");
+        assertThat(rejected).containsOnlyKeys(2L);
+        assertThat(rejected.get(2L)).contains("field body", "REPLICA IDENTITY FULL");
+    }
+
+    // ---------------------------------------------------------------- tables that the sink creates
+
+    @Test
+    void theFirstRecordsCreateTheTableAndLaterOnesAddColumns() throws Exception {
+        Tables.execute(connection, "DROP TABLE IF EXISTS made");
+        JdbcSink sink = JdbcSink.into(database(), "Made").replacing("orderId").creatingTable();
+        assertThat(Delivery.deliver(sink, Delivery.keyed("1", null, "2", "[]", "3", "{\"junk\":1}")))
+                .containsOnlyKeys(1L, 2L);
+        assertThat(Delivery.deliver(
+                        sink, "{\"orderId\":1,\"price\":5,\"zip\":\"007\",\"note\":null,\"due\":\"2027-01-02\"}"))
+                .isEmpty();
+
+        var rejected = Delivery.deliver(
+                sink,
+                "{\"orderId\":2,\"price\":5.25,\"note\":12,\"isPaid\":true,\"at\":\"2027-01-02T03:04:05Z\",\"parts\":[1]}",
+                "{\"orderId\":3,\"\":1}",
+                "{\"orderId\":4,\"" + "x".repeat(64) + "\":1}",
+                "{\"orderId\":5,\"other\":null}");
+
+        assertThat(rejected).containsOnlyKeys(1L, 2L);
+        assertThat(Tables.rows(connection, "SELECT order_id, price, zip, note + 1, due, parts FROM made ORDER BY 1"))
+                .containsExactly(
+                        "1 5 007 null 2027-01-02 null", "2 5.25 null 13 null [1]", "5 null null null null null");
+        assertThat(Tables.rows(connection, "SELECT order_id FROM made WHERE is_paid AND at IS NOT NULL"))
+                .containsExactly("2");
+        assertThat(Tables.rows(connection, "SELECT * FROM made WHERE order_id = 5"))
+                .containsExactly("5" + " null".repeat(7));
+    }
+
+    @Test
+    void aDroppedTableIsWrittenAgainFromTheBeginning() throws Exception {
+        Tables.execute(connection, "DROP TABLE IF EXISTS made");
+        JdbcSink sink =
+                JdbcSink.into(database(), "made", List.of("maxDepth", "never")).creatingTable();
+        Delivery.deliver(sink, "{\"maxDepth\":1,\"ignored\":2}");
+        assertThat(Tables.rows(connection, "SELECT * FROM made")).containsExactly("1 null");
+        try (Sink open = Delivery.open(sink)) {
+            assertThat(open.positions()).containsValue(1L);
+        }
+
+        Tables.execute(connection, "DROP TABLE made");
+
+        try (Sink open = Delivery.open(sink)) {
+            assertThat(open.positions()).isEmpty();
+        }
+    }
+
+    @Test
+    void columnsAreAddedWithoutCreatingATable() throws Exception {
+        Delivery.deliver(JdbcSink.into(database(), "prices").addingColumns(), "{\"item\":\"a\",\"colour\":\"red\"}");
+
+        assertThat(Tables.rows(connection, "SELECT item, colour FROM prices")).containsExactly("a red");
+        assertThatThrownBy(() -> open(JdbcSink.into(database(), "none").addingColumns()))
+                .hasMessageContaining("cannot read the table none");
     }
 
     // ---------------------------------------------------------------- names

@@ -20,7 +20,7 @@ final class RoundTrip {
     /** @param values SQL expressions */
     record Type(String definition, List<String> values) {}
 
-    private final List<Type> types = new ArrayList<>();
+    final List<Type> types = new ArrayList<>();
 
     RoundTrip type(String definition, String... values) {
         types.add(new Type(definition, List.of(values)));
@@ -57,6 +57,25 @@ final class RoundTrip {
             TimeZone.setDefault(before);
         }
         compare(connection, isDifferent);
+        checkChanges(database, connection, isDifferent);
+    }
+
+    /** Copies the whole table, and then follows updates and deletions. */
+    private void checkChanges(Database database, Connection connection, String isDifferent) throws Exception {
+        Tables.execute(connection, "DELETE FROM types_out");
+        CollectingOutput read = new CollectingOutput();
+        for (String change : List.of(
+                "SELECT 1",
+                "DELETE FROM types_in WHERE id = 0",
+                "UPDATE types_in SET id = id - 1 WHERE id = 1",
+                "UPDATE types_in SET c0 = NULL")) {
+            Tables.execute(connection, change);
+            Delivery.copy(
+                    JdbcTableSource.of(database, "types_in"),
+                    read,
+                    JdbcSink.into(database, "types_out").replacing("id"));
+            compare(connection, isDifferent);
+        }
     }
 
     private void create(Connection connection) throws SQLException {

@@ -121,6 +121,48 @@ class SchemaSinksIT {
                 .containsExactly(0L);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"postgres", "sqlite"})
+    void aSchemaGivesTheTypesOfANewTable(String product, @TempDir Path directory) throws Exception {
+        database = product.equals("postgres")
+                ? Postgres.shared().database()
+                : Database.at("jdbc:sqlite:" + directory.resolve("db"), "", "");
+        execute("DROP TABLE IF EXISTS created");
+        write("a", record(SchemaType.AVRO, AVRO, """
+                {"order_id":1,"price":12345678901234567890.1234,"paid":"2026-02-28T01:02:03.456789Z","due":"1969-12-31",
+                 "sent":60000000,"data":"AP8="}"""));
+
+        copy(JdbcSink.into(database, "created").replacing("order_id").creatingTable(), ConnectSettings.defaults());
+
+        try (Connection connection = database.connect()) {
+            assertThat(DatabaseTable.find(database, connection, "created").columns())
+                    .extracting(DatabaseColumn::typeName)
+                    .containsExactly((product.equals("postgres")
+                                    ? "int8 numeric timestamptz date timestamp bytea"
+                                    : "bigint text text text text blob")
+                            .split(" "));
+            assertThat(Tables.rows(connection, "SELECT price, due, length(data) FROM created"))
+                    .containsExactly("12345678901234567890.1234 1969-12-31 2");
+        }
+    }
+
+    @Test
+    void theKeyOfARecordCanProvideTheKeyOfItsRow() throws Exception {
+        byte[] one = record(SchemaType.AVRO, KEY, "{\"order_id\":1}");
+        write(one, "{\"total\":2}".getBytes(UTF_8));
+        write(one, null);
+        write(record(SchemaType.AVRO, KEY, "{\"order_id\":2}"), "{\"total\":3}".getBytes(UTF_8));
+        write("3", "{\"total\":3,\"orderId\":9}".getBytes(UTF_8));
+
+        copy(
+                JdbcSink.into(database, "with_schemas")
+                        .replacingByRecordKey("order_id")
+                        .creatingTable(),
+                ConnectSettings.defaults());
+
+        assertThat(ids("TRUE")).containsExactly(2L, 3L);
+    }
+
     @Test
     void aFileGetsLinesOfJsonWhateverTheKeys(@TempDir Path directory) throws Exception {
         write(

@@ -41,6 +41,22 @@ class SqliteTypesTest {
     }
 
     @Test
+    void aNumberThatWouldLoseDigitsIsRejected() throws Exception {
+        try (Connection connection = DriverManager.getConnection(url())) {
+            Tables.execute(connection, "CREATE TABLE numbers (n NUMERIC, cents DECIMAL(10, 2), r REAL, t TEXT)");
+
+            var rejected = Delivery.deliver(
+                    JdbcSink.into(Database.at(url(), "", ""), "numbers"),
+                    "{\"n\":18446744073709551615}",
+                    "{\"n\":0.12345678901234567891}",
+                    "{\"n\":0.30000000000000004,\"cents\":3.33333333333333333333,\"r\":18446744073709551615,\"t\":18446744073709551615}");
+
+            assertThat(rejected).containsOnlyKeys(0L, 1L);
+            assertThat(Tables.rows(connection, "SELECT t FROM numbers")).containsExactly("18446744073709551615");
+        }
+    }
+
+    @Test
     void aValueThatCouldBeTakenForAnotherIsRejectedAndTheOthersAreRead() throws Exception {
         try (Connection connection = DriverManager.getConnection(url())) {
             Tables.execute(

@@ -33,8 +33,8 @@ public final class OrderReport {
                 builder.table("shop.public.customers", Consumed.with(Serdes.Long(), rows));
         builder.table("shop.public.orders", Consumed.with(Serdes.Long(), rows))
                 .join(customers, (GenericRecord order) -> (Long) order.get("customer"), OrderReport::row)
-                .toStream()
-                .to("report", Produced.with(Serdes.Long(), rows));
+                .toStream((id, row) -> id.toString())
+                .to("report", Produced.with(Serdes.String(), rows));
         return builder.build();
     }
 

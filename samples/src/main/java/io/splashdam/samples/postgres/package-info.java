@@ -1,4 +1,4 @@
-/** Joins two tables of PostgreSQL, between two plugins of Kafka Connect. samples/postgres has the pipeline. */
+/** Joins two tables of PostgreSQL, between Debezium and a sink. samples/postgres has the pipeline. */
 @NullMarked
 package io.splashdam.samples.postgres;
 

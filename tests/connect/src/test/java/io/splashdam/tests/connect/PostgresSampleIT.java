@@ -31,10 +31,31 @@ class PostgresSampleIT {
     private static final String JOIN = "SELECT o.*, name FROM orders o JOIN customers c ON c.id = customer ORDER BY 1";
     private static final String REPORT = "SELECT * FROM report ORDER BY 1";
 
+    /** Replaces the sink of the sample. */
+    private static final String SINK_OF_DEBEZIUM = """
+            sink.report.connector.class=io.debezium.connector.jdbc.JdbcSinkConnector
+            sink.report.topics=report
+            sink.report.key.converter=StringConverter
+            sink.report.value.converter=AvroConverter
+            sink.report.transforms=number,id
+            sink.report.transforms.number.type=org.apache.kafka.connect.transforms.Cast$Key
+            sink.report.transforms.number.spec=int64
+            sink.report.transforms.id.type=org.apache.kafka.connect.transforms.HoistField$Key
+            sink.report.transforms.id.field=id
+            sink.report.connection.url=jdbc:postgresql://127.0.0.1:${env:PGPORT}/reports
+            sink.report.connection.username=${env:PGUSER}
+            sink.report.connection.password=${env:PGPASSWORD}
+            sink.report.insert.mode=upsert
+            sink.report.primary.key.mode=record_key
+            sink.report.delete.enabled=true
+            sink.report.schema.evolution=basic
+            """;
+
     private final long seed = Long.getLong("seed", System.nanoTime());
     private final Random random = new Random(seed);
     private long nextOrder = 4;
     private boolean hasNotes;
+    private boolean usesSinkOfDebezium;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path temp;
@@ -49,6 +70,13 @@ class PostgresSampleIT {
     @Tag("soak")
     void theTablesAreEqualAtTheEndOfARunAndAfterAReset() throws Exception {
         run(0, true);
+    }
+
+    @Test
+    @Tag("soak")
+    void theTablesAreEqualWithTheSinkOfDebezium() throws Exception {
+        usesSinkOfDebezium = true;
+        run(Soak.size(5, 1), false);
     }
 
     private void run(int kills, boolean isEnded) throws Exception {
@@ -79,6 +107,13 @@ class PostgresSampleIT {
             String run = blocks.get(2)
                     .replace("bin/splashdam ", "")
                     .replace("&", "--listen 0 --schemas 127.0.0.1:0 --set connect=" + address);
+            if (usesSinkOfDebezium) {
+                machine.start("connectors --install io.debezium:debezium-connector-jdbc:3.5.0.Final")
+                        .awaitExit(0);
+                String sample = Files.readString(SAMPLES.resolve("postgres/orders.properties"));
+                machine.write("orders.properties", sample.replaceAll("(?m)^sink\\..*", ""), SINK_OF_DEBEZIUM);
+                run = run.replace("samples/postgres/", "");
+            }
             assertThat(blocks.get(4)).startsWith("kill -9").endsWith(blocks.get(2));
             try (Connection shop = connect(postgres, "shop");
                     Connection reports = connect(postgres, "reports")) {
@@ -135,7 +170,7 @@ class PostgresSampleIT {
     private void resetAsAdvised(Machine machine, Connection shop, Connection reports) throws Exception {
         change(shop);
         String reset = "reset samples/postgres/orders.properties --embedded data --reread-sources --execute";
-        assertThat(machine.start(reset).awaitExit(0)).contains("such as a replication slot", "empty its target");
+        assertThat(machine.start(reset).awaitExit(0)).contains("such as a replication slot", "empty table report");
         assertThat(rows(shop, "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots"))
                 .hasSize(1);
         try (Statement sql = reports.createStatement()) {

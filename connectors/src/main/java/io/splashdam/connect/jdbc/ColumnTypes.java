@@ -1,0 +1,101 @@
+package io.splashdam.connect.jdbc;
+
+import io.splashdam.connect.FieldType;
+import io.splashdam.connect.FieldType.Kind;
+import io.splashdam.connect.jdbc.JsonRow.Literal;
+import io.splashdam.connect.jdbc.JsonRow.Nested;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Chooses the types of new columns (ADR 157). */
+final class ColumnTypes {
+    private static final String DAY = "\\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\\d|3[01])";
+    private static final String TIME = DAY + "T\\d\\d:\\d\\d(:\\d\\d(\\.\\d{1,9})?)?";
+    private static final Pattern DATE = Pattern.compile(DAY);
+    private static final Pattern TIMESTAMP = Pattern.compile(TIME);
+
+    /** A column would not keep another offset. */
+    private static final Pattern INSTANT = Pattern.compile(TIME + "(Z|\\+00:00)");
+
+    private static final Pattern LONG = Pattern.compile("-?\\d{1,18}");
+
+    /** The type for numbers without a schema, which have any size and scale. */
+    private static final FieldType NUMBER = new FieldType(Kind.DECIMAL, 0, -1);
+
+    private static final int DIGITS_OF_A_DOUBLE = 15;
+
+    private ColumnTypes() {}
+
+    /** Returns the type for a value without a schema. JSON has one type of numbers, so 5 may be followed by 5.5. */
+    static FieldType infer(Object value, boolean isKey) {
+        String text = value.toString();
+        if (value instanceof Literal literal) {
+            return literal.isBoolean()
+                    ? FieldType.of(Kind.BOOLEAN)
+                    : isKey && LONG.matcher(text).matches() ? FieldType.of(Kind.LONG) : NUMBER;
+        } else if (value instanceof Nested) {
+            return FieldType.of(Kind.JSON);
+        } else if (DATE.matcher(text).matches()) {
+            return FieldType.of(Kind.DATE);
+        } else if (TIMESTAMP.matcher(text).matches()) {
+            return FieldType.of(Kind.TIMESTAMP);
+        }
+        return FieldType.of(INSTANT.matcher(text).matches() ? Kind.TIMESTAMPTZ : Kind.TEXT);
+    }
+
+    /** Returns a type that holds the values of two types. Null stands for no values. */
+    static @Nullable FieldType common(@Nullable FieldType one, @Nullable FieldType other) {
+        if (one == null || other == null || one.equals(other)) {
+            return one == null ? other : one;
+        }
+        return isNumber(one) && isNumber(other) ? NUMBER : FieldType.of(Kind.TEXT);
+    }
+
+    private static boolean isNumber(FieldType type) {
+        return switch (type.kind()) {
+            case INT, LONG, FLOAT, DOUBLE, DECIMAL -> true;
+            default -> false;
+        };
+    }
+
+    /** Returns the SQL for a type. */
+    static String sql(FieldType type, Dialect dialect, boolean isKey) {
+        String text = switch (dialect) {
+            case H2 -> "VARCHAR";
+            // The default collation treats 'a' and 'A' as the same key.
+            case MYSQL -> isKey ? "VARCHAR(255) COLLATE utf8mb4_bin" : "LONGTEXT";
+            default -> "TEXT";
+        };
+        boolean isStandard = dialect == Dialect.POSTGRESQL || dialect == Dialect.H2;
+        String digits = dialect == Dialect.H2 ? "(9)" : "";
+        return switch (type.kind()) {
+            case BOOLEAN -> "BOOLEAN";
+            case INT -> "INT";
+            case LONG -> "BIGINT";
+            case FLOAT -> "REAL";
+            case DOUBLE -> "DOUBLE PRECISION";
+            case DECIMAL -> decimal(type, dialect, text);
+            case TEXT -> text;
+            case BYTES ->
+                isStandard ? "BYTEA" : dialect == Dialect.SQLITE ? "BLOB" : isKey ? "VARBINARY(255)" : "LONGBLOB";
+            case DATE -> dialect == Dialect.SQLITE ? text : "DATE";
+            case TIME -> isStandard ? "TIME" + digits : dialect == Dialect.MYSQL ? "TIME(6)" : text;
+            case TIMESTAMP -> isStandard ? "TIMESTAMP" + digits : dialect == Dialect.MYSQL ? "DATETIME(6)" : text;
+            case TIMESTAMPTZ -> isStandard ? "TIMESTAMP" + digits + " WITH TIME ZONE" : text;
+            case UUID -> isStandard ? "UUID" : text;
+            case JSON -> dialect == Dialect.POSTGRESQL ? "JSONB" : text;
+        };
+    }
+
+    private static String decimal(FieldType type, Dialect dialect, String text) {
+        if (type.precision() > 0 && (dialect != Dialect.SQLITE || type.precision() <= DIGITS_OF_A_DOUBLE)) {
+            return "NUMERIC(" + type.precision() + ", " + type.scale() + ")";
+        }
+        return switch (dialect) {
+            case H2 -> "DECFLOAT";
+            case MYSQL -> "DECIMAL(65, 30)";
+            case SQLITE -> type.equals(NUMBER) ? "NUMERIC" : text;
+            default -> "NUMERIC";
+        };
+    }
+}

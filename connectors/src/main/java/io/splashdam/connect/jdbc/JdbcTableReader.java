@@ -1,0 +1,166 @@
+package io.splashdam.connect.jdbc;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.splashdam.connect.Source;
+import io.splashdam.connect.SourceOutput;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a whole table with one query, whose result stays open across polls. Owned by the thread of the connector's task.
+ *
+ * <pre>
+ *   WAITING ─ refresh.ms ─► READING ─ last row ─► DELETING ─► WAITING
+ * </pre>
+ */
+final class JdbcTableReader implements Source {
+    private static final int FETCH_ROWS = 1000;
+
+    private final JdbcTableSource source;
+    private final Connection connection;
+    private final TableComparison comparison;
+    private final RowReader reader;
+    private final List<DatabaseColumn> keys = new ArrayList<>();
+    private final String sql;
+    private final Statement select;
+    private @Nullable ResultSet rows;
+    private boolean isDeleting;
+    private boolean hasRead;
+    private long finishedMs;
+
+    private JdbcTableReader(JdbcTableSource source, Connection connection, TableComparison comparison)
+            throws IOException, SQLException {
+        this.source = source;
+        this.connection = connection;
+        this.comparison = comparison;
+        DatabaseTable table = DatabaseTable.find(source.database(), connection, source.table());
+        this.reader = new RowReader(table);
+        boolean isKeyOfTable = source.keyColumns().isEmpty() && !source.table().startsWith("(");
+        for (String name : isKeyOfTable ? table.primaryKey(connection) : source.keyColumns()) {
+            keys.add(table.column(name));
+        }
+        if (keys.isEmpty()) {
+            throw new IOException(source.table() + " has no primary key; set key to the columns that identify a row,"
+                    + " or incrementing to a column whose values only grow");
+        }
+        if (isKeyOfTable) {
+            // Databases list the columns of a primary key in different orders.
+            keys.sort(Comparator.comparingInt(table.columns()::indexOf));
+        }
+        this.sql = reader.select()
+                + keys.stream().map(DatabaseColumn::quoted).collect(Collectors.joining(", ", " ORDER BY ", ""));
+        this.select = connection.createStatement();
+        select.setFetchSize(FETCH_ROWS);
+    }
+
+    static JdbcTableReader open(JdbcTableSource source, TableComparison comparison) throws IOException {
+        Connection connection = source.database().connectForText();
+        return source.database()
+                .openTable(connection, source.table(), () -> new JdbcTableReader(source, connection, comparison));
+    }
+
+    @Override
+    public void poll(SourceOutput output, long maxBytes) throws IOException {
+        try {
+            if (rows == null && !isDeleting && isDue()) {
+                rows = select.executeQuery(sql);
+                reader.expectSameColumns(rows);
+            }
+            long bytes = rows == null ? 0 : read(rows, output, maxBytes);
+            if (isDeleting && comparison.finish(output, maxBytes - bytes)) {
+                isDeleting = false;
+                hasRead = true;
+                finishedMs = source.clock().millis();
+            }
+        } catch (SQLException e) {
+            throw SqlFailure.of(source.database(), sql, e);
+        }
+    }
+
+    private boolean isDue() {
+        // The difference is negative if the clock was set back.
+        return !hasRead
+                || (!source.isOnce()
+                        && Math.abs(source.clock().millis() - finishedMs)
+                                >= source.refresh().toMillis());
+    }
+
+    /** Does not return before it has output or has read all rows, because a poll without output counts as the end of the input. */
+    private long read(ResultSet result, SourceOutput output, long maxBytes) throws SQLException, IOException {
+        long bytes = 0;
+        while (bytes < maxBytes) {
+            if (!result.next()) {
+                result.close();
+                connection.commit();
+                rows = null;
+                isDeleting = true;
+                break;
+            }
+            bytes += compare(result, output);
+            if (comparison.count() > source.maxRows()) {
+                throw new IOException(
+                        source.table() + " has more than max.rows=" + source.maxRows() + " rows; raise the"
+                                + " limit, which needs 200 bytes of heap for each row, or read the table with incrementing or Debezium");
+            }
+        }
+        return bytes;
+    }
+
+    private long compare(ResultSet row, SourceOutput output) throws SQLException, IOException {
+        String key = null;
+        try {
+            key = key(row);
+            byte[] value = reader.json(row);
+            return key != null
+                    ? comparison.onRow(key, value, source.table() + " key " + key, output)
+                    : comparison.onBadRow(
+                            value,
+                            source.table(),
+                            "a column of the row's key is NULL; set key to other columns",
+                            output);
+        } catch (BadRowException e) {
+            if (key != null) {
+                comparison.keep(key);
+            }
+            return comparison.onBadRow(
+                    String.valueOf(key).getBytes(UTF_8),
+                    source.table() + " key " + key,
+                    String.valueOf(e.getMessage()),
+                    output);
+        }
+    }
+
+    private @Nullable String key(ResultSet row) throws SQLException, IOException, BadRowException {
+        Object value = null;
+        for (DatabaseColumn column : keys) {
+            value = reader.value(row, column);
+            if (value == null) {
+                return null;
+            }
+        }
+        return keys.size() == 1 ? String.valueOf(value) : new String(reader.json(row, keys), UTF_8);
+    }
+
+    @Override
+    public boolean isExhausted() {
+        return source.isOnce() && hasRead;
+    }
+
+    @Override
+    public void close() throws IOException {
+        try {
+            connection.close();
+        } catch (SQLException e) {
+            throw new IOException(source.database() + ": " + SqlFailure.line(e), e);
+        }
+    }
+}

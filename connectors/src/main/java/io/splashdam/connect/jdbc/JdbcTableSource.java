@@ -1,0 +1,94 @@
+package io.splashdam.connect.jdbc;
+
+import io.splashdam.connect.Source;
+import io.splashdam.connect.SourceConnector;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Keeps a topic equal to a small table, exactly once. It reads the whole table again and again, and writes a JSON object for
+ * each new or changed row, and a tombstone for each row that is gone. {@link JdbcSource} is for large tables.
+ *
+ * <pre>{@code
+ * JdbcTableSource.of(shop, "products")
+ * JdbcTableSource.of(shop, "products").keyedBy("sku").refreshing(Duration.ofMinutes(1))
+ * }</pre>
+ *
+ * @param table a name, or a query in parentheses with an alias
+ * @param keyColumns {@code key}: the columns that identify a row; empty for the primary key. The key of a record is the text of
+ *     one column, or a JSON object with several. A row is rejected if its key is NULL, or is that of another row
+ * @param refresh {@code refresh.ms}: the pause between two readings
+ * @param maxRows {@code max.rows}: the source fails if the table is larger. It needs about 200 bytes of heap for each row
+ * @param isOnce true ends the source after one reading
+ */
+public record JdbcTableSource(
+        Database database,
+        String table,
+        List<String> keyColumns,
+        Duration refresh,
+        int maxRows,
+        boolean isOnce,
+        InstantSource clock)
+        implements SourceConnector {
+    /** The default of {@code refresh.ms}. */
+    public static final int REFRESH_MS = 5_000;
+
+    /** The default of {@code max.rows}. */
+    public static final int MAX_ROWS = 1_000_000;
+
+    /** Validates the settings and copies the list of columns. */
+    public JdbcTableSource {
+        keyColumns = List.copyOf(keyColumns);
+        if (refresh.isNegative()) {
+            throw new IllegalArgumentException("refresh.ms=" + refresh.toMillis() + ": expected at least 0");
+        }
+        if (maxRows < 1) {
+            throw new IllegalArgumentException("max.rows=" + maxRows + ": expected at least 1");
+        }
+    }
+
+    /** Returns a source that reads a table every five seconds, with its primary key as the key. */
+    public static JdbcTableSource of(Database database, String table) {
+        return new JdbcTableSource(
+                database, table, List.of(), Duration.ofMillis(REFRESH_MS), MAX_ROWS, false, InstantSource.system());
+    }
+
+    /** Returns a copy of this source with other {@link #keyColumns}. */
+    public JdbcTableSource keyedBy(String... columns) {
+        return new JdbcTableSource(database, table, List.of(columns), refresh, maxRows, isOnce, clock);
+    }
+
+    /** Returns a copy of this source with another pause between two readings. */
+    public JdbcTableSource refreshing(Duration pause) {
+        return new JdbcTableSource(database, table, keyColumns, pause, maxRows, isOnce, clock);
+    }
+
+    @Override
+    public JdbcTableSource once() {
+        return new JdbcTableSource(database, table, keyColumns, refresh, maxRows, true, clock);
+    }
+
+    @Override
+    public Source open(Map<String, String> committed) throws IOException {
+        return JdbcTableReader.open(this, new TableComparison(committed));
+    }
+
+    /** Returns compaction, because retention would delete the rows that do not change. */
+    @Override
+    public Map<String, String> topicDefaults() {
+        return Map.of("cleanup.policy", "compact");
+    }
+
+    @Override
+    public String position(String sourcePartition, String offset) {
+        return "";
+    }
+
+    @Override
+    public String system() {
+        return "table " + table;
+    }
+}

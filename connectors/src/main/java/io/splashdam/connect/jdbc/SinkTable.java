@@ -1,0 +1,132 @@
+package io.splashdam.connect.jdbc;
+
+import io.splashdam.connect.SinkRecord;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/** Converts records to changes of a sink's table, as it was when it was found. Owned by the thread of the connector's task. */
+final class SinkTable {
+    private final JdbcSink sink;
+    private final SinkLayout layout;
+    private final JsonRow fields;
+    private final RecordKey key;
+    private final SinkStatements statements;
+    private final TableWriter writer;
+    private final boolean isIdempotent;
+
+    private SinkTable(JdbcSink sink, DatabaseTable table, Connection connection) throws IOException, SQLException {
+        this.sink = sink;
+        this.layout = SinkLayout.of(sink, table, connection);
+        this.fields = new JsonRow(layout.fields());
+        this.key =
+                new RecordKey(layout.keys().stream().map(layout.fields()::get).toList(), layout.isKeyGiven());
+        this.statements = new SinkStatements(table, layout, table.columnsWithoutDefault(connection));
+        this.writer = new TableWriter(
+                connection, layout.columns(), RowKeys.of(connection, table, layout.columns(), layout.keys()));
+        this.isIdempotent = layout.isKeyGiven() || (!layout.keys().isEmpty() && !table.canGenerateKey(connection));
+    }
+
+    /** Returns null if the sink has yet to create the table. Commits the open transaction. */
+    static @Nullable SinkTable find(JdbcSink sink, Connection connection) throws IOException, SQLException {
+        DatabaseTable table = DatabaseTable.find(sink.database(), connection, sink.table(), sink.createsTable());
+        SinkTable found = table == null ? null : new SinkTable(sink, table, connection);
+        connection.commit();
+        return found;
+    }
+
+    TableWriter writer() {
+        return writer;
+    }
+
+    boolean isIdempotent() {
+        return isIdempotent;
+    }
+
+    RowChange change(SinkRecord record) throws BadRowException {
+        byte[] value = record.value();
+        if (value == null) {
+            return deletion(record);
+        }
+        @Nullable Object[] values = fields.absent();
+        @Nullable String[] names = new String[values.length];
+        key.forEachField(record, value, sink.usesRecordKey(), (name, field) -> {
+            int index = index(name, field, record, names);
+            if (index >= 0) {
+                values[index] = field;
+                names[index] = name;
+            }
+        });
+        if (Arrays.stream(names).allMatch(name -> name == null)) {
+            throw new BadRowException("the value has none of the fields " + String.join(", ", layout.fields()));
+        }
+        String unavailable = null;
+        for (int i = 0; i < values.length; i++) {
+            if (DebeziumPlaceholder.is(values[i])) {
+                values[i] = JsonRow.ABSENT;
+                unavailable = names[i];
+            } else if (names[i] != null) {
+                values[i] = layout.columns()
+                        .get(i)
+                        .convert(values[i], record.fieldTypes().get(names[i]));
+            }
+        }
+        RowStatement statement = unavailable == null
+                ? statements.write(values)
+                : statements.updateOnly(values, DebeziumPlaceholder.noRow(unavailable));
+        return new RowChange(record, statement, values);
+    }
+
+    /**
+     * Returns the index of a field's column, or -1 to ignore the field.
+     *
+     * @param names for each column, the field that has been found for it
+     */
+    private int index(String name, @Nullable Object value, SinkRecord record, @Nullable String[] names)
+            throws BadRowException {
+        int index = fields.index(name);
+        if (!sink.columns().isEmpty()) {
+            // A field with the exact name takes precedence.
+            return index >= 0
+                            && (names[index] == null
+                                    || name.equals(layout.fields().get(index)))
+                    ? index
+                    : -1;
+        }
+        if (index >= 0 && names[index] != null) {
+            throw new BadRowException("the field " + name + " is the second one for the column "
+                    + layout.fields().get(index));
+        }
+        // A null without a schema has no type. Its column is added with the first value.
+        if (index < 0
+                && !(sink.addsColumns() && value == null && !record.fieldTypes().containsKey(name))) {
+            throw new BadRowException("the field " + name + " has no column among " + String.join(", ", layout.fields())
+                    + "; " + remedy(name));
+        }
+        return index;
+    }
+
+    private String remedy(String field) {
+        if (field.equals("schema") || field.equals("before")) {
+            return "for Debezium, set value.converter=AvroConverter and add the transformation ExtractNewRecordState";
+        }
+        return sink.addsColumns()
+                ? "the database does not allow this name"
+                : "set auto.evolve=true, add one to the table and start again, or set columns to those that are to be written";
+    }
+
+    private RowChange deletion(SinkRecord record) throws BadRowException {
+        if (layout.keys().isEmpty()) {
+            throw new BadRowException("has no value, and a row can only be deleted if the sink has key.columns");
+        }
+        @Nullable Object[] parts = key.read(record.key());
+        @Nullable Object[] values = fields.absent();
+        for (int i = 0; i < parts.length; i++) {
+            int index = layout.keys().get(i);
+            values[index] = layout.columns().get(index).convert(parts[i], null);
+        }
+        return new RowChange(record, statements.delete(), values);
+    }
+}

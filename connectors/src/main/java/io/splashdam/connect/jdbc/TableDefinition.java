@@ -1,0 +1,218 @@
+package io.splashdam.connect.jdbc;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.splashdam.connect.FieldType;
+import io.splashdam.connect.FieldType.Kind;
+import io.splashdam.connect.RejectedRecords;
+import io.splashdam.connect.RetriableFailure;
+import io.splashdam.connect.SinkRecord;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Creates the table of a sink, or the columns that it lacks, from the fields of records (ADR 157). Used once. */
+final class TableDefinition {
+    private static final Logger log = LoggerFactory.getLogger(TableDefinition.class);
+
+    /** PostgreSQL truncates longer names, and allows 1,600 columns. */
+    private static final int MAX_NAME_BYTES = 63;
+
+    private static final int MAX_COLUMNS = 1000;
+
+    private final JdbcSink sink;
+    private final Connection connection;
+    private final RecordKey key;
+    private final @Nullable DatabaseTable table;
+
+    /** The existing columns, and then the new ones. */
+    private final List<String> names = new ArrayList<>();
+
+    /** For each name, the type of the values so far; null if there has been none. */
+    private final List<@Nullable FieldType> types = new ArrayList<>();
+
+    private JsonRow known = new JsonRow(List.of());
+
+    private TableDefinition(JdbcSink sink, Connection connection) throws IOException, SQLException {
+        this.sink = sink;
+        this.connection = connection;
+        this.key = new RecordKey(sink.keyColumns(), true);
+        this.table = DatabaseTable.find(sink.database(), connection, sink.table(), sink.createsTable());
+        // SQLite waits for another writer only if the transaction has not read anything yet.
+        connection.commit();
+        if (table != null) {
+            table.columns().forEach(column -> add(column.name()));
+        } else {
+            (sink.columns().isEmpty() ? sink.keyColumns() : sink.columns()).forEach(name -> add(columnName(name)));
+        }
+    }
+
+    /**
+     * Changes the table and commits. Creates no table if no record has a value.
+     *
+     * @throws RejectedRecords if there is no table yet, and some records could not be written to any table
+     */
+    static void apply(JdbcSink sink, Connection connection, List<SinkRecord> records)
+            throws IOException, SQLException, RejectedRecords {
+        TableDefinition definition = new TableDefinition(sink, connection);
+        Map<SinkRecord, String> reasons = new IdentityHashMap<>();
+        for (SinkRecord record : records) {
+            try {
+                definition.addFields(record);
+            } catch (BadRowException e) {
+                reasons.put(record, String.valueOf(e.getMessage()));
+            }
+        }
+        if (definition.table != null) {
+            definition.alter(definition.table);
+        } else if (!reasons.isEmpty()) {
+            throw new RejectedRecords(reasons);
+        } else if (records.stream().anyMatch(record -> record.value() != null)) {
+            definition.create();
+        }
+    }
+
+    private void add(String name) {
+        names.add(name);
+        types.add(null);
+        known = new JsonRow(names);
+    }
+
+    /** Converts {@code maxDepth} to {@code max_depth}, which needs no quotes in queries. */
+    private static String columnName(String field) {
+        return field.replaceAll("(?<=[a-z0-9])(?=[A-Z])", "_").toLowerCase(Locale.ROOT);
+    }
+
+    /** A record that will be rejected anyway adds nothing. */
+    private void addFields(SinkRecord record) throws BadRowException {
+        byte[] value = record.value();
+        if (value == null) {
+            return;
+        }
+        List<String> fields = new ArrayList<>();
+        List<@Nullable FieldType> found = new ArrayList<>();
+        key.forEachField(record, value, sink.usesRecordKey(), (field, each) -> {
+            FieldType type = record.fieldTypes().get(field);
+            if (type != null || each != null) {
+                fields.add(field);
+                found.add(type != null || each == null ? type : ColumnTypes.infer(each, key.contains(field)));
+            }
+        });
+        check(fields);
+        for (int i = 0; i < fields.size(); i++) {
+            if (known.index(fields.get(i)) < 0 && sink.columns().isEmpty()) {
+                add(columnName(fields.get(i)));
+            }
+            int index = known.index(fields.get(i));
+            if (index >= 0) {
+                types.set(index, ColumnTypes.common(types.get(index), found.get(i)));
+            }
+        }
+    }
+
+    private void check(List<String> fields) throws BadRowException {
+        JsonRow present = new JsonRow(fields);
+        for (String column : sink.keyColumns()) {
+            if (present.index(column) < 0) {
+                throw RecordKey.missing(column);
+            }
+        }
+        List<String> added = sink.columns().isEmpty()
+                ? fields.stream().filter(field -> known.index(field) < 0).toList()
+                : List.of();
+        for (String field : added) {
+            if (field.isEmpty()
+                    || field.indexOf('\0') >= 0
+                    || columnName(field).getBytes(UTF_8).length > MAX_NAME_BYTES) {
+                throw new BadRowException("the field '" + field + "' cannot be a column, whose name has 1 to "
+                        + MAX_NAME_BYTES + " bytes");
+            }
+        }
+        if (fields.isEmpty() || names.size() + added.size() > MAX_COLUMNS) {
+            throw new BadRowException("the value has " + fields.size()
+                    + " fields that are not null, but a table can have 1 to " + MAX_COLUMNS + " columns");
+        }
+    }
+
+    private void create() throws IOException, SQLException {
+        List<String> parts = new ArrayList<>();
+        for (int i = 0; i < names.size(); i++) {
+            parts.add(column(i));
+        }
+        List<String> keys = new ArrayList<>();
+        for (String column : sink.keyColumns()) {
+            keys.add(identifier(names.get(known.index(column))));
+        }
+        if (!keys.isEmpty()) {
+            parts.add("PRIMARY KEY (" + String.join(", ", keys) + ")");
+        }
+        execute("CREATE TABLE " + tableName() + " (" + String.join(", ", parts) + ")");
+    }
+
+    private String tableName() throws SQLException {
+        if (sink.table().contains(quote())) {
+            return sink.table();
+        }
+        List<String> parts = new ArrayList<>();
+        for (String part : sink.table().split("\\.", 2)) {
+            parts.add(identifier(part.toLowerCase(Locale.ROOT)));
+        }
+        return String.join(".", parts);
+    }
+
+    private void alter(DatabaseTable existing) throws IOException, SQLException {
+        for (int i = existing.columns().size(); i < names.size(); i++) {
+            execute("ALTER TABLE " + existing.sql() + " ADD COLUMN " + column(i));
+        }
+    }
+
+    private String column(int index) throws IOException, SQLException {
+        Dialect dialect = Dialect.of(connection);
+        if (dialect == Dialect.OTHER) {
+            throw new IOException(
+                    sink.database() + ": auto.create and auto.evolve support PostgreSQL, SQLite, MySQL and H2;"
+                            + " create the column " + names.get(index) + " of table " + sink.table() + " yourself");
+        }
+        FieldType type = types.get(index);
+        boolean isKey = key.contains(names.get(index));
+        return identifier(names.get(index)) + " "
+                + ColumnTypes.sql(type == null ? FieldType.of(Kind.TEXT) : type, dialect, isKey)
+                + (isKey ? " NOT NULL" : "");
+    }
+
+    private String quote() throws SQLException {
+        return connection.getMetaData().getIdentifierQuoteString().strip();
+    }
+
+    /** Returns a name in the case that the database gives to names without quotes. */
+    private String identifier(String name) throws SQLException {
+        boolean isUpper = connection.getMetaData().storesUpperCaseIdentifiers();
+        return DatabaseColumn.quoted(isUpper ? name.toUpperCase(Locale.ROOT) : name, quote());
+    }
+
+    private void execute(String sql) throws IOException, SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+            connection.commit();
+            log.info("{}: {}", sink.database(), sql);
+        } catch (SQLException e) {
+            if (!SqlFailure.isRetriable(e)) {
+                connection.rollback();
+                if (!Objects.equals(table, DatabaseTable.find(sink.database(), connection, sink.table(), true))) {
+                    throw new RetriableFailure(sink.table() + ": the columns of the table have changed", e);
+                }
+            }
+            throw SqlFailure.of(sink.database(), sql, e);
+        }
+    }
+}
