@@ -37,6 +37,7 @@
     <module>schemas/formats</module>
     <module>schemas/registry</module>
     <module>connectors</module>
+    <module>connectors/parquet</module>
     <module>connectors/worker</module>
     <module>connectors/installer</module>
     <module>console</module>
@@ -147,6 +148,9 @@
     <gson.version>2.15.0</gson.version>
     <!-- Version 3 needs Jackson 3. -->
     <json.schema.validator.version>2.0.8</json.schema.validator.version>
+    <parquet.version>1.18.2</parquet.version>
+    <hadoop.version>3.5.0</hadoop.version>
+    <duckdb.version>2.0.0.1</duckdb.version>
     <zstd.version>1.6.0-3</zstd.version>
     <lz4.version>1.16.0</lz4.version>
     <snappy.version>1.1.10.12</snappy.version>
@@ -245,6 +249,7 @@
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-schemas</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-registry</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-connectors</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-parquet</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-samples</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-perf</artifactId><version>${project.version}</version></dependency>

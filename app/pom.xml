@@ -20,6 +20,7 @@
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-kraft</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-streams-api</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-connectors</artifactId></dependency>
+    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-parquet</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-console</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-http-client</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-schemas</artifactId></dependency>

@@ -1,12 +1,22 @@
 package io.splashdam.connect.file;
 
+import io.splashdam.connect.FieldType;
 import io.splashdam.connect.Sink;
 import io.splashdam.connect.SinkConnector;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
 
 /**
- * Writes the values of topics as lines into files that are never changed, exactly once: {@code FileSink.into(Path.of("out"))}.
+ * Writes the values of topics into files that are never changed, exactly once:
+ * {@code FileSink.into(Path.of("out")).as(Format.PARQUET).withFolders(Folders.DATE)}.
  *
  * <pre>
  *   orders-0-00000000000000000000-00000000000000000999.txt      partition, first and last offset
@@ -18,15 +28,72 @@ import java.nio.file.Path;
  * @param extension the extension of the file names, such as {@code jsonl}
  * @param rollBytes {@code roll.bytes}: the commit with which a file reaches this size is its last one
  * @param rollMs {@code roll.ms}: the time after its first record at which a file gets its final name; 0 for a file per commit
+ * @param types the declared columns of CSV and Parquet
+ * @param zone {@code folders.timezone}: the zone in which the days of the folders begin
  */
-public record FileSink(Path directory, String extension, long rollBytes, long rollMs) implements SinkConnector {
+public record FileSink(
+        Path directory,
+        String extension,
+        long rollBytes,
+        long rollMs,
+        Format format,
+        Map<String, FieldType> types,
+        Folders folders,
+        ZoneId zone)
+        implements SinkConnector {
     /** The default of {@code roll.bytes}. */
     public static final long ROLL_BYTES = 128 << 20;
 
     /** The default of {@code roll.ms}. */
     public static final int ROLL_MS = 60_000;
 
+    /** The content of the files. */
+    public enum Format {
+        /** Each value is a line. */
+        TEXT("txt"),
+        /** Each value is a JSON object, and is written on one line. */
+        JSON("jsonl"),
+        /** Each value is a JSON object, whose fields are the columns. */
+        CSV("csv"),
+        /** Like {@link #CSV}, but with types. Requires {@code io.splashdam:splashdam-parquet}. */
+        PARQUET("parquet");
+
+        private final String extension;
+
+        Format(String extension) {
+            this.extension = extension;
+        }
+
+        boolean hasColumns() {
+            return this == CSV || this == PARQUET;
+        }
+    }
+
+    /** The folders for the timestamps of records. Readers take their names for columns, which would hide a field {@code date}. */
+    public enum Folders {
+        NONE(""),
+        /** {@code record_month=2027-01} */
+        MONTH("'record_month='uuuu-MM"),
+        /** {@code record_date=2027-01-02} */
+        DATE("'record_date='uuuu-MM-dd"),
+        /** {@code record_date=2027-01-02/record_hour=9} */
+        HOUR("'record_date='uuuu-MM-dd'/record_hour='H");
+
+        private final DateTimeFormatter path;
+
+        Folders(String pattern) {
+            this.path = DateTimeFormatter.ofPattern(pattern, Locale.ROOT);
+        }
+
+        String of(long timestampMs, ZoneId zone) {
+            return this == NONE
+                    ? ""
+                    : path.format(Instant.ofEpochMilli(timestampMs).atZone(zone));
+        }
+    }
+
     public FileSink {
+        types = Collections.unmodifiableMap(new LinkedHashMap<>(types));
         if (!extension.matches("[a-zA-Z0-9]{1,20}") || extension.equals("tmp")) {
             throw new IllegalArgumentException("extension=" + extension + ": expected letters and digits, not tmp");
         }
@@ -38,18 +105,51 @@ public record FileSink(Path directory, String extension, long rollBytes, long ro
         }
     }
 
+    /** Creates a sink for lines of text, without folders. */
+    public FileSink(Path directory, String extension, long rollBytes, long rollMs) {
+        this(directory, extension, rollBytes, rollMs, Format.TEXT, Map.of(), Folders.NONE, ZoneOffset.UTC);
+    }
+
     public static FileSink into(Path directory) {
-        return new FileSink(directory, "txt", ROLL_BYTES, ROLL_MS);
+        return new FileSink(directory, Format.TEXT.extension, ROLL_BYTES, ROLL_MS);
+    }
+
+    /** Returns a copy with another format, and with its extension unless another one has been chosen. */
+    public FileSink as(Format other) {
+        String ending = extension.equals(format.extension) ? other.extension : extension;
+        return new FileSink(directory, ending, rollBytes, rollMs, other, types, folders, zone);
+    }
+
+    /** Returns a copy with a further declared column, such as {@code withType("price", "decimal(10,2)")}. */
+    public FileSink withType(String field, String type) {
+        Map<String, FieldType> more = new LinkedHashMap<>(types);
+        more.put(field, FieldType.parse(type));
+        return new FileSink(directory, extension, rollBytes, rollMs, format, more, folders, zone);
+    }
+
+    /** Returns a copy with folders for the timestamps of the records in UTC. */
+    public FileSink withFolders(Folders by) {
+        return withFolders(by, ZoneOffset.UTC);
+    }
+
+    /** Returns a copy with folders for the timestamps of the records in a time zone. */
+    public FileSink withFolders(Folders by, ZoneId in) {
+        return new FileSink(directory, extension, rollBytes, rollMs, format, types, by, in);
+    }
+
+    /** Returns a copy with another {@link #extension}. */
+    public FileSink withExtension(String ending) {
+        return new FileSink(directory, ending, rollBytes, rollMs, format, types, folders, zone);
     }
 
     /** Returns a copy with another {@link #rollBytes}. */
     public FileSink withRollBytes(long bytes) {
-        return new FileSink(directory, extension, bytes, rollMs);
+        return new FileSink(directory, extension, bytes, rollMs, format, types, folders, zone);
     }
 
     /** Returns a copy with another {@link #rollMs}. */
     public FileSink withRollMs(long ms) {
-        return new FileSink(directory, extension, rollBytes, ms);
+        return new FileSink(directory, extension, rollBytes, ms, format, types, folders, zone);
     }
 
     @Override

@@ -3,6 +3,9 @@ package io.splashdam.connect.file;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.failure.FormatVersion;
 import io.splashdam.connect.RetriableFailure;
+import io.splashdam.connect.file.FileSink.Format;
+import io.splashdam.connect.format.Columns;
+import io.splashdam.connect.format.RecordFormat.BadFormat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -24,9 +27,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   orders-0 7 1000 52113 txt      partition, first offset, next offset, size, extension
+ *   orders-1 0 20 900 csv CSV      the same for an open file that needs a {@link Conversion}, and its format
+ *   &#64;columns typed {"id":"long"}   the {@link Columns} of these files
  * </pre>
  */
 final class FileSinkLock implements AutoCloseable {
+    private static final String COLUMNS = "@columns ";
+
     private final FileChannel channel;
     private final FileLock lock;
     private final Path written;
@@ -37,10 +44,20 @@ final class FileSinkLock implements AutoCloseable {
         this.written = written;
     }
 
-    /** Describes the valid part of a file. */
-    record Entry(TopicPartition partition, long firstOffset, long nextOffset, long bytes, String extension) {
+    /** The content of {@code .written-ID}. */
+    record Stored(List<Entry> entries, Columns columns) {}
+
+    /** Describes the valid part of a file. {@code conversion} is null if the open file is only renamed. */
+    record Entry(
+            TopicPartition partition,
+            long firstOffset,
+            long nextOffset,
+            long bytes,
+            String extension,
+            @Nullable Format conversion) {
+        /** Spark and pandas read all files of a directory that are not hidden. */
         String openName() {
-            return "%s-%020d.tmp".formatted(partition, firstOffset);
+            return (conversion == null ? "" : ".") + "%s-%020d.tmp".formatted(partition, firstOffset);
         }
 
         String finalName() {
@@ -48,7 +65,7 @@ final class FileSinkLock implements AutoCloseable {
         }
 
         Entry plus(long addedBytes, long newNextOffset) {
-            return new Entry(partition, firstOffset, newNextOffset, bytes + addedBytes, extension);
+            return new Entry(partition, firstOffset, newNextOffset, bytes + addedBytes, extension, conversion);
         }
     }
 
@@ -71,8 +88,9 @@ final class FileSinkLock implements AutoCloseable {
         return new FileSinkLock(channel, lock, directory.resolve(".written-" + id));
     }
 
-    /** Returns the entries that were stored last. */
-    List<Entry> stored() throws IOException {
+    /** Returns what was stored last. */
+    Stored stored() throws IOException {
+        Columns columns = Columns.NONE;
         List<Entry> entries = new ArrayList<>();
         for (String line : Files.exists(written) ? Files.readAllLines(written) : List.<String>of()) {
             String[] words = line.split(" ", -1);
@@ -80,7 +98,11 @@ final class FileSinkLock implements AutoCloseable {
                 FormatVersion.APPLICATION.check(written.toString(), words[1], IOException::new);
                 continue;
             }
-            if (words.length != 5) {
+            if (line.startsWith(COLUMNS)) {
+                columns = parseColumns(line);
+                continue;
+            }
+            if (words.length != 5 && !(words.length == 6 && words[5].matches("TEXT|JSON|CSV|PARQUET"))) {
                 throw new IOException(
                         written + " has the unknown line '" + line + "': use the version of Splashdam"
                                 + " that wrote it, or another directory. After a crash, another directory can miss or repeat the last records");
@@ -89,22 +111,48 @@ final class FileSinkLock implements AutoCloseable {
             TopicPartition partition =
                     new TopicPartition(words[0].substring(0, hyphen), Integer.parseInt(words[0].substring(hyphen + 1)));
             entries.add(new Entry(
-                    partition, Long.parseLong(words[1]), Long.parseLong(words[2]), Long.parseLong(words[3]), words[4]));
+                    partition,
+                    Long.parseLong(words[1]),
+                    Long.parseLong(words[2]),
+                    Long.parseLong(words[3]),
+                    words[4],
+                    words.length == 6 ? Format.valueOf(words[5]) : null));
         }
-        return entries;
+        return new Stored(entries, columns);
+    }
+
+    private Columns parseColumns(String line) throws IOException {
+        try {
+            return Columns.parse(line.substring(COLUMNS.length()));
+        } catch (BadFormat | IllegalArgumentException e) {
+            throw new IOException(written + " has unknown columns: use the version of Splashdam that wrote it", e);
+        }
     }
 
     /** Replaces the stored entries atomically, before the files get their final names. */
-    void store(Collection<Entry> entries) throws IOException {
+    void store(Collection<Entry> entries, Columns columns) throws IOException {
         StringBuilder text = new StringBuilder();
         for (Entry entry : entries) {
             text.append(entry.partition()).append(' ').append(entry.firstOffset());
             text.append(' ').append(entry.nextOffset()).append(' ').append(entry.bytes());
-            text.append(' ').append(entry.extension()).append('\n');
+            text.append(' ').append(entry.extension());
+            text.append(entry.conversion() == null ? "" : " " + entry.conversion())
+                    .append('\n');
+        }
+        if (!columns.isEmpty()) {
+            text.append(COLUMNS).append(columns.toLine()).append('\n');
         }
         Path temporary = written.resolveSibling(written.getFileName() + ".tmp");
         write(temporary, text.toString().getBytes(StandardCharsets.UTF_8), StandardOpenOption.TRUNCATE_EXISTING);
         Files.move(temporary, written, StandardCopyOption.ATOMIC_MOVE);
+        force(written.resolveSibling("."));
+    }
+
+    /** Forces a file, or the names in a directory, to the disk. */
+    static void force(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+            channel.force(true);
+        }
     }
 
     /** Writes to a file and forces it to the disk. */

@@ -1,22 +1,30 @@
 package io.splashdam.connect.file;
 
+import static java.util.stream.Collectors.toMap;
+
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.RejectedRecords;
 import io.splashdam.connect.RetriableFailure;
 import io.splashdam.connect.Sink;
 import io.splashdam.connect.SinkConnector;
 import io.splashdam.connect.SinkRecord;
+import io.splashdam.connect.file.FileSink.Folders;
+import io.splashdam.connect.file.FileSink.Format;
 import io.splashdam.connect.file.FileSinkLock.Entry;
+import io.splashdam.connect.file.FileSinkLock.Stored;
+import io.splashdam.connect.format.Columns;
+import io.splashdam.connect.format.JsonLines;
+import io.splashdam.connect.format.RecordFormat.BadFormat;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -28,70 +36,108 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Writes files that are complete as soon as they have their final names.
  *
  * <pre>
- *   append to the open files, forced ─► their sizes in .written-ID ─► … ─► cut to that size, renamed
+ *   append to the open files, forced ─► their sizes in .written-ID ─► … ─► cut to that size, renamed or converted
  *      a failure or a kill: written again      a failure or a kill: finished when the sink is opened again
  * </pre>
  */
 final class FileSinkWriter implements Sink {
+    private static final Logger log = LoggerFactory.getLogger(FileSinkWriter.class);
+    private static final Pattern FILE_NAME = Pattern.compile("(.+?)-\\d{20}(?:-(\\d{20})\\.[^.]+|\\.tmp)");
+    private static final List<String> FOLDER_COLUMNS = List.of("record_month", "record_date", "record_hour");
+    private static final JsonLines JSON = new JsonLines(null);
+
     private final FileSink sink;
     private final FileSinkLock lock;
     private final Map<TopicPartition, Long> positions;
     private final Map<TopicPartition, Entry> lastFiles = new LinkedHashMap<>();
     private final Set<TopicPartition> open = new HashSet<>();
     private final Map<TopicPartition, Long> openSinceMs = new HashMap<>();
+    private Columns columns = Columns.NONE;
 
-    private FileSinkWriter(FileSink sink, FileSinkLock lock, Map<TopicPartition, Long> positions, List<Entry> stored) {
+    private FileSinkWriter(FileSink sink, FileSinkLock lock, Map<TopicPartition, Long> committed) {
         this.sink = sink;
         this.lock = lock;
-        this.positions = positions;
-        stored.forEach(entry -> lastFiles.put(entry.partition(), entry));
+        this.positions = new HashMap<>(committed);
     }
 
     static FileSinkWriter open(FileSink sink, SinkConnector.Context context) throws IOException {
+        if (sink.format().hasColumns()) {
+            // A missing module must be reported before a record is accepted.
+            Conversion.writerOf(sink.format());
+        }
         Files.createDirectories(sink.directory());
         FileSinkLock lock = FileSinkLock.take(sink.directory(), context.id());
         try {
-            Map<TopicPartition, Long> positions = new HashMap<>(context.committed());
-            List<Entry> stored = lock.stored();
-            for (Entry entry : stored) {
-                finish(sink.directory(), entry);
-                if (context.partitions().contains(entry.partition())) {
-                    positions.merge(entry.partition(), entry.nextOffset(), Math::max);
-                }
-            }
-            for (Map.Entry<String, String> topic : context.topicIds().entrySet()) {
-                checkTopicId(sink.directory(), context.id(), topic.getKey(), topic.getValue());
-            }
-            for (TopicPartition partition : context.partitions()) {
-                found(sink, partition).forEach(next -> positions.merge(partition, next, Math::max));
-            }
-            return new FileSinkWriter(sink, lock, positions, stored);
+            FileSinkWriter writer = new FileSinkWriter(sink, lock, context.committed());
+            writer.start(context);
+            return writer;
         } catch (IOException | RuntimeException e) {
             lock.close();
             throw e;
         }
     }
 
-    /** Gives a file its final name, without the rest of a failed write. It may already have been renamed, or even removed. */
-    private static void finish(Path directory, Entry entry) throws IOException {
-        Path file = directory.resolve(entry.openName());
-        if (Files.exists(file)) {
-            try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-                channel.truncate(entry.bytes()).force(true);
+    private void start(SinkConnector.Context context) throws IOException {
+        finishStored();
+        columns = sink.format().hasColumns()
+                ? columns.declaring(sink.types(), sink.format() == Format.PARQUET)
+                : Columns.NONE;
+        for (Map.Entry<String, String> topic : context.topicIds().entrySet()) {
+            checkTopicId(sink.directory(), context.id(), topic.getKey(), topic.getValue());
+        }
+        for (TopicPartition partition : context.partitions()) {
+            Entry last = lastFiles.get(partition);
+            if (last != null) {
+                positions.merge(partition, last.nextOffset(), Math::max);
             }
-            Files.move(file, directory.resolve(entry.finalName()), StandardCopyOption.ATOMIC_MOVE);
-            forceNames(directory);
+        }
+        scan(sink.directory(), context.partitions().stream().collect(toMap(Object::toString, each -> each)));
+    }
+
+    /** Finishes the files that the disk knows of. After a failed write, only the disk knows which sizes are valid. */
+    private void finishStored() throws IOException {
+        Stored stored = lock.stored();
+        columns = stored.columns();
+        lastFiles.clear();
+        stored.entries().forEach(entry -> lastFiles.put(entry.partition(), entry));
+        try {
+            for (Entry entry : stored.entries()) {
+                finish(entry);
+            }
+        } catch (IOException e) {
+            throw retriable(e);
         }
     }
 
-    private static void forceNames(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
+    /** Gives a file its final name, without the rest of a failed write. It may already have been renamed, or even removed. */
+    private void finish(Entry entry) throws IOException {
+        Path file = sink.directory().resolve(entry.openName());
+        Format conversion = entry.conversion();
+        if (conversion != null) {
+            settleColumns();
+            Conversion.finish(sink.directory(), entry, conversion, columns);
+        } else if (Files.exists(file)) {
+            try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+                channel.truncate(entry.bytes()).force(true);
+            }
+            Files.move(file, sink.directory().resolve(entry.finalName()), StandardCopyOption.ATOMIC_MOVE);
+            FileSinkLock.force(sink.directory());
+        }
+    }
+
+    private void settleColumns() throws IOException {
+        Columns settled = columns.settled();
+        if (!settled.equals(columns)) {
+            lock.store(lastFiles.values(), settled);
+            columns = settled;
+            log.info("The files in {} have the columns {}", sink.directory(), settled.types());
         }
     }
 
@@ -109,21 +155,27 @@ final class FileSinkWriter implements Sink {
         }
     }
 
-    /** Returns the offsets after each finished file of a partition. Deletes incomplete files. */
-    private static List<Long> found(FileSink sink, TopicPartition partition) throws IOException {
-        Pattern name = Pattern.compile(Pattern.quote(partition + "-") + "\\d{20}(?:-(\\d{20})\\.[^.]+|\\.tmp)");
-        List<Long> next = new ArrayList<>();
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(sink.directory())) {
+    /** Advances the positions to the ends of the finished files. Deletes incomplete files. */
+    private void scan(Path folder, Map<String, TopicPartition> partitions) throws IOException {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
             for (Path file : files) {
-                Matcher matcher = name.matcher(file.getFileName().toString());
-                if (matcher.matches() && matcher.group(1) == null) {
-                    Files.deleteIfExists(file);
-                } else if (matcher.matches()) {
-                    next.add(Long.parseLong(matcher.group(1)) + 1);
+                String name = file.getFileName().toString();
+                Matcher matcher = FILE_NAME.matcher(name);
+                if (name.matches("record_[a-z]+=.*") && Files.isDirectory(file)) {
+                    scan(file, partitions);
+                } else if (matcher.matches() && matcher.group(2) == null) {
+                    String partition = matcher.group(1);
+                    if (partitions.containsKey(partition)
+                            || partitions.containsKey(partition.replaceFirst("^\\.", ""))) {
+                        Files.deleteIfExists(file);
+                    }
+                } else if (matcher.matches() && partitions.containsKey(matcher.group(1))) {
+                    positions.merge(partitions.get(matcher.group(1)), Long.parseLong(matcher.group(2)) + 1, Math::max);
                 }
             }
+        } catch (NoSuchFileException e) {
+            // Other programs may remove finished files with their folders.
         }
-        return next;
     }
 
     @Override
@@ -139,18 +191,21 @@ final class FileSinkWriter implements Sink {
     @Override
     public void write(List<SinkRecord> records, Map<TopicPartition, Long> nextOffsets)
             throws IOException, RejectedRecords {
-        check(records);
         Map<TopicPartition, ByteArrayOutputStream> contents = new LinkedHashMap<>();
         Map<TopicPartition, Long> first = new HashMap<>();
+        Map<SinkRecord, String> reasons = new IdentityHashMap<>();
+        Columns before = columns;
         for (SinkRecord record : records) {
-            byte[] value = record.value();
-            ByteArrayOutputStream content =
-                    contents.computeIfAbsent(record.partition(), partition -> new ByteArrayOutputStream());
             first.putIfAbsent(record.partition(), record.offset());
-            if (value != null) {
-                content.writeBytes(value);
-                content.write('\n');
+            try {
+                accept(record, contents.computeIfAbsent(record.partition(), any -> new ByteArrayOutputStream()));
+            } catch (BadFormat e) {
+                reasons.put(record, String.valueOf(e.getMessage()));
             }
+        }
+        if (!reasons.isEmpty()) {
+            columns = before;
+            throw new RejectedRecords(reasons);
         }
         if (contents.isEmpty()) {
             return;
@@ -158,19 +213,79 @@ final class FileSinkWriter implements Sink {
         try {
             for (var content : contents.entrySet()) {
                 TopicPartition partition = content.getKey();
-                Entry before = open.add(partition)
-                        ? new Entry(partition, first.getOrDefault(partition, 0L), 0, 0, sink.extension())
+                Entry entry = open.add(partition)
+                        ? new Entry(
+                                partition,
+                                first.getOrDefault(partition, 0L),
+                                0,
+                                0,
+                                sink.extension(),
+                                isConverted() ? sink.format() : null)
                         : Objects.requireNonNull(lastFiles.get(partition));
-                append(before, content.getValue().toByteArray());
+                append(entry, content.getValue().toByteArray());
                 lastFiles.put(
-                        partition, before.plus(content.getValue().size(), nextOffsets.getOrDefault(partition, 0L)));
+                        partition, entry.plus(content.getValue().size(), nextOffsets.getOrDefault(partition, 0L)));
             }
-            lock.store(lastFiles.values());
-            forceNames(sink.directory());
+            lock.store(lastFiles.values(), columns);
             finishIf(entry -> entry.bytes() >= sink.rollBytes());
         } catch (IOException e) {
             throw retriable(e);
         }
+    }
+
+    private boolean isConverted() {
+        return sink.format().hasColumns() || sink.folders() != Folders.NONE;
+    }
+
+    /** Makes all checks here, because a record that failed in the conversion would stop the sink for ever. */
+    private void accept(SinkRecord record, ByteArrayOutputStream content) throws BadFormat {
+        byte[] value = record.value();
+        if (value == null) {
+            throw new BadFormat("has no value, which a file of lines cannot represent");
+        }
+        if (sink.folders() != Folders.NONE && record.timestampMs() == -1) {
+            throw new BadFormat("has no timestamp, which its folder requires");
+        }
+        String folder = sink.folders().of(record.timestampMs(), sink.zone());
+        if (sink.format().hasColumns()) {
+            columns = columnsWith(record, value, folder);
+        } else {
+            value = line(value);
+        }
+        if (isConverted()) {
+            content.writeBytes(Conversion.frame(folder, value));
+        } else {
+            content.writeBytes(value);
+            content.write('\n');
+        }
+    }
+
+    private Columns columnsWith(SinkRecord record, byte[] value, String folder) throws BadFormat {
+        Columns next = columns.accepting(value, record.fieldTypes());
+        for (String name : FOLDER_COLUMNS) {
+            if (next.has(name) && folder.contains(name)) {
+                throw new BadFormat(
+                        "has the field " + name + ", which readers would replace by its folder; rename the field");
+            }
+        }
+        return next;
+    }
+
+    private byte[] line(byte[] value) throws BadFormat {
+        boolean isJson = sink.format() == Format.JSON;
+        if (isJson && JSON.parse(value, List.of()) == null) {
+            throw new BadFormat("is blank, but a JSON object is expected");
+        }
+        byte[] line = isJson ? value.clone() : value;
+        for (int i = 0; i < line.length; i++) {
+            if (isJson && (line[i] == '\n' || line[i] == '\r')) {
+                // Valid JSON has line ends only as white space.
+                line[i] = ' ';
+            } else if (line[i] == '\n') {
+                throw new BadFormat("has a line feed at byte " + (i + 1) + ", which a file of lines cannot hold");
+            }
+        }
+        return line;
     }
 
     private void append(Entry entry, byte[] lines) throws IOException {
@@ -195,7 +310,7 @@ final class FileSinkWriter implements Sink {
     private void finishIf(Predicate<Entry> isDue) throws IOException {
         for (Entry entry : lastFiles.values()) {
             if (open.contains(entry.partition()) && isDue.test(entry)) {
-                finish(sink.directory(), entry);
+                finish(entry);
                 open.remove(entry.partition());
                 openSinceMs.remove(entry.partition());
             }
@@ -207,33 +322,10 @@ final class FileSinkWriter implements Sink {
         return new RetriableFailure("cannot write to " + sink.directory() + ": " + failure.getMessage(), failure);
     }
 
-    private static void check(List<SinkRecord> records) throws RejectedRecords {
-        Map<SinkRecord, String> reasons = new IdentityHashMap<>();
-        for (SinkRecord record : records) {
-            byte[] value = record.value();
-            if (value == null) {
-                reasons.put(record, "has no value, which a file of lines cannot represent");
-                continue;
-            }
-            for (int i = 0; i < value.length; i++) {
-                if (value[i] == '\n') {
-                    reasons.put(record, "has a line feed at byte " + (i + 1) + ", which a file of lines cannot hold");
-                    break;
-                }
-            }
-        }
-        if (!reasons.isEmpty()) {
-            throw new RejectedRecords(reasons);
-        }
-    }
-
     @Override
     public void close() throws IOException {
-        // After a failed write, only the disk knows which sizes are valid.
         try (lock) {
-            for (Entry entry : lock.stored()) {
-                finish(sink.directory(), entry);
-            }
+            finishStored();
         }
     }
 }

@@ -8,8 +8,12 @@ import io.splashdam.connect.http.HttpTarget;
 import io.splashdam.connect.jdbc.JdbcSink;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.DateTimeException;
 import java.time.InstantSource;
+import java.time.ZoneId;
+import java.util.EnumSet;
 import java.util.Locale;
+import java.util.Set;
 
 /** Creates sink connectors from their settings. */
 final class SinkTypes {
@@ -23,12 +27,7 @@ final class SinkTypes {
     static SinkConnector of(ConnectorProperties connectorProperties) {
         String type = connectorProperties.required("type");
         return switch (type) {
-            case "file" ->
-                new FileSink(
-                        Path.of(connectorProperties.required("directory")),
-                        connectorProperties.text("extension", "txt"),
-                        connectorProperties.bytes("roll.bytes", FileSink.ROLL_BYTES),
-                        connectorProperties.number("roll.ms", FileSink.ROLL_MS));
+            case "file" -> file(connectorProperties);
             case "jdbc" ->
                 new JdbcSink(
                         SourceTypes.database(connectorProperties),
@@ -39,6 +38,51 @@ final class SinkTypes {
             case "http" -> http(connectorProperties);
             default -> throw new IllegalArgumentException("type=" + type + ": expected file, jdbc or http");
         };
+    }
+
+    private static FileSink file(ConnectorProperties properties) {
+        FileSink sink = FileSink.into(Path.of(properties.required("directory")))
+                .as(choice(properties, "format", FileSink.Format.TEXT))
+                .withFolders(
+                        choice(properties, "folders", FileSink.Folders.NONE),
+                        zone(properties.text("folders.timezone", "UTC")))
+                .withRollBytes(properties.bytes("roll.bytes", FileSink.ROLL_BYTES))
+                .withRollMs(properties.number("roll.ms", FileSink.ROLL_MS));
+        // The comma in decimal(10,2) does not separate columns.
+        for (String column : properties.text("types", "").split(",(?![\\d ]*\\))", -1)) {
+            int colon = column.lastIndexOf(':');
+            if (colon > 0) {
+                sink = sink.withType(column.substring(0, colon).trim(), column.substring(colon + 1));
+            } else if (!column.isBlank()) {
+                throw new IllegalArgumentException(
+                        "types=" + column + ": expected FIELD:TYPE, as in price:decimal(10,2)");
+            }
+        }
+        properties.warnUnless(sink.folders() != FileSink.Folders.NONE, "folders.timezone", "folders");
+        properties.warnUnless(
+                sink.format() == FileSink.Format.CSV || sink.format() == FileSink.Format.PARQUET,
+                "types",
+                "format=csv or parquet");
+        return sink.withExtension(properties.text("extension", sink.extension()));
+    }
+
+    private static <E extends Enum<E>> E choice(ConnectorProperties properties, String key, E byDefault) {
+        String name = properties.text(key, byDefault.name());
+        Set<E> all = EnumSet.allOf(byDefault.getDeclaringClass());
+        return all.stream()
+                .filter(each -> each.name().equalsIgnoreCase(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        key + "=" + name + ": expected one of " + all.toString().toLowerCase(Locale.ROOT)));
+    }
+
+    private static ZoneId zone(String name) {
+        try {
+            return ZoneId.of(name);
+        } catch (DateTimeException e) {
+            throw new IllegalArgumentException(
+                    "folders.timezone=" + name + ": expected a zone such as Europe/Berlin", e);
+        }
     }
 
     private static HttpSink http(ConnectorProperties connectorProperties) {

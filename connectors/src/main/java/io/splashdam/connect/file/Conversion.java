@@ -1,0 +1,173 @@
+package io.splashdam.connect.file;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.splashdam.connect.file.FileSink.Format;
+import io.splashdam.connect.file.FileSinkLock.Entry;
+import io.splashdam.connect.format.Columns;
+import io.splashdam.connect.format.CsvWriter;
+import io.splashdam.connect.format.RecordFormat.BadFormat;
+import io.splashdam.connect.format.RowWriter;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.ServiceLoader;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Turns an open file into one final file for each of its folders. The open file has two lengths, a folder and a value for
+ * each record. Its deletion decides whether a crash repeats the conversion, so no final file appears twice.
+ *
+ * <pre>
+ *   .NAME.tmp ─► .NAME.tmp.staged/FOLDER.tmp, forced ─► .NAME.tmp deleted ─► moved to FOLDER/FINAL_NAME
+ * </pre>
+ */
+final class Conversion {
+    private static final int HEADER_BYTES = 1 + Integer.BYTES;
+    private static final int MAX_RUN_BYTES = 1 << 20;
+
+    /** Adjacent records of one folder. They take at most 28 bytes of the heap each, and are limited by {@code roll.bytes}. */
+    private record Run(long position, int bytes) {}
+
+    private interface Values {
+        void write(byte[] value) throws IOException, BadFormat;
+    }
+
+    private Conversion() {}
+
+    /** Returns the bytes of a record in the open file. */
+    static byte[] frame(String folder, byte[] value) {
+        byte[] name = folder.getBytes(UTF_8);
+        ByteBuffer frame = ByteBuffer.allocate(HEADER_BYTES + name.length + value.length);
+        return frame.put((byte) name.length)
+                .putInt(value.length)
+                .put(name)
+                .put(value)
+                .array();
+    }
+
+    /** Loads the writer of a format with columns. */
+    static RowWriter.Factory writerOf(Format format) throws IOException {
+        return format == Format.CSV
+                ? CsvWriter::new
+                : ServiceLoader.load(RowWriter.Factory.class, Conversion.class.getClassLoader())
+                        .findFirst()
+                        .orElseThrow(() -> new IOException(
+                                "format=parquet requires the dependency io.splashdam:splashdam-parquet"));
+    }
+
+    /** Does what is left of a conversion, which may be nothing. */
+    static void finish(Path directory, Entry entry, Format format, Columns columns) throws IOException {
+        Path open = directory.resolve(entry.openName());
+        Path staged = directory.resolve(entry.openName() + ".staged");
+        if (Files.exists(open)) {
+            Files.createDirectories(staged);
+            for (Map.Entry<String, List<Run>> folder :
+                    index(open, entry.bytes()).entrySet()) {
+                Path file = staged.resolve(folder.getKey().replace('/', ',') + ".tmp");
+                convert(open, folder.getValue(), file, format, columns);
+                FileSinkLock.force(file);
+            }
+            FileSinkLock.force(staged);
+            FileSinkLock.force(directory);
+            Files.delete(open);
+        }
+        if (Files.exists(staged)) {
+            FileSinkLock.force(directory);
+            publish(staged, directory, entry.finalName());
+        }
+    }
+
+    private static Map<String, List<Run>> index(Path open, long validBytes) throws IOException {
+        Map<String, List<Run>> folders = new TreeMap<>();
+        try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(open)))) {
+            for (long position = 0; position < validBytes; ) {
+                int folderBytes = in.readByte();
+                int valueBytes = in.readInt();
+                List<Run> runs = folders.computeIfAbsent(
+                        new String(in.readNBytes(folderBytes), UTF_8), any -> new ArrayList<>());
+                in.skipNBytes(valueBytes);
+                int bytes = HEADER_BYTES + folderBytes + valueBytes;
+                Run last = runs.isEmpty() ? null : runs.get(runs.size() - 1);
+                if (last != null && last.position() + last.bytes() == position && last.bytes() < MAX_RUN_BYTES) {
+                    runs.set(runs.size() - 1, new Run(last.position(), last.bytes() + bytes));
+                } else {
+                    runs.add(new Run(position, bytes));
+                }
+                position += bytes;
+            }
+        } catch (EOFException e) {
+            throw new IOException("another program has changed " + open, e);
+        }
+        return folders;
+    }
+
+    private static void convert(Path open, List<Run> runs, Path file, Format format, Columns columns)
+            throws IOException {
+        try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
+            if (format.hasColumns()) {
+                try (RowWriter rows = writerOf(format).open(out, columns.types())) {
+                    read(open, runs, value -> rows.write(columns.row(value)));
+                }
+            } else {
+                read(open, runs, value -> {
+                    out.write(value);
+                    out.write('\n');
+                });
+            }
+        }
+    }
+
+    private static void read(Path open, List<Run> runs, Values to) throws IOException {
+        try (FileChannel in = FileChannel.open(open)) {
+            for (Run run : runs) {
+                ByteBuffer frames = ByteBuffer.allocate(run.bytes());
+                while (frames.hasRemaining()) {
+                    if (in.read(frames, run.position() + frames.position()) < 0) {
+                        throw new IOException("another program has changed " + open);
+                    }
+                }
+                for (frames.flip(); frames.hasRemaining(); ) {
+                    int folderBytes = frames.get();
+                    byte[] value = new byte[frames.getInt()];
+                    frames.position(frames.position() + folderBytes).get(value);
+                    to.write(value);
+                }
+            }
+        } catch (BadFormat e) {
+            throw new IOException("another program has changed " + open, e);
+        }
+    }
+
+    private static void publish(Path staged, Path directory, String finalName) throws IOException {
+        List<Path> files;
+        try (Stream<Path> listed = Files.list(staged)) {
+            files = listed.sorted().toList();
+        }
+        for (Path file : files) {
+            Path folder = directory.resolve(
+                    file.getFileName().toString().replace(".tmp", "").replace(',', '/'));
+            if (!Files.isDirectory(folder)) {
+                // A folder has at most two levels. Their names must be on the disk before a file depends on them.
+                FileSinkLock.force(Files.createDirectories(folder).resolve(".."));
+                FileSinkLock.force(directory);
+            }
+            Files.move(file, folder.resolve(finalName), StandardCopyOption.ATOMIC_MOVE);
+            FileSinkLock.force(folder);
+        }
+        FileSinkLock.force(staged);
+        Files.delete(staged);
+    }
+}
