@@ -30,8 +30,8 @@ final class RecordReader implements AutoCloseable {
 
     private final TextFile file;
     private final RecordSettings settings;
-    private final RecordFormat format;
     private final FileBuffer buffer;
+    private RecordFormat format;
     private @Nullable TextEncoding encoding;
     private boolean hasColumns;
     private List<String> columns = List.of();
@@ -259,6 +259,27 @@ final class RecordReader implements AutoCloseable {
 
         BadHeader(String message) {
             super(message);
+        }
+    }
+
+    /** Rejects each line from the position on, because the header cannot be read. */
+    void rejectLines(BadHeader cause) {
+        format = new Unreadable("cannot be read because of " + cause.getMessage());
+        hasColumns = true;
+    }
+
+    private record Unreadable(String reason) implements RecordFormat {
+        @Override
+        public int end(byte[] bytes, int from, int to) {
+            return RecordFormat.lineEnd(bytes, from, to);
+        }
+
+        @Override
+        public @Nullable Parsed parse(byte[] record, List<String> columns) throws BadFormat {
+            if (record.length > 0) {
+                throw new BadFormat(reason);
+            }
+            return null;
         }
     }
 

@@ -4,6 +4,7 @@ import io.splashdam.connect.RetriableFailure;
 import io.splashdam.connect.Source;
 import io.splashdam.connect.SourceOutput;
 import io.splashdam.connect.file.LogScan.PendingFile;
+import io.splashdam.connect.file.RecordReader.BadHeader;
 import io.splashdam.connect.file.RecordReader.Result;
 import io.splashdam.connect.file.TailPosition.State;
 import io.splashdam.connect.file.TailPosition.Version;
@@ -239,7 +240,14 @@ final class TailSource implements Source {
             reader.file().limitTo(null);
         }
         long before = reader.position();
-        Result result = reader.read(output, name, maxBytes, open.isComplete);
+        Result result;
+        try {
+            result = reader.read(output, name, maxBytes, open.isComplete);
+        } catch (BadHeader e) {
+            // A log cannot be moved aside, so its lines must reach the dead letter topic.
+            reader.rejectLines(e);
+            result = reader.read(output, name, maxBytes, open.isComplete);
+        }
         if (reader.position() != before) {
             positions.put(open.key, positions.of(open.key).advancedTo(reader));
         }

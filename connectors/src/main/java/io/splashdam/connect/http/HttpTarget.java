@@ -1,7 +1,12 @@
 package io.splashdam.connect.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.net.URI;
+import java.util.Base64;
+import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Describes the server that receives the records.
@@ -16,13 +21,26 @@ public record HttpTarget(URI url, Map<String, String> headers, boolean isCompres
 
     /** Validates the URL and the timeout, and copies the headers. */
     public HttpTarget {
-        headers = Map.copyOf(headers);
+        headers = Map.copyOf(withLogin(headers, url.getUserInfo()));
+        // Messages contain the URL.
+        url = URI.create(url.toString().replaceFirst("^(\\w+://)[^/?#]*@", "$1"));
         if (timeoutMs < 1) {
             throw new IllegalArgumentException("timeout.ms=" + timeoutMs + ": expected at least 1");
         }
         if (url.getScheme() == null || !url.getScheme().startsWith("http") || url.getHost() == null) {
-            throw new IllegalArgumentException("url=" + url + ": expected http://host/… or https://host/…");
+            throw new IllegalArgumentException("url=" + url + ": expected http://host/… or https://host/…"
+                    + (String.valueOf(url.getAuthority()).contains("_")
+                            ? "; Java does not accept an underscore in a host, so use another name or its IP address"
+                            : ""));
         }
+    }
+
+    private static Map<String, String> withLogin(Map<String, String> headers, @Nullable String login) {
+        Map<String, String> all = new HashMap<>(headers);
+        if (login != null && headers.keySet().stream().noneMatch("Authorization"::equalsIgnoreCase)) {
+            all.put("Authorization", "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8)));
+        }
+        return all;
     }
 
     /** Returns a target with the default settings. */

@@ -85,7 +85,9 @@ public final class PipelineFile {
         Properties properties = new Properties() {
             @Override
             public synchronized @Nullable Object put(Object key, Object value) {
-                if (read.put(key.toString(), value.toString().trim()) != null) {
+                // A value that is only whitespace was escaped, such as \t.
+                String text = value.toString();
+                if (read.put(key.toString(), text.isBlank() ? text : text.trim()) != null) {
                     log.warn("{} contains {} more than once; only the last value has an effect", file, key);
                 }
                 return null;

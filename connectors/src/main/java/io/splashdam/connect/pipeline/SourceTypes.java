@@ -94,7 +94,7 @@ final class SourceTypes {
     private static @Nullable RecordFormat format(ConnectorProperties connectorProperties, String byDefault) {
         String format = connectorProperties.text("format", byDefault);
         String key = connectorProperties.optional("key");
-        String separator = connectorProperties.text("csv.separator", ",");
+        String separator = connectorProperties.text("csv.separator", ",").replace("\\t", "\t");
         connectorProperties.warnUnless(format.equals("json") || format.equals("csv"), "key", "format=json or csv");
         connectorProperties.warnUnless(format.equals("csv"), "csv.separator", "format=csv");
         if (separator.length() != 1) {

@@ -7,6 +7,7 @@ import io.splashdam.connect.CollectingOutput;
 import io.splashdam.connect.Source;
 import io.splashdam.connect.format.CsvLines;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -18,6 +19,8 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TailSourceTest {
     @TempDir
@@ -199,6 +202,38 @@ class TailSourceTest {
         }
         assertThat(out.values).containsExactly("{\"id\":\"1\",\"name\":\"Ann\"}", "{\"id\":\"2\",\"name\":\"Bob\"}");
         assertThat(out.rejected).containsExactly(file() + " line 4: has 1 fields, but the header names 2 [broken]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"id,größe", "id,\"name\"x", "sep=;"})
+    void theLinesAfterAnUnreadableHeaderAreRejectedUntilTheNextFile(String header) throws IOException {
+        Files.writeString(file(), header + "\n1,Ann\n\n", StandardCharsets.ISO_8859_1);
+        readTable();
+        append("2,Bob\n");
+        readTable();
+        Files.move(file(), directory.resolve("log.1"));
+        append("id,name\n3,Eve\n");
+        readTable();
+
+        assertThat(out.values).containsExactly("{\"id\":\"3\",\"name\":\"Eve\"}");
+        assertThat(out.rejected).hasSize(3).allMatch(reason -> reason.contains("line 1, the header: "));
+        assertThat(out.rejected.get(1)).startsWith(file() + " line 2: ").endsWith("[1,Ann]");
+        assertThat(out.rejected.get(2)).startsWith(file() + " line 4: ").endsWith("[2,Bob]");
+    }
+
+    @Test
+    void aHeaderThatNeverEndsIsRejectedToo() throws IOException {
+        append("id,\"name\n" + "1,Ann\n".repeat(200));
+        readTable();
+
+        assertThat(out.values).isEmpty();
+        assertThat(out.rejected).hasSize(201).allMatch(reason -> reason.contains("no header within max.record.bytes"));
+    }
+
+    private void readTable() throws IOException {
+        try (Source source = tail().as(CsvLines.of("id")).open(out.offsets)) {
+            read(source);
+        }
     }
 
     @Test

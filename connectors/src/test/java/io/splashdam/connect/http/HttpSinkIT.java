@@ -26,6 +26,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -52,6 +53,7 @@ class HttpSinkIT {
 
     private final List<String> bodies = new ArrayList<>();
     private final List<String> ids = new ArrayList<>();
+    private final List<String> logins = new ArrayList<>();
     private final CountDownLatch end = new CountDownLatch(1);
     private String answer = ""; // empty: that everything was written
     private HttpServer server;
@@ -76,6 +78,7 @@ class HttpSinkIT {
         synchronized (this) {
             status = answers.isEmpty() ? 200 : answers.poll();
             status = status == 200 && body.contains("poison") ? 400 : status;
+            logins.add(exchange.getRequestHeaders().getFirst("Authorization"));
             if (status == 200) {
                 bodies.add(body);
                 ids.add(exchange.getRequestHeaders().getFirst("Idempotency-Key"));
@@ -116,6 +119,31 @@ class HttpSinkIT {
     private static SinkRecord record(long offset, String value) {
         byte[] bytes = value == null ? null : value.getBytes(StandardCharsets.UTF_8);
         return new SinkRecord(ZERO, offset, 0, null, bytes, List.of());
+    }
+
+    /** See https://github.com/logstash-plugins/logstash-output-elasticsearch/pull/475. */
+    @Test
+    void aLoginInTheUrlIsSentAndNeverPrinted() {
+        URI url = URI.create(url().toString().replace("//", "//elastic:secret%40@"));
+        answers.addAll(List.of(403, 403));
+
+        for (Map<String, String> headers : List.of(Map.<String, String>of(), Map.of("authorization", "Bearer x"))) {
+            var sink = new HttpSink(
+                    new HttpTarget(url, headers, false, 30_000), HttpSink.Format.LINES, null, InstantSource.system());
+            assertThatThrownBy(() -> open(sink).write(List.of(record(0, "{}")), Map.of()))
+                    .hasMessageContaining(url() + " answered 403")
+                    .hasMessageNotContaining("secret");
+        }
+
+        assertThat(logins).containsExactly("Basic ZWxhc3RpYzpzZWNyZXRA", "Bearer x");
+    }
+
+    /** See https://github.com/apache/hop/issues/4095. */
+    @Test
+    void aHostThatJavaCannotAddressIsRefusedWithARemedy() {
+        assertThatThrownBy(() -> HttpSink.lines(URI.create("http://elastic:secret@search_1:9200/in")))
+                .hasMessageContainingAll("http://search_1:9200/in", "underscore", "IP address")
+                .hasMessageNotContaining("secret");
     }
 
     @Test

@@ -78,7 +78,8 @@ final class RegistryHttp {
                         "https?://([\\w.~%!$&'()*+;=:-]+@)?([\\p{Alnum}.-]+|\\[[\\p{XDigit}:]+])(:\\d+)?(/[\\w./-]*)?")) {
             // The text may contain a password.
             throw new ConfigException(RegistryClient.URL
-                    + " is invalid: expected URLs such as http://127.0.0.1:8081, separated by commas");
+                    + " is invalid: expected URLs such as http://127.0.0.1:8081, separated by commas. Java does not accept"
+                    + " an underscore in a host");
         }
         return URI.create(text.strip().replaceFirst("/$", ""));
     }
