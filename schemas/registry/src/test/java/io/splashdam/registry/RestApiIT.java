@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.broker.Splashdam;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -361,13 +362,42 @@ class RestApiIT {
         rest.register("s", next, "'schemaType':'JSON'").is("{'id':26}");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            AVRO     | {'type':'record','name':'R','fields':[%s]} | , | {'name':'field_#','type':['null','string'],'default':null}
+            PROTOBUF | syntax = 'proto3'; message R { %s }        | ; | map<string, string> field_with_a_long_name_#_of_600 = #
+            JSON     | {'additionalProperties':false,'properties':{%s}} | , | 'field_#':{'type':['null','string'],'maxLength':100}
+            """)
+    void anOrdinarySchemaOf30KilobytesIsComparedWith25Versions(
+            String type, String frame, String between, String field) {
+        for (int version = 1; version <= 26; version++) {
+            rest.put("/config/s", "{'compatibility':'" + (version < 26 ? "NONE" : "BACKWARD_TRANSITIVE") + "'}");
+            String fields = IntStream.rangeClosed(1, 600 + version)
+                    .mapToObj(number -> field.replace("#", Integer.toString(number)))
+                    .collect(Collectors.joining(between, "", between.equals(";") ? ";" : ""));
+            assertThat(fields).hasSizeGreaterThan(30_000);
+
+            rest.register("s", frame.formatted(fields), "'schemaType':'" + type + "'")
+                    .is("{'id':" + version + "}");
+        }
+    }
+
     @Tag("soak")
     @Test
     void theComparisonsOfARequestHaveOneLimit() {
         String next = alternatives(i -> "{'enum':[" + i + "," + (-1 - i) + "]}");
 
-        rest.register("s", next, "'schemaType':'JSON'").isRefused(409, "too complex", "_TRANSITIVE");
+        rest.register("other", avro("a"));
+
+        var comparison = CompletableFuture.supplyAsync(() -> rest.register("s", next, "'schemaType':'JSON'"));
+        int lookups = 0;
+        for (; !comparison.isDone(); lookups++) {
+            rest.send("POST", "/subjects/other", body(avro("a"), "")).id();
+        }
+
+        comparison.join().isRefused(409, "too complex", "_TRANSITIVE");
+        assertThat(lookups).as("lookups during the comparison").isGreaterThan(20);
         rest.put("/config/s", "{'compatibility':'BACKWARD'}");
-        rest.register("s", next, "'schemaType':'JSON'").is("{'id':26}");
+        rest.register("s", next, "'schemaType':'JSON'").is("{'id':27}");
     }
 }

@@ -51,7 +51,8 @@ final class ProtobufCompiler {
     FileDescriptor compile(String name, String submitted) {
         require(!submitted.isBlank(), "The schema is empty.");
         // A registry stores the text, so a descriptor is only valid if its text is.
-        String text = isBase64(submitted) ? ProtobufPrinter.print(link(name, decode(submitted)), symbols) : submitted;
+        String text =
+                isBase64(submitted) ? ProtobufPrinter.print(link(name, decode(submitted)), symbols, false) : submitted;
         // Custom options and the types of fields need the symbols of the file itself, which the first pass provides.
         FileDescriptor first = link(name, ProtobufParser.parse(text, null, ""));
         return link(name, ProtobufParser.parse(text, symbols, first.getPackage()));

@@ -3,6 +3,7 @@ package io.splashdam.schemas.format;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FieldOptions.OptionRetention;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.SymbolVisibility;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -39,15 +40,18 @@ final class ProtobufPrinter {
     private final StringBuilder out = new StringBuilder();
     private final FileDescriptorProto file;
     private final ProtobufSymbols symbols;
+    private final boolean isAsGenerated;
     private String indent = "";
 
-    private ProtobufPrinter(FileDescriptorProto file, ProtobufSymbols symbols) {
+    private ProtobufPrinter(FileDescriptorProto file, ProtobufSymbols symbols, boolean isAsGenerated) {
+        this.isAsGenerated = isAsGenerated;
         this.file = file;
         this.symbols = symbols;
     }
 
-    static String print(FileDescriptor file, ProtobufSymbols symbols) {
-        ProtobufPrinter printer = new ProtobufPrinter(file.toProto(), symbols);
+    /** @param isAsGenerated leaves out the options that protoc removes from generated classes */
+    static String print(FileDescriptor file, ProtobufSymbols symbols, boolean isAsGenerated) {
+        ProtobufPrinter printer = new ProtobufPrinter(file.toProto(), symbols, isAsGenerated);
         printer.header();
         file.getMessageTypes().forEach(printer::message);
         file.getEnumTypes().forEach(printer::enumeration);
@@ -243,7 +247,8 @@ final class ProtobufPrinter {
             var parser =
                     DiscardUnknownFieldsParser.wrap(DynamicMessage.getDefaultInstance(options.getDescriptorForType())
                             .getParserForType());
-            parser.parsePartialFrom(options.toByteString(), symbols.extensions())
+            Message parsed = parser.parsePartialFrom(options.toByteString(), symbols.extensions());
+            (isAsGenerated ? withoutSourceOptions(parsed) : parsed)
                     .getAllFields()
                     .forEach((field, values) -> {
                         String name = field.isExtension() ? "(" + field.getFullName() + ")" : field.getName();
@@ -255,6 +260,20 @@ final class ProtobufPrinter {
             throw new UncheckedIOException(e);
         }
         return printed;
+    }
+
+    private static Message withoutSourceOptions(Message options) {
+        Message.Builder kept = options.toBuilder();
+        options.getAllFields().forEach((field, value) -> {
+            Object rest = value instanceof Message nested ? withoutSourceOptions(nested) : value;
+            if (field.getOptions().getRetention() == OptionRetention.RETENTION_SOURCE
+                    || (rest instanceof Message nested && nested.getSerializedSize() == 0)) {
+                kept.clearField(field);
+            } else {
+                kept.setField(field, rest);
+            }
+        });
+        return kept.buildPartial();
     }
 
     static String value(FieldDescriptor field, Object value) {

@@ -33,7 +33,7 @@ public final class ProtobufSchema implements ParsedSchema {
     private ProtobufSchema(FileDescriptor descriptor, ProtobufSymbols symbols, @Nullable String text) {
         this.descriptor = descriptor;
         this.symbols = symbols;
-        this.identity = ProtobufPrinter.print(descriptor, symbols);
+        this.identity = ProtobufPrinter.print(descriptor, symbols, false);
         this.text = text == null ? identity : text;
     }
 
@@ -179,8 +179,8 @@ public final class ProtobufSchema implements ParsedSchema {
         }
         // Generators such as Buf add options like java_package.
         return files.stream()
-                .map(file ->
-                        ProtobufPrinter.print(file, symbols).replaceAll("(?m)^(import )?option (?!features).*\n", ""))
+                .map(file -> ProtobufPrinter.print(file, symbols, true)
+                        .replaceAll("(?m)^(import )?option (?!features).*\n", ""))
                 .sorted()
                 .toList()
                 .toString();

@@ -161,6 +161,16 @@ class SchemaSerdesTest {
         return map;
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"use.schema.id=7", "use.latest.with.metadata=major", "use.latest.version=true"})
+    void aSettingThatWouldHaveNoEffectIsRefused(String setting) {
+        String[] parts = setting.split("=", -1);
+        var settings = Map.of("schema.registry.url", "mock://", "auto.register.schemas", "true", parts[0], parts[1]);
+
+        assertThatThrownBy(() -> SchemaSerdes.avro(Item.class).configure(settings, false))
+                .hasMessageContainingAll(parts[0], "remove");
+    }
+
     @Test
     void theOrderOfAMapDoesNotChangeAnAvroKey() {
         assertSameKey(
