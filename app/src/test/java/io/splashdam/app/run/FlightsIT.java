@@ -28,22 +28,12 @@ class FlightsIT {
     @Test
     void eachValidFlightIsInTheTableOnce() throws Exception {
         Path samples = copySamples();
-        createTable(Files.readString(samples.resolve("flights.properties"))
-                .replaceAll("(?s).*(CREATE TABLE[^\n]*).*", "$1"));
         run("1 14 Kansas City MO", "2 -11 Los Angeles CA", "6 63 Ontario CA", "7 0 Houston TX");
         Files.writeString(
                 samples.resolve("flights.csv"),
                 "8,2001-01-01 00:40:00,9,370,PHX,LAX\n",
                 java.nio.file.StandardOpenOption.APPEND);
         run("1 14 Kansas City MO", "2 -11 Los Angeles CA", "6 63 Ontario CA", "7 0 Houston TX", "8 9 Phoenix AZ");
-    }
-
-    private void createTable(String sql) throws IOException, SQLException {
-        Path file = Files.createDirectories(temp.resolve("data")).resolve("flights.db");
-        try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
-                Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
     }
 
     private Path copySamples() throws IOException {
