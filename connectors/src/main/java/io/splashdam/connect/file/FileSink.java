@@ -30,6 +30,7 @@ import java.util.Map;
  * @param rollMs {@code roll.ms}: the time after its first record at which a file gets its final name; 0 for a file per commit
  * @param types the declared columns of CSV and Parquet
  * @param zone {@code folders.timezone}: the zone in which the days of the folders begin
+ * @param skipsNullValues {@code behavior.on.null.values=ignore}: records without a value are skipped instead of rejected
  */
 public record FileSink(
         Path directory,
@@ -39,7 +40,8 @@ public record FileSink(
         Format format,
         Map<String, FieldType> types,
         Folders folders,
-        ZoneId zone)
+        ZoneId zone,
+        boolean skipsNullValues)
         implements SinkConnector {
     /** The default of {@code roll.bytes}. */
     public static final long ROLL_BYTES = 128 << 20;
@@ -107,7 +109,7 @@ public record FileSink(
 
     /** Creates a sink for lines of text, without folders. */
     public FileSink(Path directory, String extension, long rollBytes, long rollMs) {
-        this(directory, extension, rollBytes, rollMs, Format.TEXT, Map.of(), Folders.NONE, ZoneOffset.UTC);
+        this(directory, extension, rollBytes, rollMs, Format.TEXT, Map.of(), Folders.NONE, ZoneOffset.UTC, false);
     }
 
     public static FileSink into(Path directory) {
@@ -117,14 +119,14 @@ public record FileSink(
     /** Returns a copy with another format, and with its extension unless another one has been chosen. */
     public FileSink as(Format other) {
         String ending = extension.equals(format.extension) ? other.extension : extension;
-        return new FileSink(directory, ending, rollBytes, rollMs, other, types, folders, zone);
+        return new FileSink(directory, ending, rollBytes, rollMs, other, types, folders, zone, skipsNullValues);
     }
 
     /** Returns a copy with a further declared column, such as {@code withType("price", "decimal(10,2)")}. */
     public FileSink withType(String field, String type) {
         Map<String, FieldType> more = new LinkedHashMap<>(types);
         more.put(field, FieldType.parse(type));
-        return new FileSink(directory, extension, rollBytes, rollMs, format, more, folders, zone);
+        return new FileSink(directory, extension, rollBytes, rollMs, format, more, folders, zone, skipsNullValues);
     }
 
     /** Returns a copy with folders for the timestamps of the records in UTC. */
@@ -134,22 +136,27 @@ public record FileSink(
 
     /** Returns a copy with folders for the timestamps of the records in a time zone. */
     public FileSink withFolders(Folders by, ZoneId in) {
-        return new FileSink(directory, extension, rollBytes, rollMs, format, types, by, in);
+        return new FileSink(directory, extension, rollBytes, rollMs, format, types, by, in, skipsNullValues);
     }
 
     /** Returns a copy with another {@link #extension}. */
     public FileSink withExtension(String ending) {
-        return new FileSink(directory, ending, rollBytes, rollMs, format, types, folders, zone);
+        return new FileSink(directory, ending, rollBytes, rollMs, format, types, folders, zone, skipsNullValues);
     }
 
     /** Returns a copy with another {@link #rollBytes}. */
     public FileSink withRollBytes(long bytes) {
-        return new FileSink(directory, extension, bytes, rollMs, format, types, folders, zone);
+        return new FileSink(directory, extension, bytes, rollMs, format, types, folders, zone, skipsNullValues);
     }
 
     /** Returns a copy with another {@link #rollMs}. */
     public FileSink withRollMs(long ms) {
-        return new FileSink(directory, extension, rollBytes, ms, format, types, folders, zone);
+        return new FileSink(directory, extension, rollBytes, ms, format, types, folders, zone, skipsNullValues);
+    }
+
+    /** Returns a copy that skips records without a value, such as the deletions of a table. */
+    public FileSink skippingNullValues() {
+        return new FileSink(directory, extension, rollBytes, rollMs, format, types, folders, zone, true);
     }
 
     @Override

@@ -196,6 +196,9 @@ final class FileSinkWriter implements Sink {
         Map<SinkRecord, String> reasons = new IdentityHashMap<>();
         Columns before = columns;
         for (SinkRecord record : records) {
+            if (record.value() == null && sink.skipsNullValues()) {
+                continue;
+            }
             first.putIfAbsent(record.partition(), record.offset());
             try {
                 accept(record, contents.computeIfAbsent(record.partition(), any -> new ByteArrayOutputStream()));
@@ -241,7 +244,8 @@ final class FileSinkWriter implements Sink {
     private void accept(SinkRecord record, ByteArrayOutputStream content) throws BadFormat {
         byte[] value = record.value();
         if (value == null) {
-            throw new BadFormat("has no value, which a file of lines cannot represent");
+            throw new BadFormat(
+                    "has no value, which a file cannot represent; to skip deletions, set behavior.on.null.values=ignore");
         }
         if (sink.folders() != Folders.NONE && record.timestampMs() == -1) {
             throw new BadFormat("has no timestamp, which its folder requires");

@@ -43,7 +43,8 @@ record DatabaseTable(String name, String sql, Dialect dialect, List<DatabaseColu
         @Nullable
         DatabaseTable found =
                 isPlain ? first(connection, name, quote, quotedNames(connection, name, quote), failures) : null;
-        if (found == null) {
+        // Without quotes, a word such as user could be a function.
+        if (found == null && !(isPlain && name.matches("\\w+"))) {
             found = first(connection, name, quote, List.of(name), failures);
         }
         if (found == null && isPlain) {

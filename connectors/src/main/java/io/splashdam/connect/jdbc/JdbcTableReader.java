@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * Reads a whole table with one query, whose result stays open across polls. Owned by the thread of the connector's task.
  *
  * <pre>
- *   WAITING ─ refresh.ms ─► READING ─ last row ─► DELETING ─► WAITING
+ *   WAITING ─ refresh.ms ─► SCANNING ─ last row ─► DELETING ─► WAITING
+ *                              ▲──── rows have changed ───┘
  * </pre>
  */
 final class JdbcTableReader implements Source {
@@ -33,6 +34,7 @@ final class JdbcTableReader implements Source {
     private final String sql;
     private final Statement select;
     private @Nullable ResultSet rows;
+    private long count;
     private boolean isDeleting;
     private boolean hasRead;
     private long finishedMs;
@@ -60,6 +62,10 @@ final class JdbcTableReader implements Source {
                 + keys.stream().map(DatabaseColumn::quoted).collect(Collectors.joining(", ", " ORDER BY ", ""));
         this.select = connection.createStatement();
         select.setFetchSize(FETCH_ROWS);
+        if (table.dialect() == Dialect.POSTGRESQL) {
+            // Otherwise rows and keys would change with the time zone of the machine.
+            select.execute("SET TIME ZONE 'UTC'");
+        }
     }
 
     static JdbcTableReader open(JdbcTableSource source, TableComparison comparison) throws IOException {
@@ -72,18 +78,29 @@ final class JdbcTableReader implements Source {
     public void poll(SourceOutput output, long maxBytes) throws IOException {
         try {
             if (rows == null && !isDeleting && isDue()) {
-                rows = select.executeQuery(sql);
-                reader.expectSameColumns(rows);
+                beginScan();
             }
             long bytes = rows == null ? 0 : read(rows, output, maxBytes);
-            if (isDeleting && comparison.finish(output, maxBytes - bytes)) {
+            if (isDeleting && comparison.deleteMissing(output, maxBytes - bytes)) {
                 isDeleting = false;
-                hasRead = true;
-                finishedMs = source.clock().millis();
+                if (comparison.hasChanges()) {
+                    read(beginScan(), output, maxBytes);
+                } else {
+                    hasRead = true;
+                    finishedMs = source.clock().millis();
+                }
             }
         } catch (SQLException e) {
             throw SqlFailure.of(source.database(), sql, e);
         }
+    }
+
+    private ResultSet beginScan() throws SQLException, IOException {
+        comparison.beginScan();
+        count = 0;
+        rows = select.executeQuery(sql);
+        reader.expectSameColumns(rows);
+        return rows;
     }
 
     private boolean isDue() {
@@ -106,7 +123,7 @@ final class JdbcTableReader implements Source {
                 break;
             }
             bytes += compare(result, output);
-            if (comparison.count() > source.maxRows()) {
+            if (++count > source.maxRows()) {
                 throw new IOException(
                         source.table() + " has more than max.rows=" + source.maxRows() + " rows; raise the"
                                 + " limit, which needs 200 bytes of heap for each row, or read the table with incrementing or Debezium");

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,7 @@ final class JsonRow {
                     .build())
             .build();
 
+    private static final Pattern SEPARATOR = Pattern.compile("(?<=\\D)_|(?<=\\d)_(?!\\d)");
     private static final String NO_OBJECT = "the value is not a JSON object";
 
     /** A number, true or false, exactly as written in the object. */
@@ -68,9 +70,9 @@ final class JsonRow {
         }
     }
 
-    /** Keeps a leading underscore, because {@code _id} is not {@code id}. */
+    /** Keeps the underscores that have a meaning: {@code _id} is not {@code id}, and {@code q1_1} is not {@code q11}. */
     private static String withoutUnderscores(String name) {
-        return (name.startsWith("_") ? "_" : "") + name.replace("_", "");
+        return name.indexOf('_') < 0 ? name : SEPARATOR.matcher(name).replaceAll("");
     }
 
     /** Returns the values of an object without fields. */

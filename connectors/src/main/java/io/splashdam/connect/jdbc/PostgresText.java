@@ -2,6 +2,8 @@ package io.splashdam.connect.jdbc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.splashdam.connect.FieldType.Kind;
 import io.splashdam.connect.jdbc.JsonRow.Literal;
 import io.splashdam.connect.jdbc.JsonRow.Nested;
 import java.nio.ByteBuffer;
@@ -23,6 +25,12 @@ final class PostgresText {
     /** A year of ISO 8601 with a sign, or the year 0, which is 1 BC. */
     private static final Pattern REMOTE_YEAR = Pattern.compile("([+-]\\d{4,9}|0000)(-\\d\\d-.*)");
 
+    /** A time other than midnight. */
+    private static final Pattern TIME_OF_DAY = Pattern.compile("\\d[T ](?=\\d\\d:)[0:.]*[1-9]");
+
+    /** An offset other than that of UTC. */
+    private static final Pattern OFFSET = Pattern.compile(":[\\d.]+ ?[+-][0:]*[1-9]");
+
     private static final int WKB_LINE_STRING = 2;
     private static final int WKB_POLYGON = 3;
 
@@ -31,12 +39,16 @@ final class PostgresText {
     /**
      * Returns a value whose {@code toString} is input for the type of a column.
      *
-     * @param isBytes true if the field has bytes according to its schema
+     * @param kind the type of the field according to its schema, if it has one
      */
-    static Object of(SinkColumn column, Object value, boolean isBytes) throws BadRowException {
+    static Object of(SinkColumn column, Object value, @Nullable Kind kind) throws BadRowException {
         String type = column.column().typeName();
         int code = column.column().type();
-        if (isBytes && !column.column().isBinary() && code != Types.VARCHAR && code != Types.CHAR) {
+        if (kind == Kind.JSON && value instanceof String text && type.matches("jsonb?")) {
+            // A text of a union is a JSON string, and not a document.
+            return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
+        }
+        if (kind == Kind.BYTES && !column.column().isBinary() && code != Types.VARCHAR && code != Types.CHAR) {
             return textOfUnknownType(column, value);
         }
         // The name of an array's type is that of its elements after an underscore.
@@ -80,6 +92,12 @@ final class PostgresText {
             case "time", "timetz", "interval" -> column.checkTime(value);
             case "date", "timestamp", "timestamptz" -> {
                 column.checkTime(value);
+                if (type.equals("date") && TIME_OF_DAY.matcher(value.toString()).find()) {
+                    throw column.mismatch(value, "it would lose its time; use a column of the type timestamptz");
+                } else if (type.equals("timestamp")
+                        && OFFSET.matcher(value.toString()).find()) {
+                    throw column.mismatch(value, "it would lose its offset; use a column of the type timestamptz");
+                }
                 return withEra(value.toString());
             }
             case "numeric" -> {

@@ -13,10 +13,17 @@ import org.jspecify.annotations.Nullable;
 final class RecordKey {
     private final List<String> columns;
     private final JsonRow names;
+    private final JsonRow all;
     private final boolean isGiven;
 
-    /** @param isGiven false for a primary key that the user has not named, which need not be the key of the records */
-    RecordKey(List<String> columns, boolean isGiven) {
+    /**
+     * Creates the reader for some key columns.
+     *
+     * @param all all columns of the table
+     * @param isGiven false for a primary key that the user has not named, which need not be the key of the records
+     */
+    RecordKey(List<String> columns, List<String> all, boolean isGiven) {
+        this.all = new JsonRow(all);
         this.columns = List.copyOf(columns);
         this.names = new JsonRow(columns);
         this.isGiven = isGiven;
@@ -62,7 +69,8 @@ final class RecordKey {
                 values[names.index(name)] = value;
             }
         });
-        if (isGiven && columns.size() == 1 && fields.size() <= 1) {
+        boolean namesNoColumn = fields.keySet().stream().allMatch(name -> all.index(name) < 0);
+        if (isGiven && columns.size() == 1 && fields.size() <= 1 && namesNoColumn) {
             values[0] = fields.isEmpty() ? text : fields.values().iterator().next();
         } else if (fields.size() != columns.size() || Arrays.asList(values).contains(JsonRow.ABSENT)) {
             throw new BadRowException("the key does not name a row; expected a JSON object with the fields "

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
-import java.math.RoundingMode;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Types;
@@ -25,6 +24,11 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
     private static final Pattern HEX = Pattern.compile("\\\\x([0-9a-fA-F]{2})*+");
 
     private static final Pattern SQLITE_REAL = Pattern.compile("real|floa|doub");
+
+    private static final Pattern NUMBER = Pattern.compile("[+-]?\\d++(\\.\\d*+)?([eE][+-]?\\d{1,4})?");
+
+    /** The digits after the point that a column of SQLite without a scale must keep. */
+    private static final int SQLITE_SCALE = 6;
 
     /** A double keeps every number with so many digits. */
     private static final int EXACT_DIGITS = 15;
@@ -89,14 +93,16 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
             return null;
         }
         if (dialect == Dialect.SQLITE) {
-            if (value instanceof JsonRow.Literal number && !isText() && !isKeptBySqlite(number.text())) {
+            if (!isText()
+                    && (value instanceof JsonRow.Literal || !isSqliteBlob(column))
+                    && !isKeptBySqlite(value.toString())) {
                 throw mismatch(
                         value, "SQLite would round it; use a column of the type TEXT to keep it, or REAL to round it");
             }
             return value;
         }
         if (dialect == Dialect.POSTGRESQL) {
-            return PostgresText.of(this, value, type != null && type.kind() == FieldType.Kind.BYTES);
+            return PostgresText.of(this, value, type == null ? null : type.kind());
         }
         if (column.isBinary() && !column.isBits()) {
             checkBytes(value);
@@ -133,26 +139,27 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
                 + (text.length() <= MAX_CHARS_SHOWN ? text : text.substring(0, MAX_CHARS_SHOWN) + "…") + ": " + reason);
     }
 
-    /** SQLite has whole numbers of 64 bits and doubles. A column may round to its scale, as in other databases. */
-    private boolean isKeptBySqlite(String literal) {
-        if (literal.length() <= EXACT_DIGITS
-                || SQLITE_REAL.matcher(column.typeName()).find()) {
+    /** SQLite has whole numbers of 64 bits and doubles. A column may round behind its scale, as in other databases. */
+    private boolean isKeptBySqlite(String text) {
+        if (text.length() <= EXACT_DIGITS
+                || SQLITE_REAL.matcher(column.typeName()).find()
+                || !NUMBER.matcher(text).matches()) {
             return true;
         }
-        double near = Double.parseDouble(literal);
-        if (near == 0 || Double.isInfinite(near)) {
-            return literal.matches("-?[0.]+");
+        double near = Double.parseDouble(text);
+        if (Double.isInfinite(near)) {
+            return false;
         }
-        BigDecimal exact = new BigDecimal(literal);
-        if (exact.scale() == 0 && exact.unscaledValue().bitLength() < Long.SIZE) {
-            return true;
-        }
-        if (column.scale() > 0 && exact.scale() > column.scale()) {
-            exact = exact.setScale(column.scale(), RoundingMode.HALF_UP);
-        }
-        exact = exact.stripTrailingZeros();
-        return BigDecimal.valueOf(near).compareTo(exact) == 0
-                || new BigDecimal(near, new MathContext(exact.precision())).compareTo(exact) == 0;
+        BigDecimal exact = new BigDecimal(text);
+        int scale = column.scale() > 0 ? column.scale() : SQLITE_SCALE;
+        return (exact.scale() == 0 && exact.unscaledValue().bitLength() < Long.SIZE)
+                || BigDecimal.valueOf(near).subtract(exact).abs().compareTo(BigDecimal.valueOf(5, scale + 1)) < 0
+                || new BigDecimal(
+                                        near,
+                                        new MathContext(
+                                                exact.stripTrailingZeros().precision()))
+                                .compareTo(exact)
+                        == 0;
     }
 
     void bind(PreparedStatement statement, int index, @Nullable Object value) throws SQLException {

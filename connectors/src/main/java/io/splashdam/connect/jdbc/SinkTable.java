@@ -21,8 +21,10 @@ final class SinkTable {
         this.sink = sink;
         this.layout = SinkLayout.of(sink, table, connection);
         this.fields = new JsonRow(layout.fields());
-        this.key =
-                new RecordKey(layout.keys().stream().map(layout.fields()::get).toList(), layout.isKeyGiven());
+        this.key = new RecordKey(
+                layout.keys().stream().map(layout.fields()::get).toList(),
+                table.columns().stream().map(DatabaseColumn::name).toList(),
+                layout.isKeyGiven());
         this.statements = new SinkStatements(table, layout, table.columnsWithoutDefault(connection));
         this.writer = new TableWriter(
                 connection, layout.columns(), RowKeys.of(connection, table, layout.columns(), layout.keys()));

@@ -10,12 +10,14 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.Map;
 
 /**
  * Compares one reading of a table with the previous one (ADR 158). Each row is a source partition, whose offset is a digest of
  * the row. Owned by the thread of the connector's task.
+ *
+ * <p>A first scan finds the rows that are gone, and a second one writes the others if any have changed. Deletions thus
+ * precede the rows that replace them, as a unique constraint in a target requires.
  *
  * <pre>
  *   =KEY       a row that the topic has
@@ -32,18 +34,32 @@ final class TableComparison {
 
     private final MessageDigest sha256;
 
-    /** The rows of the previous reading that this reading has not found so far. */
-    private Map<String, String> unseen;
+    private static final class Row {
+        String digest;
 
-    private Map<String, String> seen = new HashMap<>();
+        /** The last scan that has found the row. */
+        int scan;
+
+        Row(String digest) {
+            this.digest = digest;
+        }
+    }
+
+    private final Map<String, Row> rows = new HashMap<>();
+    private int scan;
+
+    /** False while a scan only looks for differences. */
+    private boolean isWriting;
+
+    private boolean hasChanges;
 
     TableComparison(Map<String, String> committed) throws IOException {
         for (Map.Entry<String, String> offset : committed.entrySet()) {
             if (!isOwn(offset.getKey())) {
                 throw JdbcPosition.ofAnotherMode(offset.getValue());
             }
+            rows.put(offset.getKey(), new Row(offset.getValue()));
         }
-        this.unseen = new HashMap<>(committed);
         try {
             this.sha256 = MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
@@ -55,17 +71,24 @@ final class TableComparison {
         return sourcePartition.startsWith(ROW) || sourcePartition.startsWith(REJECTED);
     }
 
-    /** Returns the number of different rows of this reading so far. */
-    int count() {
-        return seen.size();
+    /** Begins a scan. It writes the changes that the previous scan has noticed, or all rows if there have been none. */
+    void beginScan() {
+        scan++;
+        isWriting = hasChanges || rows.isEmpty();
+        hasChanges = false;
+    }
+
+    /** Returns true if the last scan has noticed new or changed rows, so that another one must follow at once. */
+    boolean hasChanges() {
+        return hasChanges;
     }
 
     /** Passes on a row if it is new or has changed. Returns the number of bytes that the output has received. */
     long onRow(String key, byte[] row, String place, SourceOutput output) {
-        if (seen.containsKey(ROW + key)) {
+        if (isSeen(ROW + key)) {
             return onBadRow(row, place, "another row has the same key; set key to columns that identify a row", output);
         }
-        if (!isChanged(ROW + key, digest(row), output)) {
+        if (!mustWrite(ROW + key, digest(row), output)) {
             return 0;
         }
         output.offer(ROW + key, SourceRecord.of(key.getBytes(UTF_8), row), () -> place);
@@ -74,49 +97,62 @@ final class TableComparison {
 
     /** Keeps the last value of a key whose row cannot be read now. */
     void keep(String key) {
-        String digest = unseen.remove(ROW + key);
-        if (digest != null) {
-            seen.put(ROW + key, digest);
+        Row row = rows.get(ROW + key);
+        if (row != null) {
+            row.scan = scan;
         }
     }
 
     /** Reports a row, unless the previous reading has reported it. Returns the bytes like {@link #onRow}. */
     long onBadRow(byte[] row, String place, String reason, SourceOutput output) {
         String partition = REJECTED + digest(row);
-        if (seen.containsKey(partition) || !isChanged(partition, REJECTED, output)) {
+        if (isSeen(partition) || !mustWrite(partition, REJECTED, output)) {
             return 0;
         }
         output.reject(partition, place, row, reason);
         return row.length + OFFSET_BYTES;
     }
 
-    private boolean isChanged(String partition, String offset, SourceOutput output) {
-        seen.put(partition, offset);
-        boolean isChanged = !offset.equals(unseen.remove(partition));
-        if (isChanged) {
-            output.setOffset(partition, offset);
-        }
-        return isChanged;
+    private boolean isSeen(String partition) {
+        Row row = rows.get(partition);
+        return row != null && row.scan == scan;
     }
 
-    /** Writes tombstones for the rows that are gone. Returns true if all are written, so that the next reading can begin. */
-    boolean finish(SourceOutput output, long maxBytes) {
-        Iterator<String> gone = unseen.keySet().iterator();
-        for (long bytes = 0; gone.hasNext() && bytes < maxBytes; gone.remove()) {
-            String partition = gone.next();
-            if (partition.startsWith(ROW)) {
-                output.add(
-                        partition,
-                        SourceRecord.of(partition.substring(ROW.length()).getBytes(UTF_8), null));
+    private boolean mustWrite(String partition, String digest, SourceOutput output) {
+        Row row = rows.get(partition);
+        boolean isChanged = row == null || !row.digest.equals(digest);
+        if (isChanged && isWriting) {
+            row = new Row(digest);
+            rows.put(partition, row);
+            output.setOffset(partition, digest);
+        }
+        if (row != null) {
+            row.scan = scan;
+        }
+        hasChanges |= isChanged && !isWriting;
+        return isChanged && isWriting;
+    }
+
+    /** Writes tombstones for the rows that a complete scan has not found. Returns true if all are written. */
+    boolean deleteMissing(SourceOutput output, long maxBytes) {
+        long bytes = 0;
+        for (var all = rows.entrySet().iterator(); all.hasNext(); ) {
+            Map.Entry<String, Row> row = all.next();
+            String partition = row.getKey();
+            if (row.getValue().scan != scan) {
+                if (bytes >= maxBytes) {
+                    return false;
+                }
+                if (partition.startsWith(ROW)) {
+                    output.add(
+                            partition,
+                            SourceRecord.of(partition.substring(ROW.length()).getBytes(UTF_8), null));
+                }
+                output.setOffset(partition, null);
+                bytes += 2L * partition.length() + OFFSET_BYTES;
+                all.remove();
             }
-            output.setOffset(partition, null);
-            bytes += 2L * partition.length() + OFFSET_BYTES;
         }
-        if (!unseen.isEmpty()) {
-            return false;
-        }
-        unseen = seen;
-        seen = new HashMap<>();
         return true;
     }
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +30,9 @@ final class TableDefinition {
     private static final int MAX_NAME_BYTES = 63;
 
     private static final int MAX_COLUMNS = 1000;
+
+    /** Every table of PostgreSQL has these columns already. */
+    private static final Set<String> SYSTEM_COLUMNS = Set.of("tableoid", "xmin", "cmin", "xmax", "cmax", "ctid");
 
     private final JdbcSink sink;
     private final Connection connection;
@@ -46,7 +50,7 @@ final class TableDefinition {
     private TableDefinition(JdbcSink sink, Connection connection) throws IOException, SQLException {
         this.sink = sink;
         this.connection = connection;
-        this.key = new RecordKey(sink.keyColumns(), true);
+        this.key = new RecordKey(sink.keyColumns(), sink.keyColumns(), true);
         this.table = DatabaseTable.find(sink.database(), connection, sink.table(), sink.createsTable());
         // SQLite waits for another writer only if the transaction has not read anything yet.
         connection.commit();
@@ -90,7 +94,8 @@ final class TableDefinition {
 
     /** Converts {@code maxDepth} to {@code max_depth}, which needs no quotes in queries. */
     private static String columnName(String field) {
-        return field.replaceAll("(?<=[a-z0-9])(?=[A-Z])", "_").toLowerCase(Locale.ROOT);
+        String name = field.replaceAll("(?<=[a-z0-9])(?=[A-Z])", "_").toLowerCase(Locale.ROOT);
+        return SYSTEM_COLUMNS.contains(name) ? name + "_" : name;
     }
 
     /** A record that will be rejected anyway adds nothing. */
@@ -157,6 +162,11 @@ final class TableDefinition {
             parts.add("PRIMARY KEY (" + String.join(", ", keys) + ")");
         }
         execute("CREATE TABLE " + tableName() + " (" + String.join(", ", parts) + ")");
+        if (keys.isEmpty()) {
+            log.info(
+                    "Each record becomes a new row of {}; to replace rows, set key.columns and drop the table",
+                    sink.table());
+        }
     }
 
     private String tableName() throws SQLException {

@@ -77,6 +77,12 @@ final class SinkTypes {
                 sink.format() == FileSink.Format.CSV || sink.format() == FileSink.Format.PARQUET,
                 "types",
                 "format=csv or parquet");
+        String nullValues = properties.text("behavior.on.null.values", "fail");
+        if (nullValues.equalsIgnoreCase("ignore")) {
+            sink = sink.skippingNullValues();
+        } else if (!nullValues.equalsIgnoreCase("fail")) {
+            throw new IllegalArgumentException("behavior.on.null.values=" + nullValues + ": expected ignore or fail");
+        }
         return sink.withExtension(properties.text("extension", sink.extension()));
     }
 

@@ -324,7 +324,7 @@ abstract class JdbcContract {
 
         assertThat(Delivery.read(source, read))
                 .extracting(text -> text == null ? null : text.toLowerCase(Locale.ROOT))
-                .containsExactly("c", "{\"item\":\"c\",\"price\":null,\"amount\":7,\"changed\":null}", "a", null);
+                .containsExactly("a", null, "c", "{\"item\":\"c\",\"price\":null,\"amount\":7,\"changed\":null}");
         assertThat(read.offsets).hasSize(2);
     }
 
@@ -349,7 +349,8 @@ abstract class JdbcContract {
             assertThat(read.keys).containsExactly("a");
             nowMs.set(5_000);
             open.poll(read, 1000);
-            assertThat(read.keys).containsExactly("a", "b", "a");
+            open.poll(read, 1000);
+            assertThat(read.keys).containsExactly("a", "a", "b");
             Tables.execute(connection, "INSERT INTO prices (item) VALUES ('c'), ('d')");
             nowMs.set(10_000);
             assertThatThrownBy(() -> open.poll(read, 1000))
@@ -457,6 +458,29 @@ abstract class JdbcContract {
         assertThat(rejected).containsOnlyKeys(1L, 2L, 3L, 4L);
         assertThat(rejected.get(1L)).contains("expected a JSON object with the fields");
         assertThat(rejected.get(3L)).contains("the key is binary");
+    }
+
+    @Test
+    void aKeyThatNamesAnotherColumnDeletesNothing() throws Exception {
+        Tables.execute(connection, "INSERT INTO prices (item, amount) VALUES ('1', 2), ('2', 1)");
+
+        var rejected = Delivery.deliver(
+                inserting().replacing("item"), Delivery.keyed("{\"amount\":2}", null, "{\"name\":1}", null));
+
+        assertThat(rejected).containsOnlyKeys(0L);
+        assertThat(items()).containsExactly("2 null 1");
+    }
+
+    @Test
+    void reservedAndSimilarNamesGetColumnsOfTheirOwn() throws Exception {
+        JdbcSink sink = JdbcSink.into(database(), "user").creatingTable();
+
+        assertThat(Delivery.deliver(sink, "{\"xmin\":1,\"q1_1\":2,\"q11\":3,\"mean\":3.3333333333333333}"))
+                .isEmpty();
+
+        String table = Dialect.of(connection) == Dialect.H2 ? "\"USER\"" : "\"user\"";
+        assertThat(Tables.rows(connection, "SELECT xmin_, q1_1, q11 FROM " + table))
+                .containsExactly("1 2 3");
     }
 
     @Test

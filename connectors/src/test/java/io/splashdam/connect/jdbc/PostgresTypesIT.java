@@ -31,7 +31,7 @@ class PostgresTypesIT {
                     connection,
                     "DROP TABLE IF EXISTS forms, splashdam_offsets",
                     "CREATE TABLE forms (id INT, tags TEXT[], grid INT[], docs JSONB[], day DATE, span INTERVAL, clock TIME,"
-                            + " data BYTEA, flag BIT(1), bits VARBIT, number NUMERIC, spot POINT, area BOX)");
+                            + " data BYTEA, flag BIT(1), bits VARBIT, number NUMERIC, spot POINT, area BOX, local TIMESTAMP)");
 
             var rejected = Delivery.deliver(
                     JdbcSink.into(Postgres.shared().database(), "forms"),
@@ -44,7 +44,10 @@ class PostgresTypesIT {
                     "{\"id\":6,\"bits\":\"\\\\x05\"}",
                     "{\"id\":7,\"area\":{\"wkb\":\"\\\\x0103000000\"}}",
                     "{\"id\":8,\"spot\":{\"lat\":1}}",
-                    "{\"id\":9,\"grid\":[[1],2]}");
+                    "{\"id\":9,\"grid\":[[1],2]}",
+                    "{\"id\":10,\"day\":\"2027-01-02T23:30:00-05:00\"}",
+                    "{\"id\":11,\"local\":\"2027-01-02T10:00:00+09:00\"}",
+                    "{\"id\":12,\"day\":\"2027-01-02T00:00:00Z\",\"local\":\"2027-01-02T10:00:00+00:00\"}");
 
             assertThat(
                             Tables.rows(
@@ -53,8 +56,9 @@ class PostgresTypesIT {
                     .containsExactly(
                             "{\"a,\\\"b\\\\\",NULL,\"NULL\",\"\"} {{1,2},{3,4}} {\"{\\\"a\\\": 1}\",[2]}",
                             "0044-03-15 BC 01:30:00 1 -Infinity",
-                            "12000-01-01 (1.5,-2)");
-            assertThat(rejected).containsOnlyKeys(3L, 4L, 5L, 6L, 7L, 8L, 9L);
+                            "12000-01-01 (1.5,-2)",
+                            "2027-01-02");
+            assertThat(rejected).containsOnlyKeys(3L, 4L, 5L, 6L, 7L, 8L, 9L, 10L, 11L);
             assertThat(rejected.get(3L)).contains("column span", "5400000000", "interval.handling.mode=string");
             assertThat(rejected.get(5L)).contains("column data", "AP8=", "Base64");
         }

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.apache.kafka.common.serialization.Serdes;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -143,6 +144,36 @@ class SchemaSinksIT {
                             .split(" "));
             assertThat(Tables.rows(connection, "SELECT price, due, length(data) FROM created"))
                     .containsExactly("12345678901234567890.1234 1969-12-31 2");
+        }
+    }
+
+    @Test
+    void theBranchesOfAUnionStayApartInAColumnOfJson() throws Exception {
+        database = Postgres.shared().database();
+        String schema = """
+                {"type":"record","name":"R","fields":[{"name":"v","type":["string","long"]}]}""";
+        List.of("\"abc\"", "\"5\"", "5")
+                .forEach(value -> write("a", record(SchemaType.AVRO, schema, "{\"v\":" + value + "}")));
+
+        copy(JdbcSink.into(database, "unions").creatingTable(), ConnectSettings.defaults());
+
+        try (Connection connection = database.connect()) {
+            assertThat(Tables.rows(connection, "SELECT v FROM unions")).containsExactly("\"abc\"", "\"5\"", "5");
+        }
+    }
+
+    @Test
+    void aFileCanSkipDeletions(@TempDir Path directory) throws Exception {
+        write("a", null);
+        write("a", "kept".getBytes(UTF_8));
+        write("b", null);
+
+        copy(FileSink.into(directory).skippingNullValues(), ConnectSettings.defaults());
+
+        try (var files = Files.list(directory)) {
+            assertThat(files.filter(file -> file.toString().endsWith(".txt")))
+                    .singleElement(InstanceOfAssertFactories.PATH)
+                    .hasContent("kept");
         }
     }
 

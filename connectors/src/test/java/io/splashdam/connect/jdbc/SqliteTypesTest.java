@@ -48,7 +48,7 @@ class SqliteTypesTest {
             var rejected = Delivery.deliver(
                     JdbcSink.into(Database.at(url(), "", ""), "numbers"),
                     "{\"n\":18446744073709551615}",
-                    "{\"n\":0.12345678901234567891}",
+                    "{\"cents\":\"12345678901234567890.12\"}",
                     "{\"n\":0.30000000000000004,\"cents\":3.33333333333333333333,\"r\":18446744073709551615,\"t\":18446744073709551615}");
 
             assertThat(rejected).containsOnlyKeys(0L, 1L);

@@ -191,7 +191,9 @@ final class AvroRules extends Comparison<Schema> {
     private void compareSymbols(Schema reader, Schema writer, FieldPath path) {
         steps.spend(writer.getEnumSymbols().size());
         for (String symbol : writer.getEnumSymbols()) {
-            if (level != Level.UNITS && !reader.hasEnumSymbol(symbol) && reader.getEnumDefault() == null) {
+            if (level == Level.COMPLETE && !reader.hasEnumSymbol(symbol)) {
+                refuse(path.says("can be " + Json.shorten(symbol) + ", but the reader's enum lacks this symbol"));
+            } else if (level != Level.UNITS && !reader.hasEnumSymbol(symbol) && reader.getEnumDefault() == null) {
                 refuse(path.says("can be " + Json.shorten(symbol)
                         + " in the writer's schema, but the reader's enum has neither this symbol nor a default"));
             }

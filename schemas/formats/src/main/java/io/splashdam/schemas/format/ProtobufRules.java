@@ -27,7 +27,9 @@ final class ProtobufRules extends Comparison<Descriptor> {
         /** The rules of a registry, which also cover names, required fields and oneofs. */
         COMPATIBLE,
         /** No value is truncated, and no field has another number. */
-        EXACT
+        EXACT,
+        /** No field is missing. */
+        COMPLETE
     }
 
     private final Level level;
@@ -81,13 +83,20 @@ final class ProtobufRules extends Comparison<Descriptor> {
         }
     }
 
+    private boolean isExact() {
+        return level == Level.EXACT || level == Level.COMPLETE;
+    }
+
     private void comparePresence(Descriptor reader, Descriptor writer, FieldPath path) {
         for (FieldDescriptor written : writer.getFields()) {
             if (reader.findFieldByNumber(written.getNumber()) != null) {
                 continue;
             }
-            if (level == Level.EXACT && reader.findFieldByName(written.getName()) != null) {
+            if (isExact() && reader.findFieldByName(written.getName()) != null) {
                 refuse(path.field(written.getName()).says("has another number, so its values would be lost"));
+            } else if (level == Level.COMPLETE) {
+                refuse(path.field(written.getName())
+                        .says("is missing in the reader's schema, so its values would be lost"));
             } else if (written.isRequired()) {
                 refuse(path.field(written.getName())
                         .says("is required in the writer's schema, and is missing in the reader's"));
@@ -108,7 +117,7 @@ final class ProtobufRules extends Comparison<Descriptor> {
     private void compareField(FieldDescriptor reader, FieldDescriptor writer, FieldPath path) {
         boolean isNumber = writer.getLiteType().isPackable();
         if (encoding(reader) != encoding(writer)
-                || (level == Level.EXACT && !keepsValues(reader, writer))
+                || (isExact() && !keepsValues(reader, writer))
                 || (isNumber && reader.isRepeated() != writer.isRepeated())
                 || (writer.getType() == Type.BYTES && reader.needsUtf8Check())
                 || (writer.getJavaType() == JavaType.MESSAGE

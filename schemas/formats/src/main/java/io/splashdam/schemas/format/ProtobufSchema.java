@@ -189,7 +189,7 @@ public final class ProtobufSchema implements ParsedSchema {
     @Override
     public UnaryOperator<byte[]> converterFrom(ParsedSchema writer, String message) {
         Descriptor written = ((ProtobufSchema) writer).message(message);
-        Comparison.requireNone(ProtobufRules.whyMisreads(message(message), written, ProtobufRules.Level.EXACT));
+        Comparison.requireNone(ProtobufRules.whyMisreads(message(message), written, ProtobufRules.Level.COMPLETE));
         ByteString indexes = ByteString.copyFrom(messageIndexes(message(message)));
         int start = messageIndexes(written).length;
         return payload -> indexes.concat(ByteString.copyFrom(payload, start, payload.length - start))

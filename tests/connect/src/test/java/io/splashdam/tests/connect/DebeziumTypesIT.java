@@ -69,7 +69,7 @@ class DebeziumTypesIT {
         types.keySet().retainAll(List.of("TIME WITH TIME ZONE"));
 
         assertThatThrownBy(() -> differences(settingsOfTheSample()))
-                .hasMessageContainingAll("has failed", "public.t0.v");
+                .hasMessageFindingMatch("splashdam run: source.shop: .*'public.t0.v' of type timetz");
     }
 
     @Test
