@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  * of a record is the text of the incrementing column.
  *
  * <p>Rows must become visible in the order of this column. If transactions overlap, a row with a smaller value may be
- * committed after one with a larger value, and would be missed. To prevent this, use a timestamp as well, with a delay
- * that is longer than any transaction.
+ * committed after one with a larger value, and would be missed. For a table of PostgreSQL whose inserts take their
+ * values from a sequence, the source waits for such transactions. Otherwise use a timestamp as well, with a delay that is
+ * longer than any transaction.
  *
  * @param table a name, or a query in parentheses with an alias
  * @param incrementing a column that identifies a row and whose values only grow; rows where it is NULL are not read

@@ -29,6 +29,7 @@ final class JdbcSourceReader implements Source {
     private final SourceColumn id;
     private final @Nullable SourceColumn time;
     private final RowReader reader;
+    private final @Nullable OpenInserts openInserts;
     private @Nullable JdbcPosition position;
     private boolean isAtEnd;
 
@@ -43,6 +44,9 @@ final class JdbcSourceReader implements Source {
         this.time =
                 timestamp == null ? null : new SourceColumn(databaseTable.column(timestamp), databaseTable.dialect());
         this.reader = new RowReader(databaseTable);
+        boolean hasLocks =
+                databaseTable.dialect() == Dialect.POSTGRESQL && !source.table().contains("(");
+        this.openInserts = hasLocks && timestamp == null ? new OpenInserts(databaseTable, id) : null;
     }
 
     static JdbcSourceReader open(JdbcSource source, @Nullable JdbcPosition position) throws IOException {
@@ -114,13 +118,15 @@ final class JdbcSourceReader implements Source {
     public void poll(SourceOutput output, long maxBytes) throws IOException {
         String sql = sql();
         try {
+            String limit = openInserts == null ? null : openInserts.completeUpTo(connection);
             try (PreparedStatement select = connection.prepareStatement(sql)) {
                 select.setMaxRows(source.maxRows());
-                bind(select);
+                bind(select, limit);
                 try (ResultSet rows = select.executeQuery()) {
                     read(rows, output, maxBytes);
                 }
             }
+            isAtEnd &= openInserts == null || !openInserts.isWaiting();
             // Ends the transaction, so that the next query sees new rows.
             connection.commit();
         } catch (SQLException e) {
@@ -133,6 +139,7 @@ final class JdbcSourceReader implements Source {
         StringBuilder sql = new StringBuilder(reader.select() + " WHERE " + idName + " IS NOT NULL");
         SourceColumn timestamp = time;
         if (timestamp == null) {
+            sql.append(openInserts == null ? "" : " AND " + idName + " <= ?");
             sql.append(position == null ? "" : " AND " + idName + " > ?");
             return sql.append(" ORDER BY ").append(idName).toString();
         }
@@ -148,8 +155,11 @@ final class JdbcSourceReader implements Source {
                 .toString();
     }
 
-    private void bind(PreparedStatement select) throws SQLException, IOException {
+    private void bind(PreparedStatement select, @Nullable String limit) throws SQLException, IOException {
         int index = 1;
+        if (openInserts != null) {
+            select.setObject(index++, limit, Types.OTHER);
+        }
         SourceColumn timestamp = time;
         if (timestamp != null) {
             bindText(select, index++, clock(timestamp).now(connection, source.delay()));

@@ -52,6 +52,7 @@ final class TopicPlan {
      *     their declarations
      */
     static List<TopicDefinition> missingTopics(PipelineParts parts, LogClient logClient) {
+        TextKeys.check(parts);
         TopicPlan plan = new TopicPlan(parts, logClient);
         plan.findMissing();
         parts.connectors().forEach(plan::declareTopicsOf);

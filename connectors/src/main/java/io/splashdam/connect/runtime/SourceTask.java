@@ -215,8 +215,12 @@ final class SourceTask extends ConnectorTask implements SourceOutput {
         addPending(
                 (long) Math.max(0, row.key().length()) + Math.max(0, row.value().length()));
         if (refusal != null) {
-            // The last remedy in the message is a setting of topologies.
-            String reason = String.valueOf(refusal.getMessage()).replaceFirst(", or skip such records.*", "");
+            // The other remedies in the message are for topologies.
+            String reason = String.valueOf(refusal.getMessage())
+                    .replaceFirst(", or skip such records.*", "")
+                    .replace(
+                            "and max.request.size of the producer,",
+                            "(with --embedded, set broker.message.max.bytes), or");
             deadLetters.reject(transaction(), place.get(), record, reason);
             pendingRejected++;
             return false;

@@ -56,6 +56,31 @@ class PostgresJdbcIT extends JdbcContract {
      * from that of the connector.
      */
     @Test
+    void aRowThatCommitsAfterALaterOneIsNotMissed() throws Exception {
+        try (Connection slow = connect();
+                Connection quick = connect();
+                Connection next = connect()) {
+            Tables.execute(
+                    quick, "DROP TABLE IF EXISTS overlapping", "CREATE TABLE overlapping (id SERIAL PRIMARY KEY)");
+            String insert = "INSERT INTO overlapping DEFAULT VALUES";
+            CollectingOutput read = new CollectingOutput();
+            try (Source source =
+                    JdbcSource.of(database(), "overlapping", "id").once().open(read.offsets)) {
+                Tables.execute(slow, "BEGIN", insert);
+                Tables.execute(quick, insert);
+                source.poll(read, 1000);
+                assertThat(read.keys).isEmpty();
+                assertThat(source.isExhausted()).isFalse();
+                Tables.execute(next, "BEGIN", insert);
+                Tables.execute(slow, "COMMIT");
+
+                source.poll(read, 1000);
+            }
+            assertThat(read.keys).containsExactly("1", "2");
+        }
+    }
+
+    @Test
     void theTimeZoneOfTheRowsDecidesWhichAreReadYet() throws Exception {
         JdbcSource source = JdbcSource.of(database(), "orders", "id")
                 .withTimestamp("changed", Duration.ofMinutes(30))

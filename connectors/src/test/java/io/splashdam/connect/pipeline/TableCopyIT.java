@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.jdbc.Tables;
+import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.kstream.Consumed;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -57,6 +59,19 @@ class TableCopyIT {
                 String rows = "SELECT * FROM products ORDER BY sku";
                 assertThat(Tables.rows(copy, rows)).isEqualTo(Tables.rows(shop, rows));
             }
+        }
+    }
+
+    @Test
+    void aTableWithBinaryKeysIsRefused() {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.table("products", Consumed.of(Long.class, String.class))
+                .toStream()
+                .to("names");
+        try (Splashdam splashdam = Splashdam.inMemory();
+                Pipeline run = pipeline.application("join", builder.build()).build(Embedded.on(splashdam))) {
+            assertThatThrownBy(run::start)
+                    .hasMessageContainingAll("source.products writes them as text", "String.valueOf(id)");
         }
     }
 
