@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a whole table with one query, whose result stays open across polls. Owned by the thread of the connector's task.
+ * Reads a whole table in one transaction, which stays open across polls. Owned by the thread of the connector's task.
  *
  * <pre>
  *   WAITING ─ refresh.ms ─► SCANNING ─ last row ─► DELETING ─► WAITING
@@ -66,6 +66,11 @@ final class JdbcTableReader implements Source {
             // Otherwise rows and keys would change with the time zone of the machine.
             select.execute("SET TIME ZONE 'UTC'");
         }
+        // Both scans of a reading must see the same rows.
+        if (connection.getMetaData().supportsTransactionIsolationLevel(Connection.TRANSACTION_REPEATABLE_READ)) {
+            connection.commit();
+            connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+        }
     }
 
     static JdbcTableReader open(JdbcTableSource source, TableComparison comparison) throws IOException {
@@ -86,6 +91,7 @@ final class JdbcTableReader implements Source {
                 if (comparison.hasChanges()) {
                     read(beginScan(), output, maxBytes);
                 } else {
+                    connection.commit();
                     hasRead = true;
                     finishedMs = source.clock().millis();
                 }
@@ -117,7 +123,6 @@ final class JdbcTableReader implements Source {
         while (bytes < maxBytes) {
             if (!result.next()) {
                 result.close();
-                connection.commit();
                 rows = null;
                 isDeleting = true;
                 break;

@@ -56,6 +56,25 @@ class PostgresJdbcIT extends JdbcContract {
      * from that of the connector.
      */
     @Test
+    void aRowThatIsReplacedDuringAReadingNeverPrecedesItsDeletion() throws Exception {
+        try (Connection connection = connect()) {
+            Tables.execute(connection, "INSERT INTO prices (item) VALUES ('a'), ('b'), ('c')");
+            JdbcTableSource table = JdbcTableSource.of(database(), "prices");
+            CollectingOutput read = new CollectingOutput();
+            Delivery.read(table, read);
+            Tables.execute(connection, "UPDATE prices SET item = item || 2 WHERE item < 'c'");
+            try (Source source = table.once().open(read.offsets)) {
+                source.poll(read, 1);
+                Tables.execute(connection, "UPDATE prices SET item = 'c2' WHERE item = 'c'");
+                while (!source.isExhausted()) {
+                    source.poll(read, 1);
+                }
+            }
+            assertThat(read.keys).containsExactly("a", "b", "c", "a", "b", "a2", "b2");
+        }
+    }
+
+    @Test
     void aRowThatCommitsAfterALaterOneIsNotMissed() throws Exception {
         try (Connection slow = connect();
                 Connection quick = connect();
