@@ -476,7 +476,7 @@
 
   <profiles>
     <profile>
-      <!-- What Maven Central requires: docs/releasing.md. -->
+      <!-- What Maven Central requires: docs/internals/releasing.md. -->
       <id>release</id>
       <build>
         <resources>

@@ -94,7 +94,7 @@
   </build>
   <profiles>
     <profile>
-      <!-- Lists what is shipped, and checks it for known vulnerabilities: docs/releasing.md. -->
+      <!-- Lists what is shipped, and checks it for known vulnerabilities: docs/internals/releasing.md. -->
       <id>release</id>
       <!-- splashdam-kraft contains relocated classes of these jars, which no tool would recognize. -->
       <dependencies>
@@ -149,7 +149,7 @@
       <!-- Builds the .tar.gz, the .zip and the Debian package, which take longer than the folder. -->
       <id>dist</id>
       <properties>
-        <!-- A release sets a real address: docs/releasing.md. -->
+        <!-- A release sets a real address: docs/internals/releasing.md. -->
         <deb.maintainer>The Splashdam authors &lt;maintainers@splashdam.example&gt;</deb.maintainer>
       </properties>
       <build>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>splashdam-spring-boot-sample</artifactId>
   <name>Splashdam :: samples :: Spring Boot</name>
-  <description>The application of docs/spring-boot.md.</description>
+  <description>The application of docs/guides/spring-boot.md.</description>
   <properties>
     <!-- The version that spring-kafka requires, as in a user's project. -->
     <kafka.version>${spring.kafka.clients.version}</kafka.version>

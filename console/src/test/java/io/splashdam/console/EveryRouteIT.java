@@ -100,7 +100,7 @@ class EveryRouteIT {
     void isDocumented() throws IOException {
         start(Map.of());
         Matcher documented = Pattern.compile("`((GET|POST) /api/[^`]*)`")
-                .matcher(Files.readString(Path.of("../docs/console-api.md")));
+                .matcher(Files.readString(Path.of("../docs/reference/console-api.md")));
 
         assertThat(documented.results().map(each -> each.group(1)).distinct())
                 .containsExactlyInAnyOrderElementsOf(patterns(api));

@@ -31,7 +31,7 @@ import org.apache.kafka.common.serialization.Serde;
  *         .with("default.value.serde", Serdes.String());
  * }</pre>
  *
- * <p>The names are those of Kafka Streams and of Kafka's clients; docs/streams-settings.md lists them, and those that
+ * <p>The names are those of Kafka Streams and of Kafka's clients; docs/reference/streams-settings.md lists them, and those that
  * Splashdam adds. Except in the artifact that replaces Kafka Streams, sizes may have a unit ({@code 64mb}), and a serde
  * or a handler may stand in place of its class. All threads share such an object.
  */

@@ -30,7 +30,7 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 
-/** Verifies the dependencies between the packages of this module. docs/architecture.md describes the packages. */
+/** Verifies the dependencies between the packages of this module. docs/internals/architecture.md describes the packages. */
 @AnalyzeClasses(packages = "io.splashdam.streams", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
     private static final String ROOT = "io.splashdam.streams.";

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Shows both results for each difference of {@code processing.order=time} that docs/compatibility.md lists. A row names
+ * Shows both results for each difference of {@code processing.order=time} that docs/reference/compatibility.md lists. A row names
  * a method of {@link OrderExamples}. The input {@code a:k:10} is a record of the topic a with the key k, whose timestamp
  * and value are 10. A semicolon restarts the application.
  */

@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
-/** Does what docs/tutorial.md says, in a copy of {@code samples/starter}. */
+/** Does what docs/start/tutorial.md says, in a copy of {@code samples/starter}. */
 public final class Tutorial {
     /** The lines of {@code reports.csv}, including its header. */
     public static final int LINES = 1_708;
@@ -37,7 +37,7 @@ public final class Tutorial {
     private static final Path ROOT = Path.of(Files.exists(Path.of("../samples")) ? ".." : "../..");
 
     static final Path STARTER = ROOT.resolve("samples/starter");
-    private static final Path PAGE = ROOT.resolve("docs/tutorial.md");
+    private static final Path PAGE = ROOT.resolve("docs/start/tutorial.md");
 
     private final Path project;
     private final List<String> reports = new ArrayList<>(Files.readAllLines(STARTER.resolve("input/reports.csv")));

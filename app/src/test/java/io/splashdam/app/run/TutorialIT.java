@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Follows docs/tutorial.md with real processes. {@code StarterProjectIT} runs the tests of the same project. */
+/** Follows docs/start/tutorial.md with real processes. {@code StarterProjectIT} runs the tests of the same project. */
 class TutorialIT {
     private static final String RUN = "run quakes.properties --embedded data";
     private static final String TO_THE_END = RUN + " --exit-at-end --keep-windows";

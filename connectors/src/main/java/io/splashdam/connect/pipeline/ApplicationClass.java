@@ -106,7 +106,7 @@ final class ApplicationClass {
             throw new PipelineException(
                     Reason.FAILED,
                     type.getName() + ": topology() returns a topology of Kafka Streams; change the imports as described"
-                            + " in docs/from-kafka-streams.md");
+                            + " in docs/start/from-kafka-streams.md");
         }
         if (!Modifier.isStatic(method.getModifiers()) || !Topology.class.isAssignableFrom(method.getReturnType())) {
             throw notAnApplication(type);

@@ -22,7 +22,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Runs sources, applications and sinks that are connected by topics. docs/pipelines.md has the rules.
+ * Runs sources, applications and sinks that are connected by topics. docs/guides/pipelines.md has the rules.
  *
  * <pre>{@code
  * try (Pipeline pipeline = Pipeline.builder("quakes")

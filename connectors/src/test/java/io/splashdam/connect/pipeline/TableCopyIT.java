@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Copies a table with the pipeline of docs/connectors.md. */
+/** Copies a table with the pipeline of docs/reference/connectors.md. */
 class TableCopyIT {
     @TempDir
     Path temp;
@@ -27,7 +27,7 @@ class TableCopyIT {
 
     @BeforeEach
     void load() throws Exception {
-        String page = Files.readString(Path.of("../docs/connectors.md"));
+        String page = Files.readString(Path.of("../docs/reference/connectors.md"));
         String example = page.substring(page.indexOf("database.shop.url"));
         pipeline = Pipeline.load(Files.writeString(
                         temp.resolve("copy.properties"), example.substring(0, example.indexOf("```"))))

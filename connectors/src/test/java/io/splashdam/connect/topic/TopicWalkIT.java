@@ -91,7 +91,8 @@ class TopicWalkIT {
                     expected.get(partition).add(text(key, value, timestampMs, header));
                 }
             }
-            // Without a flush, the client can end the transaction ahead of its records (docs/compatibility.md).
+            // Without a flush, the client can end the transaction ahead of its records
+            // (docs/reference/compatibility.md).
             producer.flush();
             if (isAborted) {
                 producer.abortTransaction();

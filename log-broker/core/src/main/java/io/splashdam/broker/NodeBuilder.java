@@ -84,7 +84,7 @@ public final class NodeBuilder {
         return addresses;
     }
 
-    /** Adds a broker setting. docs/configuration.md lists them all. */
+    /** Adds a broker setting. docs/reference/configuration.md lists them all. */
     public NodeBuilder set(String key, String value) {
         sources.flag(key, value, "set()");
         return this;

@@ -69,7 +69,7 @@ public final class Splashdam implements AutoCloseable {
      *
      * @param directory holds the data. It takes precedence over {@code log.dirs} in the settings.
      * @param settings have Kafka's names ({@code num.partitions}) or Splashdam's own ({@code durability}, {@code
-     *     console.listener}). docs/configuration.md lists them all.
+     *     console.listener}). docs/reference/configuration.md lists them all.
      * @throws UncheckedIOException as for {@link #open(Path)}
      */
     public static Splashdam open(Path directory, Map<String, String> settings) {

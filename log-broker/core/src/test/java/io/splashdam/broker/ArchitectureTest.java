@@ -27,7 +27,7 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
-/** Verifies the dependencies between the packages of this module. docs/architecture.md describes the packages. */
+/** Verifies the dependencies between the packages of this module. docs/internals/architecture.md describes the packages. */
 class ArchitectureTest {
     private static final String ROOT = "io.splashdam.broker";
 

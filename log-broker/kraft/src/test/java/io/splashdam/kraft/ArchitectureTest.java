@@ -8,7 +8,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
-/** Checks the dependencies between the packages of this module, as described in docs/architecture.md. */
+/** Checks the dependencies between the packages of this module, as described in docs/internals/architecture.md. */
 @AnalyzeClasses(packages = "io.splashdam.kraft", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
     @ArchTest

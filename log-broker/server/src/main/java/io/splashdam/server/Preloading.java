@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Initializes SLF4J, Netty and the schemas of Kafka's messages on another thread, while a program reads its command line and
- * settings. See "Start" in docs/performance-notes.md.
+ * settings. See "Start" in docs/internals/performance-notes.md.
  *
  * <p>The program must call {@link #await} before it logs or uses a broker, because two threads that initialize these classes at
  * the same time can deadlock. Thread-safe.

@@ -13,7 +13,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.netty.channel.FileRegion;
 
-/** Checks the dependencies between the packages of this module, as described in docs/architecture.md. */
+/** Checks the dependencies between the packages of this module, as described in docs/internals/architecture.md. */
 @AnalyzeClasses(packages = "io.splashdam.server", importOptions = ArchitectureTest.ThisModule.class)
 class ArchitectureTest {
     private static final String KAFKA = "org.apache.kafka..";

@@ -52,7 +52,7 @@ record Producers(List<Producer<byte[], byte[]>> all) implements AutoCloseable {
 
     /** Commits the open transaction of a producer. */
     static void commit(Producer<byte[], byte[]> producer) {
-        // Without a flush, the client can end the transaction ahead of its records (docs/compatibility.md).
+        // Without a flush, the client can end the transaction ahead of its records (docs/reference/compatibility.md).
         producer.flush();
         producer.commitTransaction();
     }

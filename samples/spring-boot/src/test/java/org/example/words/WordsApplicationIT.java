@@ -19,7 +19,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Runs the application of docs/spring-boot.md with Spring Boot. */
+/** Runs the application of docs/guides/spring-boot.md with Spring Boot. */
 @Timeout(180)
 class WordsApplicationIT {
     private final List<Object> events = new CopyOnWriteArrayList<>();
@@ -58,7 +58,7 @@ class WordsApplicationIT {
 
     @Test
     void documentationShowsThisCode() throws IOException {
-        assertThat(Path.of("../../docs/spring-boot.md"))
+        assertThat(Path.of("../../docs/guides/spring-boot.md"))
                 .content(UTF_8)
                 .contains(
                         classOf("WordsApplication"),

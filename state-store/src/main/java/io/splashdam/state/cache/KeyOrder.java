@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 
 /**
  * Sorts the unwritten slots of a cache by the beginning of their keys, because RocksDB inserts ascending keys faster.
- * See "Large state" in docs/performance-notes.md. No result depends on the order.
+ * See "Large state" in docs/internals/performance-notes.md. No result depends on the order.
  */
 public final class KeyOrder {
     private static final int MAX_COMPARED_BYTES = 64;

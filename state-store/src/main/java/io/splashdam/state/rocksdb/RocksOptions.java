@@ -23,7 +23,8 @@ final class RocksOptions implements AutoCloseable {
     private static final double BLOOM_BITS_PER_KEY = 10;
 
     // Each column family takes its filter and its first block from the memory that all memtables share. Larger ones
-    // leave no room for entries, so that each write causes a flush. See "Large state" in docs/performance-notes.md.
+    // leave no room for entries, so that each write causes a flush. See "Large state" in
+    // docs/internals/performance-notes.md.
     private static final double MEMTABLE_BLOOM_RATIO = 0.004;
     private static final long MEMTABLE_BLOCK_BYTES = 64 * 1024;
 

@@ -7,7 +7,7 @@ import java.time.ZoneOffset;
 
 /**
  * Has the results of {@link Instant#toString} and {@link Instant#parse}, but needs no formatter for the usual form, such as
- * {@code 2026-03-01T12:00:05.250Z} ("JSON" in docs/performance-notes.md).
+ * {@code 2026-03-01T12:00:05.250Z} ("JSON" in docs/internals/performance-notes.md).
  */
 final class InstantText {
     private static final String FORM = "0000-00-00T00:00:00.000000000Z";

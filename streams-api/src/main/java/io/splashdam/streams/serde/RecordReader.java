@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a record with Jackson's parser and the deserializers of its components, but without the general code for beans
- * ("JSON" in docs/performance-notes.md). It is fastest if the fields have the declared order. Its exceptions explain nothing,
+ * ("JSON" in docs/internals/performance-notes.md). It is fastest if the fields have the declared order. Its exceptions explain nothing,
  * so the caller reads the JSON again without it. Thread-safe.
  */
 final class RecordReader {

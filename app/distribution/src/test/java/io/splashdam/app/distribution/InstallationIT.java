@@ -30,8 +30,8 @@ class InstallationIT {
         assertThat(Installation.ROOT.resolve("config/server.properties")).isRegularFile();
         assertThat(Installation.ROOT.resolve("LICENSE")).isRegularFile();
         assertThat(Installation.ROOT.resolve("README.md")).isRegularFile();
-        assertThat(Installation.ROOT.resolve("docs/configuration.md")).isRegularFile();
-        assertThat(Installation.ROOT.resolve("docs/install.md")).isRegularFile();
+        assertThat(Installation.ROOT.resolve("docs/reference/configuration.md")).isRegularFile();
+        assertThat(Installation.ROOT.resolve("docs/operating/install.md")).isRegularFile();
         assertThat(Installation.ROOT.resolve("docs/performance/report.html")).isRegularFile();
         assertThat(Installation.ROOT.resolve("systemd/splashdam.service")).isRegularFile();
         assertThat(Installation.ROOT.resolve("container/healthcheck")).isExecutable();

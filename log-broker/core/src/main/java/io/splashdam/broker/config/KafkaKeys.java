@@ -44,7 +44,7 @@ final class KafkaKeys {
     private static final String ADDRESS = "was removed in Kafka 3; set the address in ";
     private static final String NO_PLUG_INS = "plug-ins are not supported; ";
     private static final String NO_SUCH_SETTING =
-            "is not among the supported settings of docs/configuration.md; correct its name, or remove it";
+            "is not among the supported settings of docs/reference/configuration.md; correct its name, or remove it";
 
     /** The prefixes of settings of TLS and SASL that only tune Kafka. */
     private static final List<String> TUNING = List.of(

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param min the minimum of a numeric value
  * @param max the maximum of a numeric value
  * @param choices the valid values of a string or of the elements of a list; empty if all values are valid
- * @param documentation a description in whole sentences, which docs/configuration.md and DescribeConfigs contain
+ * @param documentation a description in whole sentences, which docs/reference/configuration.md and DescribeConfigs contain
  */
 record Setting(
         String name,

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class MetadataSizes {
     static final int TOPIC_BYTES = 1_000;
 
-    /** An open log with its partition. See "How cost grows" in docs/performance-notes.md. */
+    /** An open log with its partition. See "How cost grows" in docs/internals/performance-notes.md. */
     private static final int REPLICA_BYTES = 3_000;
 
     /** What each node of a cluster holds for a partition, with or without a replica. */

@@ -3,7 +3,7 @@ package io.splashdam.broker.failure;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The version of each container of stored data. docs/formats.md lists what each version covers, and when it is raised. */
+/** The version of each container of stored data. docs/internals/formats.md lists what each version covers, and when it is raised. */
 public enum FormatVersion {
     /** Format 1 was never released. Its single nodes hashed group ids differently from Kafka (ADR 24). */
     DATA_DIRECTORY(2, "or another directory"),

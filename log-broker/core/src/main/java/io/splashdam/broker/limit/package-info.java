@@ -1,5 +1,5 @@
 /**
- * Limits the state that clients create, and divides each limit among the users. docs/limits.md describes the rules.
+ * Limits the state that clients create, and divides each limit among the users. docs/reference/limits.md describes the rules.
  *
  * <pre>
  *  request of an Owner ─► Budget.admit ─► state changes ─► Ledger.add ─► Budget: the amount of each owner

@@ -125,7 +125,7 @@ public final class DisruptorRing implements Ring {
      * Passes a written group on. If the group is small and the flush thread is idle, the append thread flushes it here,
      * which saves waking the other thread; new requests accumulate in the ring meanwhile. A large group goes to the
      * flush thread, so that the next one can be written while it is forced. See "Forces of single records" in
-     * docs/performance-notes.md.
+     * docs/internals/performance-notes.md.
      */
     private void flushOrEnqueue(AppendGroup group) {
         if (group.bytes() <= inlineFlushMaxBytes && flushQueue.isFlushThreadIdle()) {

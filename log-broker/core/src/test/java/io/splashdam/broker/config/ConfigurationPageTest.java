@@ -15,11 +15,11 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares docs/configuration.md with the definitions of the settings. Run with {@code -Dsplashdam.write=true} to
+ * Compares docs/reference/configuration.md with the definitions of the settings. Run with {@code -Dsplashdam.write=true} to
  * generate the page again.
  */
 class ConfigurationPageTest {
-    private static final Path PAGE = Path.of("../../docs/configuration.md");
+    private static final Path PAGE = Path.of("../../docs/reference/configuration.md");
 
     private static final String HEAD = """
             # Configuration
@@ -46,7 +46,7 @@ class ConfigurationPageTest {
               `KAFKA_HOME`, are ignored.
             - **The data directory** is `--data DIR`, otherwise `log.dirs`, otherwise `./splashdam-data`. A data directory of Apache Kafka
               is rejected and not changed.
-            - **TLS and SASL** can be set for one listener with the prefix `listener.name.NAME.`; see [security.md](security.md). A secured data directory
+            - **TLS and SASL** can be set for one listener with the prefix `listener.name.NAME.`; see [security.md](../operating/security.md). A secured data directory
               adds the settings of `security/broker.properties`, with the lowest precedence.
             - **Unknown settings** are rejected, with a suggestion of the most similar setting. All errors are reported together.
 

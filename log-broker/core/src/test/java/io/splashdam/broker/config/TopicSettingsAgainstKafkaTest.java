@@ -104,7 +104,7 @@ class TopicSettingsAgainstKafkaTest {
 
     @Test
     void settingsWithoutEffectAreDocumented() throws IOException {
-        String page = Files.readString(Path.of("../../docs/compatibility.md"));
+        String page = Files.readString(Path.of("../../docs/reference/compatibility.md"));
         for (TopicSettings.TopicSetting topic : TopicSettings.all().values()) {
             if (topic.setting().documentation().contains("no effect")) {
                 assertThat(page).contains('`' + topic.setting().name() + '`');

@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * Encodes Fetch responses by hand. All fields are written to one small buffer; records are sent from where they are,
- * without a copy. See "Copying and sendfile" in docs/performance-notes.md. Numbers in parentheses are sizes in bytes,
+ * without a copy. See "Copying and sendfile" in docs/internals/performance-notes.md. Numbers in parentheses are sizes in bytes,
  * brackets are arrays.
  *
  * <pre>

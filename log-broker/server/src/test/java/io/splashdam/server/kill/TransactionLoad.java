@@ -144,7 +144,8 @@ final class TransactionLoad extends Thread {
             producer.sendOffsetsToTransaction(
                     Map.of(INPUT, new OffsetAndMetadata(transactions)), new ConsumerGroupMetadata(group()));
         } else {
-            // Without a flush, the client can end the transaction ahead of its records (docs/compatibility.md).
+            // Without a flush, the client can end the transaction ahead of its records
+            // (docs/reference/compatibility.md).
             producer.flush();
         }
     }

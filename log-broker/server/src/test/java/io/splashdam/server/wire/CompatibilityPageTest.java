@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.Test;
 
-/** Compares the table of APIs in docs/compatibility.md with the supported APIs. */
+/** Compares the table of APIs in docs/reference/compatibility.md with the supported APIs. */
 class CompatibilityPageTest {
-    private static final Path PAGE = Path.of("../../docs/compatibility.md");
+    private static final Path PAGE = Path.of("../../docs/reference/compatibility.md");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| (\\d+) \\| (\\w+) \\| ([0-9–]+) \\|");
 
     @Test

@@ -36,7 +36,7 @@ class ClaimsTest {
         for (Path file : javaFiles(Path.of("src"), "Benchmark.java")) {
             BENCHMARKS.add(file.getFileName().toString().replace(".java", ""));
         }
-        notes = Files.readString(ROOT.resolve("docs/performance-notes.md"));
+        notes = Files.readString(ROOT.resolve("docs/internals/performance-notes.md"));
     }
 
     @Test

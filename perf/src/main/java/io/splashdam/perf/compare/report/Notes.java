@@ -13,7 +13,7 @@ import java.util.function.Function;
 
 /** Explains the method of a comparison, and lists the reasons for doubt that its report shows. */
 record Notes(Report report) {
-    /** Kafka's CPU time per record stops falling after about this many records (docs/performance.md). */
+    /** Kafka's CPU time per record stops falling after about this many records (docs/reference/performance.md). */
     private static final long WARM_RECORDS = 20_000_000;
 
     private static final double MAX_BUSY_SHARE = 0.2;

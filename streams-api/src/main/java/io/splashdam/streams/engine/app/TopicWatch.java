@@ -113,7 +113,8 @@ final class TopicWatch implements AutoCloseable {
         separate.record(plan.tasks(), clock.millis());
         plan.execution()
                 .findings()
-                .forEach(warning -> log.warn("Application {}: {} (docs/time.md)", config.applicationId(), warning));
+                .forEach(warning ->
+                        log.warn("Application {}: {} (docs/guides/time.md)", config.applicationId(), warning));
         this.thread = new Thread(this::run, config.applicationId() + "-topic-watch");
         thread.setDaemon(true);
     }
@@ -231,7 +232,7 @@ final class TopicWatch implements AutoCloseable {
                     .filter(each -> !plan.topology().isRepartition(each.topic()))
                     .forEach(each -> log.warn(
                             "Application {} now repartitions an input, because {}. Its tasks continue from their last commit."
-                                    + " Records that other tasks have overtaken can be late (docs/scaling.md)",
+                                    + " Records that other tasks have overtaken can be late (docs/operating/scaling.md)",
                             config.applicationId(),
                             each.reason()));
             if (!partitions.equals(plan.sourcePartitions())) {

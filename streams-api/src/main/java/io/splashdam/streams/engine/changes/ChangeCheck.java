@@ -170,7 +170,7 @@ public final class ChangeCheck {
         warnOfTwins();
         if (exchange() == ExchangeMode.LOCAL && settings.exchange(logClient) != ExchangeMode.LOCAL) {
             log.warn(
-                    "Application {} has one active instance, with exchange=local, because {}. docs/scaling.md explains how to share its tasks",
+                    "Application {} has one active instance, with exchange=local, because {}. docs/operating/scaling.md explains how to share its tasks",
                     applicationId,
                     execution.reasonForOneInstance());
         }

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts all {@link DeclaredTypes} (ADR 150). It writes a tag with the name of the class, and then the bytes of that
- * class's usual serde. Strings and output topics have no tag. docs/formats.md has the layout. Thread-safe.
+ * class's usual serde. Strings and output topics have no tag. docs/internals/formats.md has the layout. Thread-safe.
  */
 public final class TaggedCodec implements CodecSerde<Object> {
     private final DeclaredTypes types;

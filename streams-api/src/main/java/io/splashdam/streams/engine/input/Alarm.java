@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Tells a thread when a {@linkplain TimeSlice time slice} is over. A timer sets a flag, because reading the clock after each
- * record is too expensive; see "One record at a time" in docs/performance-notes.md.
+ * record is too expensive; see "One record at a time" in docs/internals/performance-notes.md.
  *
  * <p>Used by one thread at a time.
  */

@@ -294,7 +294,8 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
         Commit(Producer<byte[], byte[]> open, Runnable onCompletion) {
             var next = KafkaOffsets.of(offsets, metadata);
             ConsumerGroupMetadata group = member.get();
-            // The producer can send EndTxn ahead of the last records (docs/compatibility.md). That cannot happen
+            // The producer can send EndTxn ahead of the last records (docs/reference/compatibility.md). That cannot
+            // happen
             // after a call that has waited for its sender thread, as both of these do.
             offsetsSent = CompletableFuture.runAsync(
                     next.isEmpty() ? open::flush : () -> open.sendOffsetsToTransaction(next, group), committer);

@@ -39,7 +39,7 @@ public final class TaskStores {
 
     /**
      * The heap that the indexes of all window and session stores may use, however small the cache is. See "Topologies
-     * through Kafka's clients" in docs/performance-notes.md.
+     * through Kafka's clients" in docs/internals/performance-notes.md.
      */
     private static final long INDEX_BYTES = Runtime.getRuntime().maxMemory() / 16;
 

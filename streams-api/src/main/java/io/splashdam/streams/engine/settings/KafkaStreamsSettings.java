@@ -68,9 +68,9 @@ final class KafkaStreamsSettings extends SettingTable {
                         + " class.");
         define("statestore.cache.max.bytes", Type.LONG, Profile.ACTIVE.cacheBytes(), atLeast(0))
                 .means("The heap for entries of stores, which lets tables emit only the last update of a key in each"
-                        + " commit, [unless an operator observes each update](time.md#the-rule)."
+                        + " commit, [unless an operator observes each update](../guides/time.md#the-rule)."
                         + " With 0 they emit every update. Unless it is set, stores that need more share"
-                        + " [up to a quarter of the heap](adr/0092-caches-borrow-from-the-heap.md)."
+                        + " [up to a quarter of the heap](../adr/0092-caches-borrow-from-the-heap.md)."
                         + " Joins, sessions and sliding windows may use as much as uncommitted changes, or a sixteenth"
                         + " of the heap, for an index.");
         define(

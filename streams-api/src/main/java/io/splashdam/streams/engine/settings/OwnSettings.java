@@ -14,11 +14,12 @@ final class OwnSettings extends SettingTable {
     OwnSettings() {
         in(Scope.APPLICATION);
         define("application.discovery", Type.BOOLEAN, !Profile.isKafkaStreams())
-                .means("Lets separately started applications [find each other](chains.md), and adds the header `_sd` to"
-                        + " some output records. It is off in the jar that replaces Kafka Streams.");
+                .means(
+                        "Lets separately started applications [find each other](../guides/chains.md), and adds the header `_sd` to"
+                                + " some output records. It is off in the jar that replaces Kafka Streams.");
         define("backfill", Type.BOOLEAN, false)
                 .means(
-                        "Only the end of the input closes windows, so that [input in any order](late-records.md#backfill) gives exact results.");
+                        "Only the end of the input closes windows, so that [input in any order](../guides/late-records.md#backfill) gives exact results.");
         define("backfill.keep.windows", Type.BOOLEAN, false)
                 .means("The end of a backfill closes only the windows that an ordinary run would have closed.");
         define("commit.idle.interval.ms", Type.LONG, -1L, atLeast(-1))
@@ -32,19 +33,20 @@ final class OwnSettings extends SettingTable {
                         + " which stores are restored are compacted.");
         define("exchange", Type.STRING, null, ValidString.in(null, "local", "packed", "topic"))
                 .means(
-                        "How records are [repartitioned](scaling.md#exchanges): `local` in memory, with one active instance; `packed` in blocks of rows; `topic` as in"
+                        "How records are [repartitioned](../operating/scaling.md#exchanges): `local` in memory, with one active instance; `packed` in blocks of rows; `topic` as in"
                                 + " Kafka Streams. An existing application keeps its value. A new one gets `local` on a single embedded node and `packed` elsewhere, or `topic`"
                                 + " from the jar that replaces Kafka Streams.");
         define("exchange.buffer.bytes", Type.LONG, EngineConfig.DEFAULT_WAITING_BYTES, atLeast(1))
-                .means("The memory of a thread for records that [wait for a slower writer](time.md#what-it-costs)."
-                        + " Further ones are read from the log again.");
+                .means(
+                        "The memory of a thread for records that [wait for a slower writer](../guides/time.md#what-it-costs)."
+                                + " Further ones are read from the log again.");
         define("late.records.max.percent", Type.DOUBLE, 1.0, ConfigDef.Range.between(0, 100))
                 .means(
-                        "If an operator drops a greater share of its records as [late](late-records.md), the console shows a finding,"
+                        "If an operator drops a greater share of its records as [late](../guides/late-records.md), the console shows a finding,"
                                 + " and `run --exit-at-end` fails.");
         define("ordered.topics", Type.LIST, "")
                 .means(
-                        "Output topics that keep the [exact order](chains.md#declared-writers) for separately started applications."
+                        "Output topics that keep the [exact order](../guides/chains.md#declared-writers) for separately started applications."
                                 + " These name this application in `upstream.applications`.");
         define(
                         "offset.metadata.max.bytes",
@@ -60,15 +62,16 @@ final class OwnSettings extends SettingTable {
                         Profile.isKafkaStreams() ? "arrival" : "time",
                         ValidString.in("time", "arrival"))
                 .means(
-                        "With `time`, operators receive their records in [one order](time.md#the-rule), however the"
+                        "With `time`, operators receive their records in [one order](../guides/time.md#the-rule), however the"
                                 + " application is deployed. `arrival` is the order of Kafka Streams, and the default of the jar"
                                 + " that replaces it. `exchange=topic` and `max.task.idle.ms=-1` imply `arrival`, and watermarks imply `time`.");
         define("processing.order.max.wait.ms", Type.LONG, -1L, atLeast(-1))
-                .means("How long a record [waits](time.md#what-it-costs) for a slower task or an open transaction"
-                        + " before it overtakes their records, which can then be late. With -1 there is no limit.");
+                .means(
+                        "How long a record [waits](../guides/time.md#what-it-costs) for a slower task or an open transaction"
+                                + " before it overtakes their records, which can then be late. With -1 there is no limit.");
         define("state.changes", Type.STRING, Profile.isKafkaStreams() ? "warn" : "fail", ValidString.in("fail", "warn"))
                 .means(
-                        "What happens if a [changed topology](changing-a-topology.md) would lose or mix state: `fail`"
+                        "What happens if a [changed topology](../guides/changing-a-topology.md) would lose or mix state: `fail`"
                                 + " refuses the start, and `warn` logs the differences. The jar that replaces Kafka Streams warns.");
         define("state.changes.accept", Type.LIST, "")
                 .means("Confirms that stores start empty, are given up, or keep their data despite a change. A refused"
@@ -83,13 +86,13 @@ final class OwnSettings extends SettingTable {
                         + " another name. A refused start proposes them.");
         define("state.server.host.names", Type.LIST, "")
                 .means(
-                        "Further [host names](authorization.md#http-endpoints) under which clients may reach the HTTP ports.");
+                        "Further [host names](../operating/authorization.md#http-endpoints) under which clients may reach the HTTP ports.");
         define("state.server.login.required", Type.BOOLEAN, true)
                 .means("If false, queries over HTTP need no login although the broker has users.");
 
         define("timestamp.ahead.max.ms", Type.LONG, EngineConfig.DEFAULT_MAX_AHEAD_MS, atLeast(0))
                 .means(
-                        "A timestamp that is further ahead of the wall clock [advances no time](time.md#timestamps-in-the-future).");
+                        "A timestamp that is further ahead of the wall clock [advances no time](../guides/time.md#timestamps-in-the-future).");
         define("upstream.applications", Type.LIST, "")
                 .means("The ids of applications that are started separately, and whose `ordered.topics` this one reads."
                         + " Records wait while one of them has a backlog, so remove one that is gone for good.");

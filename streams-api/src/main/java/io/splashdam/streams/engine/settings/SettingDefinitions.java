@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.apache.kafka.common.config.ConfigDef;
 
-/** Finds the definitions of the settings, from which docs/streams-settings.md is generated. Thread-safe. */
+/** Finds the definitions of the settings, from which docs/reference/streams-settings.md is generated. Thread-safe. */
 public final class SettingDefinitions {
     /** An unknown name is treated as a typing error if its edit distance to a known one is below this limit. */
     private static final int MISTYPED_BELOW = 5;

@@ -17,7 +17,7 @@ abstract class SettingTable {
 
     /** Completes a definition. */
     interface Unfinished {
-        /** @param description whole sentences in Markdown, for docs/streams-settings.md */
+        /** @param description whole sentences in Markdown, for docs/reference/streams-settings.md */
         void means(String description);
     }
 

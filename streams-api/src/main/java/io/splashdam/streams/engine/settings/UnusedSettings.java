@@ -85,7 +85,7 @@ final class UnusedSettings {
             return UNKNOWN;
         }
         if (scope == Scope.NONE) {
-            return "no effect in Splashdam; see docs/streams-settings.md";
+            return "no effect in Splashdam; see docs/reference/streams-settings.md";
         }
         if (name.equals("bootstrap.servers")) {
             // The test driver sets it itself.

@@ -13,11 +13,11 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares docs/streams-settings.md with the definitions of the settings. Run with {@code -Dsplashdam.write=true} to
+ * Compares docs/reference/streams-settings.md with the definitions of the settings. Run with {@code -Dsplashdam.write=true} to
  * generate the page again.
  */
 class SettingsPageTest {
-    private static final Path PAGE = Path.of("../docs/streams-settings.md");
+    private static final Path PAGE = Path.of("../docs/reference/streams-settings.md");
 
     private static final String HEAD = """
             # Settings of applications
@@ -25,7 +25,7 @@ class SettingsPageTest {
 
             An application gets its settings from `StreamsConfig.of(id).with(name, value)`, from `Properties`, or from the file and the `--set`
             options of `splashdam run`. The names are those of Kafka Streams; † marks those that only Splashdam has. The artifact that replaces
-            Kafka Streams has [other defaults](from-kafka-streams.md#or-change-the-imports). [configuration.md](configuration.md) has the settings
+            Kafka Streams has [other defaults](../start/from-kafka-streams.md#or-change-the-imports). [configuration.md](configuration.md) has the settings
             of brokers and topics.
 
             Times are numbers of milliseconds. Sizes may have a unit (`64mb`), and a serde or handler may stand in place of its class.

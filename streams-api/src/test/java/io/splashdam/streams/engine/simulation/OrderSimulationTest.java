@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs random pipelines on real engines with a simulated log, clock and group. See docs/testing.md. */
+/** Runs random pipelines on real engines with a simulated log, clock and group. See docs/internals/testing.md. */
 @ExtendWith(QuietLogging.class)
 class OrderSimulationTest {
     private static final int SEEDS = 150;

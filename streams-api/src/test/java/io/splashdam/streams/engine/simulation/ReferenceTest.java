@@ -36,7 +36,7 @@ class ReferenceTest {
     private static final int SEEDS = Integer.getInteger("reference.seeds", 12);
     private static final int PARTITIONS = 3;
 
-    /** The rule of docs/time.md. {@code task} is the partition of {@code new_key}. */
+    /** The rule of docs/guides/time.md. {@code task} is the partition of {@code new_key}. */
     private static final String ORDERED = """
             WITH timed AS (SELECT *, MAX(ts) OVER (PARTITION BY topic, part ORDER BY log_offset) AS logical FROM log),
             placed AS (SELECT *, ROW_NUMBER() OVER (ORDER BY logical, topic <> 'prices', part, log_offset) AS place FROM timed),

@@ -74,7 +74,7 @@ class PublicApiTest {
 
     @Test
     void theDocumentationListsThePublicApi() throws IOException {
-        String page = Files.readString(ROOT.resolve("docs/library.md"));
+        String page = Files.readString(ROOT.resolve("docs/start/library.md"));
         String section = page.substring(page.indexOf("## The public API")).split("\n## ", 2)[0];
 
         Stream<String> listed = section.lines()

@@ -80,7 +80,7 @@ class MixedClusterIT extends ClusterFixture {
         load.stopAndVerify();
     }
 
-    /** Follows the steps in docs/cluster.md. */
+    /** Follows the steps in docs/operating/cluster.md. */
     @Test
     void kafkaIsMigratedByReassignment() throws Exception {
         cluster.add(3, Product.KAFKA, Roles.BROKER)

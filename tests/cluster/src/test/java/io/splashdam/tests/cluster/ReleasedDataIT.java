@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Starts the current build on a copy of the data that each release has written, and continues the work. A failure means
- * that users cannot upgrade. Change the code then, and never the data (docs/formats.md).
+ * that users cannot upgrade. Change the code then, and never the data (docs/internals/formats.md).
  */
 class ReleasedDataIT {
     /** Has a directory for each release, which {@link WriteReleasedDataIT} has added. */

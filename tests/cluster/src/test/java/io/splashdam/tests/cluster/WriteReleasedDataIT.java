@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Adds the data of the current build to those of {@link ReleasedDataIT}. Runs once for each release (docs/releasing.md).
+ * Adds the data of the current build to those of {@link ReleasedDataIT}. Runs once for each release (docs/internals/releasing.md).
  *
  * <p>The processes that write have a clock that is five years behind. A test that depends on the age of its data therefore
  * fails at once instead of years later, and retries are due even on a machine whose clock is wrong.

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Installs the plugins of docs/compatibility.md with its commands, and kills the broker while they copy records. */
+/** Installs the plugins of docs/reference/compatibility.md with its commands, and kills the broker while they copy records. */
 @Tag("soak")
 class RealPluginsIT {
     /** Each start has other ports. */
@@ -63,11 +63,11 @@ class RealPluginsIT {
 
     @Test
     void fileStreamRunsAsInTheGuide() throws Throwable {
-        machine.start(documented("kafka-connect.md", "(connectors --install \\S+connect-file\\S+)"))
+        machine.start(documented("guides/kafka-connect.md", "(connectors --install \\S+connect-file\\S+)"))
                 .awaitExit(0);
         machine.write("README.md");
         start(
-                machine.write("lines.json", documented("kafka-connect.md", "(?s)```json\n(.*?)```")),
+                machine.write("lines.json", documented("guides/kafka-connect.md", "(?s)```json\n(.*?)```")),
                 machine.write(
                         "out.properties",
                         "connector.class=FileStreamSink",
@@ -335,7 +335,8 @@ class RealPluginsIT {
     }
 
     private Path install(String artifact) throws Exception {
-        String install = documented("compatibility.md", "(connectors --install \\S+:" + artifact + ":(.*\\\\\n)*.*)");
+        String install =
+                documented("reference/compatibility.md", "(connectors --install \\S+:" + artifact + ":(.*\\\\\n)*.*)");
         machine.start(install.replace("\\\n", "")).awaitExit(0);
         return temp.resolve("plugins").toFile().listFiles()[0].toPath();
     }

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 
 /** Creates the directories of new logs and opens these logs. Used under the lock of its {@link LogDirectory}. */
 record LogCreator(Disk disk, LogServices services, LogRemoval removal, InstantSource clock, int forceThreads) {
-    /** The forces of new directories are small, so a disk can combine many of them (docs/performance-notes.md). */
+    /** The forces of new directories are small, so a disk can combine many of them (docs/internals/performance-notes.md). */
     private static final int CREATORS_PER_FORCE_THREAD = 4;
 
     /** Returns empty logs whose directories are on the disk. If this fails, none of the directories remains. */

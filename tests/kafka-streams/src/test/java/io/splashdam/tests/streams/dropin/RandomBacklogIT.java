@@ -306,7 +306,7 @@ class RandomBacklogIT {
         }
     }
 
-    /** Tests for the differences of {@code processing.order=time} that docs/compatibility.md lists. */
+    /** Tests for the differences of {@code processing.order=time} that docs/reference/compatibility.md lists. */
     private static boolean differsOnPurpose(Backlog backlog, String exchange) {
         String inMemory = "local".equals(exchange) ? "|-repartition|-subscription-" : "";
         String steps = backlog.toString();

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Runs an application with a slow or blocked function. The soak runs it with both libraries, and prints the times for
- * {@code docs/performance.md}.
+ * {@code docs/reference/performance.md}.
  */
 @Timeout(300)
 class SlowFunctionsIT {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs a program for Kafka Streams against a broker over TCP, with the imports that docs/from-kafka-streams.md lists.
+ * Runs a program for Kafka Streams against a broker over TCP, with the imports that docs/start/from-kafka-streams.md lists.
  */
 class FromKafkaStreamsIT {
     @TempDir

@@ -1,2 +1,2 @@
-/** Tests the migration from Kafka Streams that docs/from-kafka-streams.md describes. */
+/** Tests the migration from Kafka Streams that docs/start/from-kafka-streams.md describes. */
 package io.splashdam.tests.streams.migration;

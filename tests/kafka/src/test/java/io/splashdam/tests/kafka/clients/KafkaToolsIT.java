@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs Kafka's command-line tools against a broker. docs/compatibility.md lists further tools that were tested
+ * Runs Kafka's command-line tools against a broker. docs/reference/compatibility.md lists further tools that were tested
  * manually.
  */
 @Timeout(180)

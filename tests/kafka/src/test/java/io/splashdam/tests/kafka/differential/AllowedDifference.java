@@ -4,7 +4,7 @@ import java.util.regex.Pattern;
 
 /**
  * The differences between the responses of Splashdam and Kafka that are allowed, with their reasons. {@code
- * docs/compatibility.md} contains this table.
+ * docs/reference/compatibility.md} contains this table.
  *
  * <p>The test also fails if a difference no longer exists.
  */

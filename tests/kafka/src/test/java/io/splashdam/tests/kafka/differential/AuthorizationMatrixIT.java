@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 class AuthorizationMatrixIT {
     private static final Map<String, List<String>> USERS = users();
 
-    /** Patterns of "request; field; Kafka; ours". docs/compatibility.md gives the reasons. */
+    /** Patterns of "request; field; Kafka; ours". docs/reference/compatibility.md gives the reasons. */
     private static final List<String> ALLOWED = List.of(
             "Metadata( creating)?; .*-new].(errorCode; 3; 0|partitions.*|topicId; none.*)",
             "Fetch.*abortedTransactions(; absent; null|.count; 0; absent)",

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks that the responses of Splashdam and Apache Kafka 4.4 are equal, except for each {@link AllowedDifference}. */
 @Timeout(900)
 class DifferentialIT {
-    private static final Path PAGE = Path.of("..", "..", "docs", "compatibility.md");
+    private static final Path PAGE = Path.of("..", "..", "docs", "reference", "compatibility.md");
 
     /**
      * Settings that let Kafka behave as Splashdam does by default: partitions are assigned immediately, before the
