@@ -135,6 +135,12 @@ record DatabaseTable(String name, String sql, Dialect dialect, List<DatabaseColu
         return Set.copyOf(names(connection, select));
     }
 
+    /** Returns true if a column of PostgreSQL is {@code GENERATED ALWAYS AS IDENTITY}. */
+    boolean hasStrictIdentity(Connection connection) throws SQLException {
+        String select = "SELECT attname FROM pg_attribute WHERE attrelid = CAST(? AS regclass) AND attidentity = 'a'";
+        return dialect == Dialect.POSTGRESQL && !names(connection, select).isEmpty();
+    }
+
     /** Returns the names of the columns of the primary key. Empty if there is none. */
     List<String> primaryKey(Connection connection) throws SQLException {
         if (dialect == Dialect.POSTGRESQL) {

@@ -1,5 +1,7 @@
 package io.splashdam.connect.jdbc;
 
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +25,7 @@ final class SinkStatements {
     private final List<Integer> keys;
     private final boolean isKeyGiven;
     private final Set<String> withoutDefault;
+    private final String overriding;
     private final RowStatement complete;
     private final RowStatement delete;
 
@@ -39,17 +42,14 @@ final class SinkStatements {
         }
     };
 
-    /**
-     * Creates the statements for a table.
-     *
-     * @param withoutDefault see {@link DatabaseTable#columnsWithoutDefault}
-     */
-    SinkStatements(DatabaseTable databaseTable, SinkLayout layout, Set<String> withoutDefault) {
+    SinkStatements(DatabaseTable databaseTable, SinkLayout layout, Connection connection) throws SQLException {
         this.databaseTable = databaseTable;
         this.columns = layout.columns();
         this.keys = layout.keys();
         this.isKeyGiven = layout.isKeyGiven();
-        this.withoutDefault = Set.copyOf(withoutDefault);
+        this.withoutDefault = databaseTable.columnsWithoutDefault(connection);
+        // As with COPY, a row keeps the identity that it has.
+        this.overriding = databaseTable.hasStrictIdentity(connection) ? " OVERRIDING SYSTEM VALUE" : "";
         this.complete = write(IntStream.range(0, columns.size()).boxed().toList());
         this.delete = new RowStatement(
                 "DELETE FROM " + databaseTable.sql() + whereKey(),
@@ -104,7 +104,7 @@ final class SinkStatements {
 
     private RowStatement write(List<Integer> present) {
         String start = " INTO " + databaseTable.sql() + " (" + names(present) + ")";
-        String insert = "INSERT" + start;
+        String insert = "INSERT" + start + overriding;
         String values = " VALUES (" + list(present, SinkColumn::parameter) + ")";
         String nothing = " SELECT " + names(present) + " FROM " + databaseTable.sql() + " WHERE 1 = 0";
         if (keys.isEmpty() || !present.containsAll(keys)) {

@@ -25,7 +25,7 @@ final class SinkTable {
                 layout.keys().stream().map(layout.fields()::get).toList(),
                 table.columns().stream().map(DatabaseColumn::name).toList(),
                 layout.isKeyGiven());
-        this.statements = new SinkStatements(table, layout, table.columnsWithoutDefault(connection));
+        this.statements = new SinkStatements(table, layout, connection);
         this.writer = new TableWriter(
                 connection, layout.columns(), RowKeys.of(connection, table, layout.columns(), layout.keys()));
         this.isIdempotent = layout.isKeyGiven() || (!layout.keys().isEmpty() && !table.canGenerateKey(connection));

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PostgresJdbcIT extends JdbcContract {
     private static Postgres postgres;
@@ -51,10 +53,51 @@ class PostgresJdbcIT extends JdbcContract {
         return postgres.connect();
     }
 
-    /**
-     * A column without a time zone contains the local time of the program that writes it, whose time zone may differ
-     * from that of the connector.
-     */
+    /** The cases are the issues 667, 1092, 1528 and 675 of https://github.com/confluentinc/kafka-connect-jdbc. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            links | CREATE TABLE links (a INT, b INT, PRIMARY KEY (a, b))
+            parts | CREATE TABLE parts (a INT PRIMARY KEY, b INT) PARTITION BY LIST (a); CREATE TABLE rest PARTITION OF parts DEFAULT
+            Sales.Items | CREATE SCHEMA sales
+            a_name_that_has_more_than_the_sixty_three_bytes_which_the_database_keeps | SELECT 1
+            """)
+    void unusualTablesAreWrittenAndRead(String table, String definition) throws Exception {
+        try (Connection connection = connect()) {
+            Tables.execute(connection, definition);
+            JdbcSink sink = JdbcSink.into(database(), table);
+            String row = "{\"a\":1,\"b\":2}";
+            assertThat(Delivery.deliver(
+                            definition.contains("TABLE")
+                                    ? sink
+                                    : sink.replacing("a").creatingTable(),
+                            row,
+                            row))
+                    .isEmpty();
+            assertThat(Delivery.read(JdbcTableSource.of(database(), table), new CollectingOutput()))
+                    .hasSize(2)
+                    .endsWith(row);
+        }
+    }
+
+    @Test
+    void aCopyKeepsItsIdentities() throws Exception {
+        try (Connection connection = connect()) {
+            Tables.execute(
+                    connection,
+                    "CREATE TABLE original (id INT GENERATED ALWAYS AS IDENTITY (START 7) PRIMARY KEY, n INT)",
+                    "CREATE TABLE replica (LIKE original INCLUDING ALL)");
+            CollectingOutput read = new CollectingOutput();
+            for (String change : List.of(
+                    "INSERT INTO original (n) VALUES (1), (2); DELETE FROM original WHERE n = 1",
+                    "UPDATE original SET n = 5")) {
+                Tables.execute(connection, change);
+                Delivery.copy(JdbcTableSource.of(database(), "original"), read, JdbcSink.into(database(), "replica"));
+                assertThat(Tables.rows(connection, "TABLE replica"))
+                        .isEqualTo(Tables.rows(connection, "TABLE original"));
+            }
+        }
+    }
+
     @Test
     void aRowThatIsReplacedDuringAReadingNeverPrecedesItsDeletion() throws Exception {
         try (Connection connection = connect()) {
@@ -99,6 +142,10 @@ class PostgresJdbcIT extends JdbcContract {
         }
     }
 
+    /**
+     * A column without a time zone contains the local time of the program that writes it, whose time zone may differ
+     * from that of the connector.
+     */
     @Test
     void theTimeZoneOfTheRowsDecidesWhichAreReadYet() throws Exception {
         JdbcSource source = JdbcSource.of(database(), "orders", "id")
