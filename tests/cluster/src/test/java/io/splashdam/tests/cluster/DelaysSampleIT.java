@@ -2,6 +2,10 @@ package io.splashdam.tests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.splashdam.broker.NodeBuilder;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.FreePorts;
@@ -30,8 +34,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
-/** Compares the sample {@link Delays} with a calculation in plain Java. */
+/** Compares the sample {@link Delays} with a calculation in plain Java, and expects no warning in the log. */
 @Timeout(120)
 class DelaysSampleIT {
     @TempDir
@@ -60,6 +65,13 @@ class DelaysSampleIT {
         assertThat(written()).containsExactlyInAnyOrderElementsOf(expected());
     }
 
+    @Test
+    void isExactOverTcp() throws Exception {
+        try (Splashdam splashdam = Splashdam.open(directory.resolve("data"))) {
+            runAndCompare(3, LogConnection.to(splashdam.listen(0), Map.of()));
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @Tag("soak")
@@ -76,11 +88,25 @@ class DelaysSampleIT {
     }
 
     private void runAndCompare(int partitions, LogConnection connection) throws Exception {
+        Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+        Logger clients = (Logger) LoggerFactory.getLogger("org.apache.kafka.clients");
+        Level usual = clients.getLevel();
+        var warnings = new ListAppender<ILoggingEvent>();
+        warnings.start();
+        root.addAppender(warnings);
+        clients.setLevel(Level.WARN);
         try (var pipeline = Delays.pipeline(directory, partitions)
                 .set("state.dir", directory.resolve("state").toString())
                 .build(connection)) {
             pipeline.runToEnd();
+        } finally {
+            clients.setLevel(usual);
+            root.detachAppender(warnings);
         }
+        // These two events depend on the load of the machine.
+        assertThat(warnings.list)
+                .filteredOn(event -> !event.getFormattedMessage().matches(".*event=(request|force)\\.slow.*"))
+                .isEmpty();
         assertThat(written()).hasSize(18).containsExactlyInAnyOrderElementsOf(expected());
     }
 
