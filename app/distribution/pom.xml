@@ -199,7 +199,7 @@
                 </data>
                 <data>
                   <type>directory</type><src>${project.build.directory}/splashdam-${project.version}</src>
-                  <includes>docs/*.md,CHANGELOG.md,NOTICE,THIRD-PARTY.txt,sbom.cdx.json</includes>
+                  <includes>docs/**/*.md,CHANGELOG.md,NOTICE,THIRD-PARTY.txt,sbom.cdx.json</includes>
                   <mapper><type>perm</type><prefix>/usr/share/doc/splashdam</prefix></mapper>
                 </data>
                 <data>

@@ -58,7 +58,7 @@ public final class RunCommand implements Callable<Integer> {
                             + " schemas have the same meaning as the options. app.NAME.class defines one of several applications,"
                             + " topic.NAME.partitions a topic, and source.NAME.type=file|directory|jdbc|topic and"
                             + " sink.NAME.type=file|jdbc|http connectors. With connector.class instead of type, a connector is a"
-                            + " plugin of Kafka Connect. docs/guides/pipelines.md describes all keys.")
+                            + " plugin of Kafka Connect. docs/reference/pipelines.md describes all keys.")
     @Nullable
     Path file;
 

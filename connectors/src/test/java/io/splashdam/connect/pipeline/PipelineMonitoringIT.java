@@ -46,7 +46,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks the health and metrics of applications and connectors, and that docs/operating/operations.md lists these metrics. */
+/** Checks the health and metrics of applications and connectors, and that docs/reference/metrics.md lists these metrics. */
 class PipelineMonitoringIT {
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
@@ -100,7 +100,7 @@ class PipelineMonitoringIT {
                             "splashdam_operator_info.*call=\"count \\(PipelineMonitoringIT.java:\\d+\\)\"} 1\n")
                     .containsPattern("splashdam_operator_dropped_records_total.*cause=\"null_key\"} 1\n")
                     .containsPattern("splashdam_application_commits_total.* [1-9]");
-            String documented = Files.readString(Path.of("../docs/operating/operations.md"))
+            String documented = Files.readString(Path.of("../docs/reference/metrics.md"))
                     .replaceFirst("(?s).*\n## Applications and connectors\n", "");
             assertThat(documented.lines().filter(line -> line.matches("[|] `\\w+` [|] (counter|gauge) .*")))
                     .containsExactlyInAnyOrderElementsOf(rows(page, ofBroker));

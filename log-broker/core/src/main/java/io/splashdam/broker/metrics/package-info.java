@@ -7,7 +7,7 @@
  *   ring, logs, groups, JVM ◄────────────── read by RingMetrics, LogMetrics, … ──────────┴─► observe.MetricPage
  * </pre>
  *
- * <p>Each class owns its counters, which any thread may update. docs/operating/operations.md lists all metrics; a test compares
+ * <p>Each class owns its counters, which any thread may update. docs/reference/metrics.md lists all metrics; a test compares
  * the list with the output.
  */
 @NullMarked

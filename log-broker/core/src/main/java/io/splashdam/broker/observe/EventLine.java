@@ -2,7 +2,7 @@ package io.splashdam.broker.observe;
 
 /**
  * Builds a structured log line that programs can parse, such as {@code event=topic.created topic=lines partitions=2}.
- * docs/operating/operations.md lists all events with their keys.
+ * docs/reference/metrics.md lists all events with their keys.
  */
 public final class EventLine {
     private static final int MAX_VALUE_CHARS = 300;

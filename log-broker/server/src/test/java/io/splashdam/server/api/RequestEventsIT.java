@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
 
-/** Checks the log lines about requests and the broker's life cycle that docs/operating/operations.md describes. */
+/** Checks the log lines about requests and the broker's life cycle that docs/reference/metrics.md describes. */
 @Timeout(60)
 class RequestEventsIT {
     private final Queue<String> lines = new ConcurrentLinkedQueue<>();

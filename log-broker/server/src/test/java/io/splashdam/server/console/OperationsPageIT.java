@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks the content of /metrics after some traffic, and that docs/operating/operations.md lists exactly these metrics. */
+/** Checks the content of /metrics after some traffic, and that docs/reference/metrics.md lists exactly these metrics. */
 @Timeout(60)
 class OperationsPageIT {
     private static final Pattern LINE = Pattern.compile(
@@ -201,10 +201,10 @@ class OperationsPageIT {
 
     private static Path operations() {
         Path here = Path.of("").toAbsolutePath();
-        while (!Files.exists(here.resolve("docs/operating/operations.md"))) {
+        while (!Files.exists(here.resolve("docs/reference/metrics.md"))) {
             here = here.getParent();
         }
-        return here.resolve("docs/operating/operations.md");
+        return here.resolve("docs/reference/metrics.md");
     }
 
     private static Set<String> rows(String page) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class ClaimsTest {
     private static final Path ROOT = Path.of("../..");
     private static final Pattern BENCHMARK = Pattern.compile("\\b([A-Z]\\w+Benchmark)\\b");
-    private static final Pattern SECTION = Pattern.compile("\"([^\"]+)\" in docs/performance-notes\\.md");
+    private static final Pattern SECTION = Pattern.compile("\"([^\"]+)\" in docs/internals/performance-notes\\.md");
     private static final Pattern CONTINUED_COMMENT = Pattern.compile("\\R *(\\*|//) ");
 
     private static final List<String> MAIN_SOURCES = new ArrayList<>();

@@ -114,7 +114,7 @@ final class TopicWatch implements AutoCloseable {
         plan.execution()
                 .findings()
                 .forEach(warning ->
-                        log.warn("Application {}: {} (docs/guides/time.md)", config.applicationId(), warning));
+                        log.warn("Application {}: {} (docs/reference/time.md)", config.applicationId(), warning));
         this.thread = new Thread(this::run, config.applicationId() + "-topic-watch");
         thread.setDaemon(true);
     }

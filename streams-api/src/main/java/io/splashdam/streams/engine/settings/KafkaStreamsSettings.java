@@ -70,7 +70,7 @@ final class KafkaStreamsSettings extends SettingTable {
                 .means("The heap for entries of stores, which lets tables emit only the last update of a key in each"
                         + " commit, [unless an operator observes each update](../guides/time.md#the-rule)."
                         + " With 0 they emit every update. Unless it is set, stores that need more share"
-                        + " [up to a quarter of the heap](../adr/0092-caches-borrow-from-the-heap.md)."
+                        + " up to a quarter of the heap."
                         + " Joins, sessions and sliding windows may use as much as uncommitted changes, or a sixteenth"
                         + " of the heap, for an index.");
         define(

@@ -92,7 +92,7 @@ final class OwnSettings extends SettingTable {
 
         define("timestamp.ahead.max.ms", Type.LONG, EngineConfig.DEFAULT_MAX_AHEAD_MS, atLeast(0))
                 .means(
-                        "A timestamp that is further ahead of the wall clock [advances no time](../guides/time.md#timestamps-in-the-future).");
+                        "A timestamp that is further ahead of the wall clock [advances no time](time.md#timestamps-in-the-future).");
         define("upstream.applications", Type.LIST, "")
                 .means("The ids of applications that are started separately, and whose `ordered.topics` this one reads."
                         + " Records wait while one of them has a backlog, so remove one that is gone for good.");

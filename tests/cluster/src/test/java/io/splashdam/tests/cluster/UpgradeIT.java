@@ -25,7 +25,7 @@ import org.junit.jupiter.api.condition.OS;
 
 /**
  * Upgrades three nodes one at a time under load, and two instances of an application. The nodes go back. The steps are those of
- * "Upgrades" in docs/operating/operations.md. Clients have default settings.
+ * docs/operating/upgrades.md. Clients have default settings.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "The test uses several loopback addresses.")
 class UpgradeIT extends ClusterFixture {

@@ -6,7 +6,7 @@ import io.splashdam.broker.cluster.security.Acl;
 import io.splashdam.broker.controller.Controller.Outcome;
 import io.splashdam.broker.observe.EventLine;
 
-/** Builds the lines of the audit log for changes. docs/operating/operations.md lists them. */
+/** Builds the lines of the audit log for changes. docs/reference/metrics.md lists them. */
 public final class AuditEvents {
     private AuditEvents() {}
 
