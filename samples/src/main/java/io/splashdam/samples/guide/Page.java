@@ -1,0 +1,87 @@
+package io.splashdam.samples.guide;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the examples in a Markdown file, and refuses blocks that would not be checked. */
+final class Page {
+    private static final Pattern PART = Pattern.compile(
+            "(?ms)^#+ (?<heading>[^\n]*)|^<!-- example: shared\n(?<hidden>.*?)^-->"
+                    + "|^(?: *<!-- example: (?<mark>[^\n]*) -->\n+)?(?<indent> *)```(?<language>\\w*)[^\n]*\n(?<text>.*?)^ *```");
+    private static final Pattern ANY_JAVA_FENCE = Pattern.compile("(?i)(```|~~~) *java\\b");
+
+    private final List<Example> examples = new ArrayList<>();
+    private final Map<String, String> files = new HashMap<>();
+    private final Path path;
+    private String section = "";
+    private String shared = "";
+    private @Nullable Example current;
+
+    private Page(Path path) {
+        this.path = path;
+    }
+
+    static List<Example> examples(Path path) throws IOException {
+        String text = Files.readString(path).replace("\r", "");
+        Page page = new Page(path);
+        for (Matcher part = PART.matcher(text); part.find(); ) {
+            page.add(part, 1 + (int) text.substring(0, part.start()).lines().count());
+        }
+        require(
+                ANY_JAVA_FENCE.matcher(text).results().count() == page.examples.size(),
+                path + ": begin each block of Java with a line ```java");
+        for (Example example : page.examples) {
+            require(
+                    example.mark().matches(example.shown().isEmpty() ? "silent|compile|shared|from .+" : "|warns"),
+                    example + ": show its output or records, or else mark it as silent, compile, shared or from PATH");
+        }
+        return page.examples;
+    }
+
+    private void add(Matcher part, int line) {
+        if (part.group("heading") != null) {
+            section = part.group("heading")
+                    .toLowerCase(Locale.ROOT)
+                    .replaceAll("[^\\w -]", "")
+                    .replace(' ', '-');
+            current = null;
+        } else if (part.group("hidden") != null) {
+            shared = part.group("hidden");
+        } else {
+            String text = part.group("text").replaceAll("(?m)^" + part.group("indent"), "");
+            addBlock(line, Objects.requireNonNullElse(part.group("mark"), ""), part.group("language"), text);
+        }
+    }
+
+    private void addBlock(int line, String mark, String language, String text) {
+        if (language.equals("java")) {
+            boolean isShared = mark.equals("shared");
+            current = new Example(
+                    path, line, section, mark, isShared ? "" : shared, text, Map.copyOf(files), new HashMap<>());
+            examples.add(current);
+            shared = isShared ? text : shared;
+        } else if (mark.startsWith("file ")) {
+            files.put(mark.substring("file ".length()), text);
+        } else if (language.matches("output|records")) {
+            require(
+                    current != null && current.shown().put(language, text) == null,
+                    path + ":" + line + ": this block follows no block of Java");
+        }
+    }
+
+    private static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new IllegalArgumentException(message);
+        }
+    }
+}

@@ -1,0 +1,147 @@
+package io.splashdam.samples.guide;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.splashdam.streams.Topology;
+import java.io.ByteArrayOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.spi.ToolProvider;
+import org.apache.kafka.common.utils.Utils;
+
+/** The process that {@link Examples} starts. It empties its working directory after each example. */
+final class Runner {
+    private static final PrintStream REPORT = new PrintStream(System.out, true, UTF_8);
+
+    private Runner() {}
+
+    public static void main(String[] pages) throws IOException {
+        if (workingFiles().length > 0) {
+            throw new IllegalStateException("Expected an empty working directory; start " + Examples.class.getName());
+        }
+        List<Example> examples = new ArrayList<>();
+        for (String page : pages) {
+            String[] parts = page.split("(?<=\\.md)#", 2);
+            Page.examples(Path.of(parts[0])).stream()
+                    .filter(each -> parts.length == 1 || each.section().equals(parts[1]))
+                    .forEach(examples::add);
+        }
+        ClassLoader classes = compile(examples);
+        Thread.currentThread().setContextClassLoader(classes);
+        int run = 0;
+        int failed = 0;
+        for (Example example : examples) {
+            if (example.mark().startsWith("from ")) {
+                failed += isExcerpt(example) ? 0 : 1;
+            } else if (!example.mark().matches("compile|shared")) {
+                run++;
+                failed += passes(example, classes) ? 0 : 1;
+            }
+        }
+        REPORT.println("blocks=" + examples.size() + " run=" + run + " failed=" + failed);
+        System.exit(failed > 0 || examples.isEmpty() ? 1 : 0);
+    }
+
+    private static ClassLoader compile(List<Example> examples) throws IOException {
+        Path classes = Files.createTempDirectory("classes");
+        List<String> arguments = new ArrayList<>(List.of("-proc:none", "-Xlint:deprecation,unchecked", "-Werror"));
+        int options = arguments.size();
+        for (Example example : examples) {
+            if (!example.mark().startsWith("from ")) {
+                Path folder = Files.createDirectory(classes.resolve(example.packageName()));
+                arguments.add(Files.writeString(folder.resolve(example.className() + ".java"), example.source())
+                        .toString());
+            }
+        }
+        var javac = ToolProvider.findFirst("javac").orElseThrow(() -> new IllegalStateException("Examples need a JDK"));
+        if (arguments.size() > options && javac.run(REPORT, REPORT, arguments.toArray(String[]::new)) != 0) {
+            System.exit(1);
+        }
+        return new URLClassLoader(new URL[] {classes.toUri().toURL()});
+    }
+
+    private static boolean isExcerpt(Example example) throws IOException {
+        String origin = example.mark().substring("from ".length());
+        Path above = example.page();
+        while (!Files.exists(above.resolve(origin)) && above.getParent() != null) {
+            above = above.getParent();
+        }
+        try (var files = Files.walk(above.resolve(origin))) {
+            for (Path file :
+                    files.filter(each -> each.toString().endsWith(".java")).toList()) {
+                if (Files.readString(file)
+                        .replaceAll("\\s", "")
+                        .contains(example.code().replaceAll("\\s", ""))) {
+                    return true;
+                }
+            }
+        }
+        REPORT.println("== " + example + "\nFAILED: this code is not in " + origin);
+        return false;
+    }
+
+    private static boolean passes(Example example, ClassLoader classes) throws IOException {
+        REPORT.println("== " + example);
+        for (var file : example.files().entrySet()) {
+            Files.createDirectories(Path.of(file.getKey()).toAbsolutePath().getParent());
+            Files.writeString(Path.of(file.getKey()), file.getValue());
+        }
+        var log = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(log, true, UTF_8));
+        String actual = run(example, classes);
+        REPORT.print(actual);
+        for (File file : workingFiles()) {
+            Utils.delete(file);
+        }
+        List<String> warnings = log.toString(UTF_8)
+                .lines()
+                .filter(line -> line.matches(".*\\b(WARN|ERROR) .*"))
+                .toList();
+        warnings.forEach(REPORT::println);
+        String shown =
+                example.shown().getOrDefault("output", "") + example.shown().getOrDefault("records", "");
+        if (!unaligned(actual).equals(unaligned(shown))) {
+            REPORT.print("FAILED: the page shows\n" + shown);
+            return false;
+        }
+        if (warnings.isEmpty() == example.mark().equals("warns")) {
+            REPORT.println("FAILED: the page expects " + (warnings.isEmpty() ? "a warning" : "no warning"));
+            return false;
+        }
+        return true;
+    }
+
+    /** Returns what the example prints, followed by its records or its failure. */
+    private static String run(Example example, ClassLoader classes) {
+        var output = new ByteArrayOutputStream();
+        System.setOut(new PrintStream(output, true, UTF_8));
+        try {
+            Class<?> program = classes.loadClass(example.packageName() + "." + example.className());
+            if (program.getMethod("main", String[].class).invoke(null, (Object) new String[0])
+                    instanceof Topology topology) {
+                System.out.print(Records.run(topology, example.shown().getOrDefault("records", "")));
+            }
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+                System.out.println(cause.toString());
+            }
+        }
+        return output.toString(UTF_8);
+    }
+
+    private static List<String> unaligned(String text) {
+        return text.lines().map(line -> line.strip().replaceAll(" +", " ")).toList();
+    }
+
+    private static File[] workingFiles() {
+        return Objects.requireNonNull(new File(".").listFiles());
+    }
+}
