@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * (KIP-890). Thread-safe; no method blocks.
  */
 public final class TransactionVerifier {
+    /** Our coordinator holds each request for up to 100 ms, so a write waits for about a second at most. */
+    private static final int MAX_ATTEMPTS = 10;
+
     private final Leaders leaders;
     private final VerificationGuards guards;
     private final Ring ring;
@@ -76,14 +79,30 @@ public final class TransactionVerifier {
             opened.put(partition, guards.open(partition, producerId, writer.epoch(), sequence));
             names.add(new TopicPartition(partition.topic(), partition.number()));
         });
-        ask(
+        askWhileBusy(
                 new AddPartitionsRequest(
                         writer.transactionalId(), producerId, writer.epoch(), names, writer.isVersion2()),
+                writer.isVersion2() ? MAX_ATTEMPTS : 1,
                 (epoch, errors) -> then.accept(new Verification(producerId, epoch, opened, errors)));
     }
 
     private interface ResponseListener {
         void onResponse(int coordinatorEpoch, Function<TopicPartition, ErrorCode> errors);
+    }
+
+    /**
+     * Asks again while the markers of the previous transaction are being written. The producer would log a warning for
+     * each batch, and pause. A longer wait in the coordinator would delay the other requests of {@link PeerQueues}.
+     */
+    private void askWhileBusy(AddPartitionsRequest request, int attempts, ResponseListener listener) {
+        ask(request, (epoch, errors) -> {
+            if (attempts > 1
+                    && request.partitions().stream().map(errors).anyMatch(ErrorCode.CONCURRENT_TRANSACTIONS::equals)) {
+                askWhileBusy(request, attempts - 1, listener);
+            } else {
+                listener.onResponse(epoch, errors);
+            }
+        });
     }
 
     private void ask(AddPartitionsRequest request, ResponseListener listener) {

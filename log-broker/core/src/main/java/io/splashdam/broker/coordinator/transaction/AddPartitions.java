@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 record AddPartitions(TransactionMemory memory, int maxDecisionBytes, Consumer<TransactionEntry> schedule) {
     /**
-     * How long a request to add partitions waits until the previous transaction is complete. Then the producer must
+     * How long a request to add partitions waits until the previous transaction is complete. Then the sender must
      * retry. The same value as in Kafka.
      */
     private static final long ADD_MAX_WAIT_MS = 100;

@@ -74,6 +74,25 @@ class RemoteVerificationIT {
     }
 
     @Test
+    void theProducerDoesNotNoticeSlowMarkersOfThePreviousTransaction() {
+        CompletableFuture<ErrorCode> produced = produce(version2, 0);
+        respond(A, CONCURRENT_TRANSACTIONS);
+        receiveMarker(A, version2, coordinatorEpoch);
+        respond(A, CONCURRENT_TRANSACTIONS);
+        respond(A, NONE);
+        assertThat(produced).isCompletedWithValue(NONE);
+    }
+
+    @Test
+    void theProducerLearnsOfATransactionThatDoesNotEnd() {
+        CompletableFuture<ErrorCode> produced = produce(version2, 0);
+        for (int i = 0; i < 10; i++) {
+            respond(A, CONCURRENT_TRANSACTIONS);
+        }
+        assertThat(produced).isCompletedWithValue(CONCURRENT_TRANSACTIONS);
+    }
+
+    @Test
     void theConsentOfAReplacedCoordinatorDoesNotCount() {
         receiveMarker(A, version1, coordinatorEpoch + 1);
         CompletableFuture<ErrorCode> produced = produce(version1, 0);
