@@ -69,12 +69,24 @@ class DrawingsIT {
                 browser.run(
                         "assert.equal(await page.locator('.wide').evaluate(e => e.scrollWidth - e.clientWidth), 0)");
 
+                browser.run("""
+                        const widths = await page.locator('.river .head').evaluateAll(all => all.map(e => e.getBBox().width))
+                        assert.ok(Math.max(...widths) < 96, 'a heading does not fit into the narrowest column')""");
+
                 browser.go("streams/checkout").see("checked", ".box.round");
                 browser.run("""
                         const boxes = selector => page.locator(selector).evaluateAll(all => all.map(e => e.getBoundingClientRect().toJSON()))
                         for (const a of await boxes('.box.round')) for (const b of await boxes('.part')) {
                           assert.ok(a.right <= b.left || b.right <= a.left || a.bottom <= b.top || b.bottom <= a.top, 'a topic is among tasks')
                         }""");
+                browser.run("""
+                        const isWhole = () => page.locator('.canvas').evaluate(e => e.scrollWidth <= e.clientWidth && e.scrollHeight <= e.clientHeight)
+                        assert.ok(await isWhole())
+                        await page.setViewportSize({ width: 500, height: 700 })
+                        await see('larger than this view')
+                        await click('Fit to view')
+                        await see('Zoom in')
+                        assert.ok(await isWhole())""");
             }
         }
     }

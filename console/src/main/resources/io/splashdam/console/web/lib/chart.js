@@ -1,11 +1,11 @@
 // Charts of the history. `points` is `{ timesMs, values }`.
 import uPlot from '../vendor/uplot.js'
-import { html, useLayoutEffect, useRef, useState, useWidth } from './ui.js'
+import { html, useLayoutEffect, useRef, useState, useSize } from './ui.js'
 import { second } from './format.js'
 
 /** An area chart that begins at 0, and ends at `max` or its highest value. It shows the value under the pointer. Children are drawn on top of it. */
 export function Chart({ points: { timesMs, values }, format, height = 44, max, children }) {
-  const [frame, width] = useWidth()
+  const [frame, width] = useSize()
   const holder = useRef(), plot = useRef()
   const [index, setIndex] = useState(null)
   const top = max ?? Math.max(0, ...values)

@@ -13,15 +13,16 @@ export const Session = createContext({ isLive: true })
 /** Returns the response of /api/status, together with `isLive` and `theme`. */
 export const useSession = () => useContext(Session)
 
-/** Returns a ref for an element, and the width of that element in pixels. */
-export function useWidth() {
+/** Returns a ref for an element, and the width and height of that element in pixels. */
+export function useSize() {
   const ref = useRef()
-  const [width, setWidth] = useState(0)
+  const [width, setWidth] = useState(0), [height, setHeight] = useState(0)
   useLayoutEffect(() => {
-    const observer = new ResizeObserver(([entry]) => requestAnimationFrame(() => setWidth(Math.floor(entry.contentRect.width))))
+    const measure = size => { setWidth(Math.floor(size.width)); setHeight(Math.floor(size.height)) }
+    const observer = new ResizeObserver(([entry]) => requestAnimationFrame(() => measure(entry.contentRect)))
     observer.observe(ref.current)
-    setWidth(ref.current.clientWidth)
+    measure({ width: ref.current.clientWidth, height: ref.current.clientHeight })
     return () => observer.disconnect()
   }, [])
-  return [ref, width]
+  return [ref, width, height]
 }

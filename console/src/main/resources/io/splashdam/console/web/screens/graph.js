@@ -1,24 +1,29 @@
 // Draws the cards and links of a topology. The server has placed them from left to right.
-import { html, useEffect, useWidth } from '../lib/ui.js'
+import { html, useEffect, useState, useSize } from '../lib/ui.js'
 import { setParams } from '../lib/route.js'
 import { bytes, count, duration, percent, rate, rough, shorten } from '../lib/format.js'
 import { curve, pace } from '../lib/chart.js'
 
 const WIDTH = 146, HEIGHT = 78, COLUMN = 180, MARGIN = 22, ROW_GAP = 84
-const MIN_ZOOM = 0.86, MIN_COLUMNS = 4, MAX_WRAPPED_LINKS = 3
+const USUAL_ZOOM = 0.86, READABLE_ZOOM = 0.6, MIN_COLUMNS = 4, MAX_WRAPPED_LINKS = 3
 
 export function Graph({ cards: unplaced, links, omittedCards, tasks, chosen, toggled }) {
-  const [frame, available] = useWidth()
-  const { width, height, place } = wrap(unplaced, links, available)
+  const [frame, available, availableHeight] = useSize()
+  const [wantsAll, setWantsAll] = useState()
+  const fitOf = layout => Math.min(1, (available - 1) / layout.width, (availableHeight - 1) / layout.height)
+  const [usual, flatter] = [USUAL_ZOOM, READABLE_ZOOM].map(zoom => wrap(unplaced, links, available / zoom))
+  const whole = fitOf(flatter) > fitOf(usual) ? flatter : usual, fit = fitOf(whole)
+  const isLarge = fit > 0 && fit < USUAL_ZOOM, showsAll = !isLarge || (wantsAll ?? fit >= READABLE_ZOOM)
+  const { width, height, place } = showsAll ? whole : usual
   const cards = unplaced.map(card => ({ ...card, at: place(card.at) }))
   const byId = new Map(cards.map(card => [card.id, card]))
   const toggle = part => setParams({ toggled: [...new Set(toggled).symmetricDifference(new Set([String(part)]))].join() })
   const select = card => card.id.startsWith('part:') ? toggle(card.subTopology) : setParams({ step: card.id })
   useEffect(() => {
     frame.current.querySelector('[aria-pressed=true]')?.scrollIntoView({ block: 'nearest', inline: 'center' })
-  }, [chosen, available])
+  }, [chosen, available, showsAll])
   return html`<div class="canvas" ref=${frame}>
-    <div class="map" style=${{ ...rectangle(0, 0, width, height), zoom: Math.max(MIN_ZOOM, Math.min(1, (available - 1) / width)) }}>
+    <div class="map" style=${{ ...rectangle(0, 0, width, height), zoom: showsAll ? fit : USUAL_ZOOM }}>
       ${parts(cards, links).map(({ id, areas: [first, ...others], canCollapse }) => html`
       ${others.map(area => html`<div class="part" style=${area}></div>`)}
       <div class="part" style=${first}>
@@ -32,6 +37,9 @@ export function Graph({ cards: unplaced, links, omittedCards, tasks, chosen, tog
       ${cards.map(card => html`<${Card} key=${card.id} ...${card} isChosen=${card.id === chosen} onClick=${() => select(card)}/>`)}
     </div>
   </div>
+  ${isLarge && html`<p class="note">${!showsAll && 'The topology is larger than this view. Scroll to see the rest. '}
+    <button class="act" onClick=${() => setWantsAll(!showsAll)}>${showsAll ? 'Zoom in' : 'Fit to view'}</button>
+  </p>`}
   ${!cards.length && html`<p class="empty">The topology has not been sent. Apache Kafka Streams needs group.protocol=streams for that.</p>`}
   ${omittedCards > 0 && html`<p class="note">${count(omittedCards, 'further card')} cannot be drawn. Collapse some sub-topologies.</p>`}`
 }
@@ -40,7 +48,7 @@ export function Graph({ cards: unplaced, links, omittedCards, tasks, chosen, tog
 function wrap(cards, links, available) {
   const spots = [...cards.map(card => card.at), ...links.flatMap(link => link.path)]
   const column = ({ x }) => Math.floor(x / COLUMN)
-  const total = 1 + Math.max(0, ...spots.map(column)), fitting = Math.floor((available / MIN_ZOOM - 2 * MARGIN) / COLUMN)
+  const total = 1 + Math.max(0, ...spots.map(column)), fitting = Math.floor((available - 2 * MARGIN) / COLUMN)
   const crossing = (link, perRow) => new Set(link.path.map(spot => Math.floor(column(spot) / perRow))).size > 1
   const even = Math.ceil(total / Math.ceil(total / fitting)), breaks = Math.ceil(total / even) - 1
   const canWrap = fitting >= MIN_COLUMNS && links.every(({ path }) => path[0].x < path[1].x)

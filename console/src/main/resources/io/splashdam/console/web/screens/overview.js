@@ -1,5 +1,5 @@
 // What needs attention, what has changed, and how the data flows.
-import { html, useEffect, useWidth } from '../lib/ui.js'
+import { html, useEffect, useSize } from '../lib/ui.js'
 import { usePoll } from '../lib/api.js'
 import { href, hrefWith } from '../lib/route.js'
 import { count, duration, minute, number, percent, rate, rough, second, shorten } from '../lib/format.js'
@@ -10,7 +10,7 @@ import { curve, Figure, pace } from '../lib/chart.js'
 const FIRST_FINDINGS = 5
 const WIDE_COLUMN = 230, NARROW_COLUMN = 104, LETTER = 8.2, LINE = 16
 const HEADLINES = ['Nothing needs', 'One thing needs', 'Two things need', 'Three things need']
-const HEADS = { producer: 'Producers', topic: 'Topics', application: 'Streams applications', consumer: 'Consumers', connector: 'Connectors' }
+const HEADS = { producer: 'Producers', topic: 'Topics', application: 'Applications', consumer: 'Consumers', connector: 'Connectors' }
 
 export default ({ path: [view], params }) => view === 'changes' ? html`<${Changes}/>` : html`<${Overview} showsAll=${params.all}/>`
 
@@ -49,25 +49,25 @@ function Attention({ findings, findingCount, counts, showsAll }) {
 }
 
 function River({ boxes, links, height, omittedLinks }) {
-  const [frame, available] = useWidth()
+  const [frame, available] = useSize()
   const columns = [...new Set(boxes.map(box => box.at.x))].sort((a, b) => a - b)
   const labelWidth = Math.max(NARROW_COLUMN, Math.min(WIDE_COLUMN, Math.floor(available / columns.length)))
   const step = Math.max(labelWidth, Math.floor((available - labelWidth) / Math.max(1, columns.length - 1)))
   // In a narrow column, the rate gets a line of its own.
   const secondLine = labelWidth < WIDE_COLUMN ? LINE : 0, letters = Math.floor((labelWidth - 8) / LETTER)
   const stretch = Math.max(0.55 + secondLine / 84, Math.min(1.4, 300 / height))
-  const place = ({ x, y }) => ({ x: columns.indexOf(x) * step, y: 46 + secondLine + y * stretch })
+  const heads = columns.map(x => [...new Set(boxes.filter(box => box.at.x === x).map(box => HEADS[box.kind]))])
+  const top = 30 + LINE * Math.max(...heads.map(kinds => kinds.length)) + secondLine
+  const place = ({ x, y }) => ({ x: columns.indexOf(x) * step, y: top + y * stretch })
   const { bars, ribbons } = arrange(boxes, links, place, Math.min(66, 84 * stretch - 30 - secondLine))
   return html`<section class="wide" ref=${frame} aria-label="Flow of messages" tabindex="0">
-    ${boxes.length ? html`<svg class="river" width=${(columns.length - 1) * step + labelWidth} height=${50 + secondLine + height * stretch}>
+    ${boxes.length ? html`<svg class="river" width=${(columns.length - 1) * step + labelWidth} height=${top + 4 + height * stretch}>
       ${ribbons.map(({ key, way, wide, tone, perSecond }) => html`<g key=${key} class=${tone}>
         <path class="bed" d=${way} stroke-width=${wide}/>
         ${perSecond > 0 && html`<path class="drops" d=${way} style=${pace(perSecond)}/>`}
       </g>`)}
       ${bars.map(bar => html`<${Bar} key=${bar.id} ...${bar} secondLine=${secondLine} letters=${letters}/>`)}
-      ${columns.map((x, i) => html`<text class="head" x=${i * step} y="11">
-        ${shorten([...new Set(boxes.filter(box => box.at.x === x).map(box => HEADS[box.kind]))].join(', '), Math.floor(step / 6))}
-      </text>`)}
+      ${heads.flatMap((kinds, i) => kinds.map((kind, line) => html`<text class="head" x=${i * step} y=${11 + line * LINE}>${kind}</text>`))}
     </svg>` : html`<p class="empty">No messages are flowing. Producers, applications and consumers appear here when they start.</p>`}
     ${omittedLinks > 0 && html`<p class="note">${count(omittedLinks, 'further connection')} with similar or lower rates are not drawn.</p>`}
   </section>`
