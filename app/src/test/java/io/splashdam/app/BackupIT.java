@@ -25,7 +25,6 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -264,7 +263,7 @@ class BackupIT {
     }
 
     @Test
-    void damagedBackupIsRefusedAndLeavesAnEmptyDirectory() throws IOException {
+    void damagedBackupIsRefusedBeforeAnythingIsWritten() throws IOException {
         writeOneRecord();
         assertThat(backup().exitCode()).isZero();
         Path segment = target().resolve("logs/t-0/00000000000000000000.log");
@@ -276,7 +275,7 @@ class BackupIT {
 
         assertThat(restore.exitCode()).isEqualTo(1);
         assertThat(restore.err()).contains(segment + " is damaged or missing: use another backup");
-        assertThat(filesIn(restored())).containsOnly("lock");
+        assertThat(restored()).doesNotExist();
     }
 
     @Test
@@ -392,12 +391,12 @@ class BackupIT {
         writeOneRecord();
         assertThat(backup().exitCode()).isZero();
         Path manifest = target().resolve("manifest");
-        Files.writeString(manifest, Files.readString(manifest).replace("splashdam-backup 1", "splashdam-backup 2"));
+        Files.writeString(manifest, Files.readString(manifest).replace("splashdam-backup 1", "splashdam-backup 3"));
 
         CommandRun restore = restore();
 
         assertThat(restore.exitCode()).isEqualTo(1);
-        assertThat(restore.err()).contains("has format version 2", "reads up to 1");
+        assertThat(restore.err()).contains("has format version 3", "reads up to 2");
         assertThat(restored()).doesNotExist();
     }
 
@@ -407,12 +406,6 @@ class BackupIT {
 
     private CommandRun restore() {
         return CommandRun.of("restore", "--data", restored().toString(), target().toString());
-    }
-
-    private static List<String> filesIn(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.map(each -> each.getFileName().toString()).toList();
-        }
     }
 
     private Path data() {

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Secures a data directory, and uses its broker with the other commands. */
 @Timeout(180)
@@ -144,19 +146,30 @@ class SecureIT {
         assertThat(other).doesNotExist();
     }
 
-    @Test
-    void restoredBackupDoesNotStartOpen() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void restoredBackupDoesNotStartOpen(boolean isRemote) {
         Path restored = directory.resolve("restored");
         String backup = directory.resolve("backup").toString();
         try (TestBroker broker = start(data)) {
-            succeeded(broker.run("users --add alice" + asAdmin));
-            succeeded(CommandRun.of("backup", "--data", data.toString(), backup));
+            Path alice = directory.resolve("alice.properties");
+            succeeded(broker.run("users --add alice --save " + alice + asAdmin));
+            succeeded(broker.run("acls --allow alice --read --topic *" + asAdmin));
+            assertThat(broker.run("backup " + backup + " --command-config " + alice)
+                            .err())
+                    .contains("requires ALTER");
+            succeeded(
+                    isRemote
+                            ? broker.run("backup " + backup + asAdmin)
+                            : CommandRun.of("backup", "--data", data.toString(), backup));
         }
         succeeded(CommandRun.of("restore", backup, "--data", restored.toString()));
 
         assertThatThrownBy(() -> Splashdam.open(restored)).hasMessageContaining("was secured");
         succeeded(CommandRun.of("secure", "--data", restored.toString()));
         try (TestBroker broker = start(restored)) {
+            assertThat(succeeded(broker.run("acls --command-config " + restored.resolve("security/client.properties"))))
+                    .contains("alice");
             assertThat(succeeded(
                             broker.run("users --command-config " + restored.resolve("security/client.properties"))))
                     .contains("alice");

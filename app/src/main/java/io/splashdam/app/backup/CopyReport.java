@@ -11,8 +11,8 @@ import io.splashdam.shell.OutputOptions;
 import io.splashdam.shell.Terminal;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
-import java.nio.file.Path;
 import java.util.Locale;
+import java.util.function.Supplier;
 
 /** Prints the progress of a copy on standard error, once a second, and its result on standard output. */
 final class CopyReport implements Progress {
@@ -28,7 +28,7 @@ final class CopyReport implements Progress {
     }
 
     /** The result, as JSON shows it. */
-    record Result(String from, String to, int files, long bytes, long ms) {}
+    record Result(String from, String to, int files, long bytes, long reusedBytes, long ms) {}
 
     CopyReport(Terminal terminal) {
         this.terminal = terminal;
@@ -36,36 +36,45 @@ final class CopyReport implements Progress {
 
     @Override
     public void copied(long bytes, long totalBytes) {
+        show(() -> "processed " + mib(bytes) + " of " + mib(totalBytes));
+    }
+
+    @Override
+    public void note(String line) {
+        terminal.err().println(line);
+    }
+
+    /** Prints a line of progress, if one is due. */
+    void show(Supplier<String> line) {
         long nowNs = System.nanoTime();
         if (nowNs - printedNs >= INTERVAL_NS) {
             printedNs = nowNs;
-            terminal.err().println("copied " + mib(bytes) + " of " + mib(totalBytes));
+            note(line.get());
         }
     }
 
-    int run(Copying copying, String done, Path from, Path to, OutputOptions output) {
+    /** @param to empty if nothing is written */
+    int run(Copying copying, String done, String from, String to, OutputOptions output) {
+        String failed = from + (to.isEmpty() ? " could not be read: " : " could not be copied to " + to + ": ");
         Summary copied;
         try {
             copied = copying.run();
         } catch (BackupException e) {
             throw new CommandFailure(exitCode(e.reason()), String.valueOf(e.getMessage()), "");
         } catch (FileSystemException e) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    from + " could not be copied to " + to + ": " + FailureText.of(e),
-                    "check permissions and free space");
+            throw new CommandFailure(ExitCode.FAILED, failed + FailureText.of(e), "check permissions and free space");
         } catch (IOException e) {
-            throw new CommandFailure(
-                    ExitCode.FAILED, from + " could not be copied to " + to + ": " + e.getMessage(), "");
+            throw new CommandFailure(ExitCode.FAILED, failed + e.getMessage(), "");
         }
         long ms = (System.nanoTime() - startNs) / 1_000_000;
-        var result = new Result(from.toString(), to.toString(), copied.files(), copied.bytes(), ms);
+        var result = new Result(from, to, copied.files(), copied.bytes(), copied.reusedBytes(), ms);
+        String reused = copied.reusedBytes() == 0 ? "" : " (" + mib(copied.reusedBytes()) + " reused)";
         terminal.out()
                 .println(
                         output.isJson()
                                 ? Json.line(result)
-                                : done + " " + from + " to " + to + ": " + copied.files() + " files, "
-                                        + mib(copied.bytes()) + ", in " + ms + " ms");
+                                : done + " " + from + (to.isEmpty() ? "" : " to " + to) + ": " + copied.files()
+                                        + " files, " + mib(copied.bytes()) + reused + ", in " + ms + " ms");
         return ExitCode.OK.number();
     }
 

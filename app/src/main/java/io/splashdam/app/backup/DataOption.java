@@ -1,6 +1,11 @@
 package io.splashdam.app.backup;
 
+import io.splashdam.shell.CommandFailure;
 import java.nio.file.Path;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code --data}: the broker's data directory, with the defaults of {@code splashdam broker}. */
@@ -14,5 +19,18 @@ final class DataOption {
 
     Path directory() {
         return directory;
+    }
+
+    /** Returns whether the command line selects brokers instead of a directory. The environment alone never does. */
+    static boolean selectsBrokers(@Nullable CommandSpec command) {
+        var given = Objects.requireNonNull(command).commandLine().getParseResult();
+        boolean isRemote = Stream.of("--bootstrap", "--profile", "--command-config", "--base", "--topic")
+                .anyMatch(given::hasMatchedOption);
+        if (isRemote && given.hasMatchedOption("--data")) {
+            throw CommandFailure.usage(
+                    "--data cannot be combined with the options for a running cluster",
+                    "use either --data or --bootstrap");
+        }
+        return isRemote;
     }
 }

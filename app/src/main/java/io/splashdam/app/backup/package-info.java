@@ -5,7 +5,7 @@
  *   BackupCommand, RestoreCommand (the flags) ─► io.splashdam.broker.backup ─► CopyReport (progress and result)
  * </pre>
  *
- * Both commands work on files of this machine; no address of a broker is needed.
+ * {@code NetworkBrokers} and {@code TopicRestore} connect them to a running cluster.
  */
 @NullMarked
 package io.splashdam.app.backup;

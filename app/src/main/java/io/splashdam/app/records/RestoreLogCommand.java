@@ -1,5 +1,6 @@
 package io.splashdam.app.records;
 
+import io.splashdam.app.stopped.StoredLog;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.ExitCode;
@@ -11,15 +12,11 @@ import io.splashdam.shell.TimeoutOption;
 import io.splashdam.shell.Words;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -147,7 +144,7 @@ public final class RestoreLogCommand implements Callable<Integer> {
             var sender = new RecordSender(producer, false);
             log.forEach(record -> {
                 if (record.offset() >= fromOffset && !sender.hasFailed()) {
-                    sender.send(copy(record, target));
+                    sender.send(StoredLog.copy(record, topic, target));
                 }
             });
             Exception failure = sender.finish();
@@ -156,15 +153,5 @@ public final class RestoreLogCommand implements Callable<Integer> {
             }
             return new Result(topic, target, sender.sent(), log.unreadableBytes());
         }
-    }
-
-    private ProducerRecord<byte[], byte[]> copy(Record record, int target) {
-        return new ProducerRecord<>(
-                topic,
-                target,
-                record.timestamp() < 0 ? null : record.timestamp(),
-                Utils.toNullableArray(record.key()),
-                Utils.toNullableArray(record.value()),
-                Arrays.asList(record.headers()));
     }
 }

@@ -6,6 +6,7 @@ import io.splashdam.broker.access.Authorizer;
 import io.splashdam.broker.access.BrokerSecurity;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.access.Permissions;
+import io.splashdam.broker.backup.remote.BackupSessions;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.security.SecurityImage;
 import io.splashdam.broker.config.BrokerConfig;
@@ -86,6 +87,7 @@ public final class Broker implements AutoCloseable {
     private final Supervisor supervisor;
     private final BrokerMonitoring monitoring;
     private final ScheduledExecutorService maintenance;
+    private final BackupSessions backups;
     private final BrokerSecurity security;
     private final @Nullable Peers peers;
     private final ProducerTraffic producerTraffic = new ProducerTraffic();
@@ -142,6 +144,9 @@ public final class Broker implements AutoCloseable {
         client = startup.createClient(this::image, ring, topics, coordinators, security, clusterClient);
         startup.startLogCleaner(storage, groups().admin()::lowestPermanentOffset, monitoring);
         maintenance = startup.startMaintenance(storage, groups().admin()::lowestPermanentOffset);
+        backups = new BackupSessions(
+                new BackupSessions.Source(directory, partitions, ring, this::image, controller::producerIdsEnd),
+                maintenance);
         startup.compareClocks(loaded, this::image, maintenance, monitoring);
         startup.startScrubber(directory, monitoring);
         startup.createNewUsers(controller, security);
@@ -306,6 +311,11 @@ public final class Broker implements AutoCloseable {
     /** Returns a single background thread for tasks that may block on the disk. */
     public Executor maintenance() {
         return maintenance;
+    }
+
+    /** Returns the part that serves backups through the listeners. */
+    public BackupSessions backups() {
+        return backups;
     }
 
     /** Returns the operations on the settings of individual consumer groups. */

@@ -35,7 +35,7 @@ class ArchitectureTest {
     private static final List<Set<String>> LAYERS = List.of(
             Set.of(""),
             Set.of("telemetry", "monitoring"),
-            Set.of("console", "replica", "maintenance", "coordinator.host"),
+            Set.of("console", "replica", "maintenance", "coordinator.host", "backup.remote"),
             Set.of("peer"),
             Set.of("metrics", "local"),
             Set.of("controller", "coordinator.routing"),

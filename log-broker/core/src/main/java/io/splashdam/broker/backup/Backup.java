@@ -5,16 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.splashdam.broker.backup.BackupException.Reason;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.FileSystemException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * releases it.
  */
 public final class Backup {
-    static final String IDENTITY = "splashdam.properties";
+    public static final String IDENTITY = "splashdam.properties";
     static final String LOCK = "lock";
 
     /** The marker of a secured directory. The private keys in {@code security} are not part of a backup. */
@@ -49,7 +44,6 @@ public final class Backup {
     /** Only the nodes of a cluster have this file. */
     private static final String CLUSTER_IDENTITY = "quorum/node.properties";
 
-    private static final String INCOMPLETE = ".incomplete";
     private static final long POLL_NS = Duration.ofMillis(20).toNanos();
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(3);
 
@@ -74,15 +68,7 @@ public final class Backup {
      * @throws BackupException with one line for the user
      */
     public static Summary take(Path data, Path target, Duration timeout, Progress progress) throws IOException {
-        return new Backup(data, withoutLinks(target.toAbsolutePath()), timeout, progress).take();
-    }
-
-    /** Resolves the symbolic links in the part of the path that exists. */
-    private static Path withoutLinks(Path path) throws IOException {
-        Path parent = path.getParent();
-        return parent == null || Files.exists(path)
-                ? path.toRealPath()
-                : withoutLinks(parent).resolve(path.getFileName()).normalize();
+        return new Backup(data, BackupTarget.withoutLinks(target.toAbsolutePath()), timeout, progress).take();
     }
 
     private Summary take() throws IOException {
@@ -102,7 +88,7 @@ public final class Backup {
             throw new BackupException(
                     Reason.CONFLICT, target + " is inside the data directory: choose a folder on another disk");
         }
-        requireFree();
+        BackupTarget.requireFree(target);
         SnapshotFolder snapshots = new SnapshotFolder(data);
         try (FileChannel lock = lock(snapshots)) {
             requireOwner(snapshots);
@@ -119,21 +105,8 @@ public final class Backup {
         if (Files.exists(data.resolve(CLUSTER_IDENTITY))) {
             throw new BackupException(
                     Reason.CONFLICT,
-                    data + " belongs to a cluster, and only single nodes have backups: if a node loses its disk,"
-                            + " start it with an empty directory, and it copies its replicas from the others");
-        }
-    }
-
-    private void requireFree() throws IOException {
-        if (Files.exists(target) && (!Files.isDirectory(target) || !isEmpty(target))) {
-            throw new BackupException(
-                    Reason.CONFLICT, target + " exists and is not empty: choose a new folder for each backup");
-        }
-    }
-
-    static boolean isEmpty(Path directory) throws IOException {
-        try (var names = Files.newDirectoryStream(directory)) {
-            return !names.iterator().hasNext();
+                    data
+                            + " belongs to a cluster, whose nodes are backed up together: use --bootstrap instead of --data");
         }
     }
 
@@ -219,63 +192,33 @@ public final class Backup {
 
     /** @param isValid false if the broker was restarted, which may have changed the ends of linked files */
     private Summary copy(Path source, List<BackupFile> files, BooleanSupplier isValid) throws IOException {
-        Path incomplete = target.resolveSibling(target.getFileName() + INCOMPLETE);
-        DurableFiles.deleteTree(incomplete);
-        begin(incomplete);
-        Manifest manifest;
-        try {
-            manifest = new Copy(source, incomplete, files, progress).run();
-            if (!isValid.getAsBoolean()) {
-                throw new NoSuchFileException(source.toString());
+        try (var copy = new BackupTarget(target)) {
+            copy.retain(List.of());
+            Manifest manifest;
+            try {
+                manifest = new Copy(source, copy.folder(), files, progress).run();
+                if (!isValid.getAsBoolean()) {
+                    throw new NoSuchFileException(source.toString());
+                }
+            } catch (IOException e) {
+                // A partial copy is useless, and it may have filled the disk.
+                DurableFiles.deleteTree(copy.folder());
+                if (!isValid.getAsBoolean()) {
+                    throw new BackupException(
+                            Reason.FAILED, "the broker was restarted during the backup: run it again");
+                }
+                throw e;
             }
-            manifest.write(incomplete);
-            DurableFiles.forceDirectory(incomplete);
-        } catch (IOException e) {
-            // A partial copy is useless, and it may have filled the disk.
-            DurableFiles.deleteTree(incomplete);
-            if (!isValid.getAsBoolean()) {
-                throw new BackupException(Reason.FAILED, "the broker was restarted during the backup: run it again");
-            }
-            throw e;
+            return copy.publish(manifest);
         }
-        publish(incomplete);
-        return Summary.of(manifest);
-    }
-
-    /**
-     * Creates the folder for the copy. An existing target is renamed, so that it keeps its permissions, and so that a
-     * mount point is rejected before anything is copied.
-     */
-    private void begin(Path incomplete) throws IOException {
-        requireFree();
-        if (!Files.exists(target)) {
-            Files.createDirectories(incomplete);
-            return;
-        }
-        try {
-            Files.move(target, incomplete, StandardCopyOption.ATOMIC_MOVE);
-        } catch (FileSystemException e) {
-            throw new BackupException(
-                    Reason.CONFLICT,
-                    target + " is a mount point, or this user cannot rename it: choose a new folder inside it");
-        }
-    }
-
-    private void publish(Path complete) throws IOException {
-        try {
-            Files.move(complete, target, StandardCopyOption.ATOMIC_MOVE);
-        } catch (DirectoryNotEmptyException | FileAlreadyExistsException e) {
-            throw new BackupException(
-                    Reason.CONFLICT, target + " is no longer empty; the complete backup is in " + complete);
-        }
-        DurableFiles.forceDirectory(target.resolveSibling("."));
     }
 
     /** Copies files with the directories that they need, and returns when they are on the disk. */
     record Copy(Path source, Path target, List<BackupFile> files, Progress progress) {
         Manifest run() throws IOException {
             if (files.stream().anyMatch(file -> file.path().equals(SECURED))) {
-                hideFromOthers();
+                // The copy contains the records and credentials that `splashdam secure` has hidden from others.
+                DurableFiles.revoke(target, "------rwx");
             }
 
             long total = new Manifest(files).bytes();
@@ -285,7 +228,11 @@ public final class Backup {
             for (BackupFile file : files) {
                 createDirectories(file.path(), directories);
                 int crc = DurableFiles.copy(
-                        source.resolve(file.path()), target.resolve(file.path()), file.bytes(), bytes -> {
+                        source.resolve(file.path()),
+                        target.resolve(file.restoredPath()),
+                        file.isContinuation(),
+                        file.bytes(),
+                        bytes -> {
                             done[0] += bytes;
                             progress.copied(done[0], total);
                         });
@@ -295,17 +242,6 @@ public final class Backup {
                 DurableFiles.forceDirectory(each);
             }
             return new Manifest(copied);
-        }
-
-        /** The copy contains the records and credentials that {@code splashdam secure} has hidden from other users of the machine. */
-        private void hideFromOthers() throws IOException {
-            try {
-                Set<PosixFilePermission> permissions = new HashSet<>(Files.getPosixFilePermissions(target));
-                permissions.removeAll(PosixFilePermissions.fromString("------rwx"));
-                Files.setPosixFilePermissions(target, permissions);
-            } catch (UnsupportedOperationException | FileSystemException e) {
-                // The file system has no such permissions, or the folder is a volume whose owner has chosen them.
-            }
         }
 
         private void createDirectories(String path, Set<Path> created) throws IOException {

@@ -20,7 +20,8 @@ public final class BackupException extends IOException {
         FAILED
     }
 
-    BackupException(Reason reason, String message) {
+    /** Creates a failure with its line for the user. */
+    public BackupException(Reason reason, String message) {
         super(message);
         this.reason = reason;
     }

@@ -2,25 +2,32 @@ package io.splashdam.broker.backup;
 
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /** File operations that survive a crash once they have returned. */
-final class DurableFiles {
+public final class DurableFiles {
     private static final int BUFFER_BYTES = 1 << 20;
 
     private DurableFiles() {}
 
-    static void write(Path path, byte[] bytes) throws IOException {
+    /** Writes a whole file. */
+    public static void write(Path path, byte[] bytes) throws IOException {
         try (FileChannel file = create(path)) {
             ByteBuffer buffer = ByteBuffer.wrap(bytes);
             while (buffer.hasRemaining()) {
@@ -42,12 +49,12 @@ final class DurableFiles {
      * @return their CRC-32C
      * @throws EOFException when the file is shorter
      */
-    static int copy(Path from, Path to, long bytes, LongConsumer copied) throws IOException {
+    static int copy(Path from, Path to, boolean appends, long bytes, LongConsumer copied) throws IOException {
         CRC32C crc = new CRC32C();
         // Direct buffers would accumulate, one for each file, because a copy rarely causes a garbage collection.
         ByteBuffer buffer = ByteBuffer.allocate((int) Math.max(1, Math.min(BUFFER_BYTES, bytes)));
         try (FileChannel source = FileChannel.open(from, StandardOpenOption.READ);
-                FileChannel target = create(to)) {
+                FileChannel target = appends ? FileChannel.open(to, StandardOpenOption.APPEND) : create(to)) {
             for (long left = bytes; left > 0; ) {
                 buffer.clear().limit((int) Math.min(buffer.capacity(), left));
                 int read = source.read(buffer);
@@ -67,6 +74,30 @@ final class DurableFiles {
         return (int) crc.getValue();
     }
 
+    /** Returns the CRC-32C of a file, and reports the number of bytes of each step. */
+    public static int crc(Path path, LongConsumer read) throws IOException {
+        CRC32C crc = new CRC32C();
+        byte[] buffer = new byte[1 << 16];
+        try (InputStream in = Files.newInputStream(path)) {
+            for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+                crc.update(buffer, 0, count);
+                read.accept(count);
+            }
+        }
+        return (int) crc.getValue();
+    }
+
+    /** Removes permissions, such as {@code ------rwx}. */
+    static void revoke(Path path, String revoked) throws IOException {
+        try {
+            Set<PosixFilePermission> permissions = new HashSet<>(Files.getPosixFilePermissions(path));
+            permissions.removeAll(PosixFilePermissions.fromString(revoked));
+            Files.setPosixFilePermissions(path, permissions);
+        } catch (UnsupportedOperationException | FileSystemException e) {
+            // The file system has no such permissions, or the folder is a volume whose owner has chosen them.
+        }
+    }
+
     /** Forces the names in a directory to the disk. */
     static void forceDirectory(Path directory) throws IOException {
         try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
@@ -75,7 +106,7 @@ final class DurableFiles {
     }
 
     /** Deletes a file or a directory with its content, if it exists. */
-    static void deleteTree(Path root) throws IOException {
+    public static void deleteTree(Path root) throws IOException {
         if (Files.exists(root)) {
             List<Path> all = tree(root);
             for (int i = all.size() - 1; i >= 0; i--) {

@@ -16,33 +16,39 @@ import java.util.zip.CRC32C;
  * Reads and writes the list of a backup's files, as text. It is written last, so a backup without it is incomplete.
  *
  * <pre>
- *  splashdam-backup 1
+ *  splashdam-backup VERSION
  *  CRC BYTES PATH              one line per file; CRC-32C in hexadecimal
  *  end CRC                     of all lines before
  * </pre>
  */
 public record Manifest(List<BackupFile> files) {
-    static final String NAME = "manifest";
+    public static final String NAME = "manifest";
 
     private static final String MAGIC = "splashdam-backup ";
-    private static final String HEADER = MAGIC + FormatVersion.BACKUP.current();
     private static final String END = "end ";
     private static final Pattern LINE = Pattern.compile("[0-9a-f]{1,8} [0-9]{1,18} [^\\x00]+");
 
-    long bytes() {
+    /** Returns the size of all files. */
+    public long bytes() {
         return files.stream().mapToLong(BackupFile::bytes).sum();
     }
 
     /** Writes the file {@code manifest} into {@code directory}. Its bytes are forced to the disk, its name is not. */
     public void write(Path directory) throws IOException {
-        StringBuilder text = new StringBuilder(HEADER).append('\n');
+        DurableFiles.write(directory.resolve(NAME), encode());
+    }
+
+    /** Returns the content of the file. */
+    public byte[] encode() {
+        int version = files.stream().anyMatch(BackupFile::isContinuation) ? FormatVersion.BACKUP.current() : 1;
+        StringBuilder text = new StringBuilder(MAGIC + version).append('\n');
         for (BackupFile file : files) {
             text.append(Integer.toHexString(file.crc())).append(' ').append(file.bytes());
             text.append(' ').append(file.path()).append('\n');
         }
         String sum = crc(text.toString());
         text.append(END).append(sum).append('\n');
-        DurableFiles.write(directory.resolve(NAME), text.toString().getBytes(UTF_8));
+        return text.toString().getBytes(UTF_8);
     }
 
     static Manifest read(Path directory) throws IOException {
@@ -51,8 +57,14 @@ public record Manifest(List<BackupFile> files) {
             throw new BackupException(
                     Reason.NOT_FOUND, directory + " is not a complete backup: it has no file '" + NAME + "'");
         }
+        return decode(Files.readAllBytes(path), directory);
+    }
+
+    /** Parses the content of the file. The directory is only used in messages. */
+    public static Manifest decode(byte[] content, Path directory) throws BackupException {
+        Path path = directory.resolve(NAME);
         // Invalid UTF-8 is replaced here, and then fails the checksum.
-        String text = new String(Files.readAllBytes(path), UTF_8);
+        String text = new String(content, UTF_8);
         int end = text.lastIndexOf(END);
         String header = text.lines().findFirst().orElse("");
         if (!header.matches(MAGIC + "[0-9]+")) {

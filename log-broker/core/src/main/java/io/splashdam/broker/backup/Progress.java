@@ -4,4 +4,7 @@ package io.splashdam.broker.backup;
 public interface Progress {
     /** Called after each piece that was copied, by the copying thread. */
     void copied(long bytes, long totalBytes);
+
+    /** Called with a line for the user about the plan, or about a repeated step. */
+    default void note(String line) {}
 }

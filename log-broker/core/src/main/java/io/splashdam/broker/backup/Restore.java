@@ -3,12 +3,18 @@ package io.splashdam.broker.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.broker.backup.BackupException.Reason;
+import io.splashdam.broker.record.CheckedText;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Base64;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * Turns a backup into a data directory again.
@@ -47,7 +53,8 @@ public final class Restore {
 
     private Summary run() throws IOException {
         Manifest manifest = Manifest.read(backup);
-        requireComplete(manifest);
+        long bytes = manifest.bytes();
+        verify(backup, path -> true, (done, total) -> progress.copied(done / 2, bytes));
         Files.createDirectories(data);
         if (backup.toRealPath().startsWith(data.toRealPath())) {
             throw new BackupException(
@@ -64,16 +71,29 @@ public final class Restore {
         return Summary.of(manifest);
     }
 
-    private void requireComplete(Manifest manifest) throws IOException {
-        for (BackupFile file : manifest.files()) {
+    /**
+     * Compares the selected files of a backup with their checksums, and changes nothing.
+     *
+     * @throws BackupException if the backup is incomplete or damaged
+     */
+    public static Summary verify(Path backup, Predicate<String> isSelected, Progress progress) throws IOException {
+        var selected = new Manifest(Manifest.read(backup).files().stream()
+                .filter(file -> isSelected.test(file.path()))
+                .toList());
+        long total = selected.bytes();
+        long[] done = new long[1];
+        for (BackupFile file : selected.files()) {
             Path path = backup.resolve(file.path());
-            if (!Files.isRegularFile(path) || Files.size(path) != file.bytes()) {
-                throw damaged(file);
+            if (!Files.isRegularFile(path)
+                    || Files.size(path) != file.bytes()
+                    || DurableFiles.crc(path, bytes -> progress.copied(done[0] += bytes, total)) != file.crc()) {
+                throw damaged(backup, file);
             }
         }
+        return Summary.of(selected);
     }
 
-    private BackupException damaged(BackupFile file) {
+    private static BackupException damaged(Path backup, BackupFile file) {
         return new BackupException(
                 Reason.FAILED,
                 backup.resolve(file.path()) + " is damaged or missing: use another backup; nothing was restored");
@@ -101,16 +121,40 @@ public final class Restore {
         Path incomplete = data.resolve(INCOMPLETE);
         DurableFiles.write(incomplete, "This restore has not finished. Run it again.\n".getBytes(UTF_8));
         DurableFiles.forceDirectory(data);
-        Manifest copied = new Backup.Copy(backup, data, manifest.files(), progress).run();
+        Manifest copied = new Backup.Copy(
+                        backup, data, manifest.files(), (done, total) -> progress.copied((total + done) / 2, total))
+                .run();
         for (int i = 0; i < copied.files().size(); i++) {
             BackupFile expected = manifest.files().get(i);
             if (!copied.files().get(i).equals(expected)) {
                 clear();
                 Files.delete(incomplete);
-                throw damaged(expected);
+                throw damaged(backup, expected);
             }
         }
+        renewClusterId();
         Files.delete(incomplete);
         DurableFiles.forceDirectory(data);
+    }
+
+    /** Offsets after the backup are assigned again. The new id makes applications discard their stores (ADR 162). */
+    private void renewClusterId() throws IOException {
+        byte[] random = new byte[16];
+        new SecureRandom().nextBytes(random);
+        // Kafka's tools would take an id that begins with a hyphen for an option.
+        random[0] &= 0x7f;
+        String id = Base64.getUrlEncoder().withoutPadding().encodeToString(random);
+        copyIdentity(data, data, text -> text.replaceFirst("(?m)^cluster\\.id=.*", "cluster.id=" + id));
+    }
+
+    /** Copies {@code splashdam.properties} from one directory to another, with changed lines. */
+    public static void copyIdentity(Path from, Path to, UnaryOperator<String> change) throws IOException {
+        String text = CheckedText.decode(ByteBuffer.wrap(Files.readAllBytes(from.resolve(Backup.IDENTITY))));
+        if (text == null) {
+            throw new IOException(from.resolve(Backup.IDENTITY) + " is damaged");
+        }
+        DurableFiles.write(
+                to.resolve(Backup.IDENTITY),
+                CheckedText.encode(change.apply(text)).array());
     }
 }

@@ -245,6 +245,10 @@ final class MetadataShard {
 
     /** Returns commands that create the current state from an empty one. */
     List<MetadataCommand> snapshot() {
+        return snapshot(image(), nextProducerId, commands);
+    }
+
+    static List<MetadataCommand> snapshot(ClusterImage image, long nextProducerId, long commands) {
         List<MetadataCommand> snapshot = new ArrayList<>();
         snapshot.add(new NodeStarted(image.startCount()));
         snapshot.add(new ProducerIdsReserved(nextProducerId));
@@ -262,7 +266,7 @@ final class MetadataShard {
         }
         int changes = image.features().changes();
         image.features().levels().forEach((name, level) -> snapshot.add(new FeatureSet(name, level, changes)));
-        security.addTo(snapshot);
+        SecurityState.addTo(image.security(), snapshot);
         snapshot.add(new CommandsCounted(commands));
         return snapshot;
     }

@@ -54,11 +54,11 @@ final class SecurityState {
                         : old.quotas()));
     }
 
-    void addTo(List<MetadataCommand> snapshot) {
-        users.forEach((user, credentials) -> snapshot.add(new SecurityCommand.UserSet(user, credentials)));
-        quotas.forEach((entity, values) -> snapshot.add(new SecurityCommand.QuotasSet(entity, values)));
-        if (!acls.isEmpty()) {
-            snapshot.add(new SecurityCommand.AclsChanged(true, List.copyOf(acls)));
+    static void addTo(SecurityImage image, List<MetadataCommand> snapshot) {
+        image.users().forEach((user, credentials) -> snapshot.add(new SecurityCommand.UserSet(user, credentials)));
+        image.quotas().forEach((entity, values) -> snapshot.add(new SecurityCommand.QuotasSet(entity, values)));
+        if (!image.acls().isEmpty()) {
+            snapshot.add(new SecurityCommand.AclsChanged(true, List.copyOf(image.acls())));
         }
     }
 }

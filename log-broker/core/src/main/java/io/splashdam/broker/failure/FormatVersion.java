@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 public enum FormatVersion {
     /** Format 1 was never released. Its single nodes hashed group ids differently from Kafka (ADR 24). */
     DATA_DIRECTORY(2, "or another directory"),
-    BACKUP(1, "or another backup"),
+    /** Format 2 stores a segment in several files. A backup without such a segment is written as format 1. */
+    BACKUP(2, "or another backup"),
     STATE_DIRECTORY(1, "or another state.dir"),
     /** Covers the internal topics and the offsets of an application or pipeline, and the positions of its connectors. */
     APPLICATION(2, "or another id for the application or pipeline"),

@@ -23,7 +23,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Captures all logs of a directory at one point in time, as hard links to their files.
@@ -56,6 +58,8 @@ public final class DirectorySnapshot implements AutoCloseable {
     private final Collection<PartitionLog> logs;
     private final List<LogState> samples = new ArrayList<>();
     private final List<BackupFile> files = new ArrayList<>();
+    private final Map<String, Integer> digests = new HashMap<>();
+    private boolean isClosed;
 
     /**
      * One log at the moment of the snapshot. A later log start offset could exclude records that the groups in the
@@ -74,7 +78,12 @@ public final class DirectorySnapshot implements AutoCloseable {
 
     /** Samples the ends of all logs. Append thread, while nothing is staged. */
     public void take() {
-        for (PartitionLog each : logs) {
+        take(logs);
+    }
+
+    /** Samples only some logs, under the same conditions. */
+    public void take(Collection<PartitionLog> selected) {
+        for (PartitionLog each : selected) {
             samples.add(new LogState(each, each.segments().all(), each.startOffset(), each.end()));
         }
     }
@@ -116,6 +125,7 @@ public final class DirectorySnapshot implements AutoCloseable {
             // A new segment has no file yet. One that compaction has emptied has a file, which recovery requires.
             if (bytes > 0 || disk.exists(path)) {
                 link(path, bytes, target);
+                digests.put(path, segment.baseOffset() == endBase ? sample.end().digest() : segment.digest());
             }
         }
         for (String name : disk.list(directory)) {
@@ -155,9 +165,17 @@ public final class DirectorySnapshot implements AutoCloseable {
         return Files.createLink(target.resolve(path), root.resolve(path));
     }
 
+    /** Returns the digest of the sampled part of a linked segment, or 0 for any other file. */
+    public int digest(String path) {
+        return digests.getOrDefault(path, 0);
+    }
+
     /** Lets retention and compaction continue. */
     @Override
     public void close() {
-        checkpointer.keepFiles(false);
+        if (!isClosed) {
+            isClosed = true;
+            checkpointer.keepFiles(false);
+        }
     }
 }

@@ -57,7 +57,7 @@ public final class Checkpointer implements LogCheckpoint {
     private final SegmentReplacer replacer;
     private long generation;
     private long nowMs;
-    private boolean isKeepingFiles;
+    private int openSnapshots;
 
     /** Creates the checkpointer of a data directory. */
     public Checkpointer(
@@ -289,7 +289,7 @@ public final class Checkpointer implements LogCheckpoint {
         journal.releaseThrough(covered);
         listener.onWritten(nowMs);
         files.trim();
-        if (!isKeepingFiles) {
+        if (openSnapshots == 0) {
             obsoleteSegments.rename(entries, nowMs);
         }
     }
@@ -434,7 +434,7 @@ public final class Checkpointer implements LogCheckpoint {
      * Suspends or resumes replacing, renaming and deleting segments. They must not change while a snapshot links them.
      */
     public synchronized void keepFiles(boolean isKeeping) {
-        isKeepingFiles = isKeeping;
+        openSnapshots += isKeeping ? 1 : -1;
     }
 
     /**
@@ -468,7 +468,7 @@ public final class Checkpointer implements LogCheckpoint {
      */
     public synchronized boolean swap(PartitionLog cleanedLog, Segment[] old, Segment cleaned, int truncations)
             throws IOException {
-        if (isKeepingFiles
+        if (openSnapshots > 0
                 || cleanedLog.isDeleted()
                 || cleanedLog.isFailed()
                 || cleanedLog.truncator().count() != truncations) {

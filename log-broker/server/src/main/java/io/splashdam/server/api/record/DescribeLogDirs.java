@@ -1,5 +1,7 @@
 package io.splashdam.server.api.record;
 
+import io.splashdam.broker.access.Permissions;
+import io.splashdam.broker.backup.remote.BackupSessions;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.DamagedReplicas;
 import io.splashdam.broker.cluster.ErrorCode;
@@ -7,6 +9,7 @@ import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.console.Site;
 import io.splashdam.broker.console.WebConsole;
+import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.log.LogDamage;
 import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.log.disk.DiskSpace;
@@ -19,8 +22,13 @@ import io.splashdam.server.api.request.RequestContext;
 import io.splashdam.server.api.request.RequestHandler;
 import io.splashdam.server.wire.TaggedFields;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData.DescribableLogDirTopic;
@@ -44,14 +52,15 @@ import org.jspecify.annotations.Nullable;
  * <p>In a cluster, a tagged field requests the state-change log instead ({@link StateChangePages}). Another one
  * carries the calls between web consoles, and requires CLUSTER_ACTION. A third one marks {@link DamagedReplicas}.
  *
- * <p>Requires DESCRIBE on the cluster.
+ * <p>Requires DESCRIBE on the cluster. The tagged field of {@link BackupSessions} requires ALTER.
  */
 record DescribeLogDirs(
         Supplier<ClusterImage> images,
         Partitions partitions,
         LogDirectory directory,
         @Nullable StateChangePages pages,
-        Site site)
+        Site site,
+        BackupSessions backups)
         implements RequestHandler<DescribeLogDirsRequestData> {
     private static final String IN_MEMORY = "memory";
     // Kafka's lag is the replica's own high watermark minus its log end offset. Only a move between directories has
@@ -63,6 +72,10 @@ record DescribeLogDirs(
     @Override
     public CompletionStage<? extends ApiMessage> handle(
             DescribeLogDirsRequestData request, RequestContext requestContext) {
+        Optional<byte[]> backup = TaggedFields.find(request, BackupSessions.TAG);
+        if (backup.isPresent()) {
+            return backUp(backup.get(), requestContext.permissions());
+        }
         Optional<byte[]> call = TaggedFields.find(request, Peers.CONSOLE_TAG);
         if (!requestContext
                 .permissions()
@@ -98,6 +111,26 @@ record DescribeLogDirs(
             request.topics().forEach(wanted -> add(wanted, result));
         }
         return Futures.completed(response);
+    }
+
+    private CompletionStage<DescribeLogDirsResponseData> backUp(byte[] request, Permissions permissions) {
+        var response = new DescribeLogDirsResponseData();
+        if (!permissions.authorizeCluster(AclOperation.ALTER)) {
+            return CompletableFuture.completedFuture(
+                    response.setErrorCode(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code()));
+        }
+        return backups.handle(request, permissions::audit).handle((result, failure) -> {
+            if (failure == null) {
+                TaggedFields.add(response, BackupSessions.TAG, result);
+                return response;
+            }
+            Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+            String text =
+                    cause instanceof FileSystemException ? FailureText.of(cause) : String.valueOf(cause.getMessage());
+            TaggedFields.add(response, BackupSessions.TAG, text.getBytes(StandardCharsets.UTF_8));
+            boolean mayPass = cause instanceof IOException || cause instanceof RejectedExecutionException;
+            return response.setErrorCode((mayPass ? ErrorCode.KAFKA_STORAGE_ERROR : ErrorCode.INVALID_REQUEST).code());
+        });
     }
 
     private static DescribeLogDirsResponseData ofConsole(byte[] result) {

@@ -34,7 +34,8 @@ public final class RecordApis {
         routes.add(
                 35,
                 DescribeLogDirsRequestData.class,
-                new DescribeLogDirs(images, broker.partitions(), broker.directory(), pages, broker.site()));
+                new DescribeLogDirs(
+                        images, broker.partitions(), broker.directory(), pages, broker.site(), broker.backups()));
         routes.add(
                 61,
                 DescribeProducersRequestData.class,

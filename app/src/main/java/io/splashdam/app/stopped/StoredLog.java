@@ -1,8 +1,9 @@
-package io.splashdam.app.records;
+package io.splashdam.app.stopped;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -11,17 +12,19 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.FileRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the segments in the directory of a log that no broker has open, like a consumer with {@code read_committed}.
  */
-final class StoredLog {
+public final class StoredLog {
     private final List<Path> segments;
 
     /** For each producer id, the first and last offsets of its aborted and unfinished transactions. */
@@ -30,21 +33,22 @@ final class StoredLog {
     private final long unreadableBytes;
 
     /** Reads all batches once, to find the transactions. */
-    StoredLog(Path directory) throws IOException {
+    public StoredLog(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
-            segments = files.filter(file -> file.getFileName().toString().matches("\\d{20}\\.log"))
+            segments = files.filter(file -> file.getFileName().toString().matches("\\d{20}\\.log(\\+\\d{10})?"))
                     .sorted()
                     .toList();
         }
         unreadableBytes = forEachBatch(this::track);
     }
 
-    boolean hasSegments() {
+    /** Returns whether the directory has any segment. */
+    public boolean hasSegments() {
         return !segments.isEmpty();
     }
 
     /** Returns the size of the batches whose checksums do not match, and of the bytes that are no batch. */
-    long unreadableBytes() {
+    public long unreadableBytes() {
         return unreadableBytes;
     }
 
@@ -68,8 +72,16 @@ final class StoredLog {
         }
     }
 
+    /** Treats the unfinished transaction of a producer as committed, because only its marker is missing. */
+    public void commit(long producerId) {
+        var ranges = uncommitted.get(producerId);
+        if (ranges != null) {
+            ranges.values().remove(Long.MAX_VALUE);
+        }
+    }
+
     /** Passes the committed records to the consumer, in the order of their offsets. */
-    void forEach(Consumer<Record> consumer) throws IOException {
+    public void forEach(Consumer<Record> consumer) throws IOException {
         forEachBatch(batch -> {
             if (!batch.isControlBatch() && isCommitted(batch)) {
                 batch.forEach(consumer);
@@ -111,5 +123,16 @@ final class StoredLog {
         } catch (CorruptRecordException invalidLength) {
             return null;
         }
+    }
+
+    /** Returns a record for a producer, with the key, value, headers and timestamp of a stored one. */
+    public static ProducerRecord<byte[], byte[]> copy(Record record, String topic, int target) {
+        return new ProducerRecord<>(
+                topic,
+                target,
+                record.timestamp() < 0 ? null : record.timestamp(),
+                Utils.toNullableArray(record.key()),
+                Utils.toNullableArray(record.value()),
+                Arrays.asList(record.headers()));
     }
 }

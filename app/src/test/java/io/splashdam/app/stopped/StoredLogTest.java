@@ -1,4 +1,4 @@
-package io.splashdam.app.records;
+package io.splashdam.app.stopped;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,0 +1,68 @@
+package io.splashdam.broker.backup.remote;
+
+import io.splashdam.broker.backup.BackupException;
+import io.splashdam.broker.backup.BackupException.Reason;
+import io.splashdam.broker.backup.Progress;
+import io.splashdam.broker.backup.Restore;
+import io.splashdam.broker.backup.Summary;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.controller.StoredMetadata;
+import io.splashdam.broker.log.disk.LogFiles;
+import io.splashdam.broker.log.disk.MemoryDisk;
+import io.splashdam.broker.log.journal.CheckpointEntry;
+import io.splashdam.broker.log.journal.CheckpointFile;
+import io.splashdam.broker.quorum.LocalQuorum;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Describes one topic of a backup.
+ *
+ * @param startOffsets the log start offsets by partition; a missing one is 0
+ * @param verified the files that a restore of the topic needs
+ */
+public record BackedUpTopic(
+        TopicImage topic,
+        Map<Integer, Long> startOffsets,
+        List<Path> logs,
+        List<Path> transactionLogs,
+        Summary verified) {
+    /** Verifies the files of the topic, the transactions and the metadata. Damage in other topics does not matter. */
+    public static BackedUpTopic read(Path backup, String name, Progress progress) throws IOException {
+        Pattern needed = Pattern.compile(
+                "(?!logs/).*|logs/(" + Pattern.quote(name) + "|" + ClusterImage.TRANSACTIONS_TOPIC + ")-\\d+/.*");
+        Summary verified = Restore.verify(backup, needed.asMatchPredicate(), progress);
+        // The readers of these files may also repair them, and a backup must not change.
+        var disk = new MemoryDisk();
+        LocalQuorum.open(disk).close();
+        for (String path : List.of(LocalQuorum.FILES.get(0), LocalQuorum.FILES.get(1), CheckpointFile.PATH)) {
+            LogFiles.writeAt(disk, path, 0, ByteBuffer.wrap(Files.readAllBytes(backup.resolve(path))), false);
+        }
+        ClusterImage image = StoredMetadata.read(disk);
+        TopicImage topic = image.topic(name);
+        if (topic == null) {
+            throw new BackupException(
+                    Reason.NOT_FOUND, backup + " has no topic '" + name + "': its folder 'logs' shows the names");
+        }
+        Map<Integer, Long> starts = CheckpointFile.read(disk).entries().stream()
+                .filter(each -> each.topicId().equals(topic.id()))
+                .collect(Collectors.toMap(CheckpointEntry::partition, CheckpointEntry::startOffset));
+        TopicImage states = image.topic(ClusterImage.TRANSACTIONS_TOPIC);
+        return new BackedUpTopic(
+                topic, starts, logs(backup, topic), states == null ? List.of() : logs(backup, states), verified);
+    }
+
+    private static List<Path> logs(Path backup, TopicImage topic) {
+        return IntStream.range(0, topic.partitions())
+                .mapToObj(number -> backup.resolve(LogFiles.LOGS).resolve(topic.name() + "-" + number))
+                .toList();
+    }
+}

@@ -1,0 +1,12 @@
+/**
+ * Backups of a running cluster through its listeners (ADRs 161 and 162).
+ *
+ * <pre>
+ *   the command's thread                             each broker's maintenance thread
+ *   RemoteBackup ─► Cut, Download ─ BackupRequest ─► BackupSessions ─► BackupSession ─► hard links
+ * </pre>
+ */
+@NullMarked
+package io.splashdam.broker.backup.remote;
+
+import org.jspecify.annotations.NullMarked;
