@@ -49,6 +49,8 @@ final class TopicRestore implements AutoCloseable {
             "CreateTime",
             "message.timestamp.before.max.ms",
             String.valueOf(Long.MAX_VALUE),
+            "retention.bytes",
+            "-1",
             "retention.ms",
             "-1",
             "cleanup.policy",

@@ -18,8 +18,6 @@ import io.splashdam.streams.kstream.Produced;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.LocalTime;
-import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -92,7 +90,7 @@ class BackupRoundsIT {
                             Product.SPLASHDAM,
                             NodeProcess.Roles.BOTH,
                             "log.cleaner.backoff.ms=200",
-                            "log.roll.ms=1000",
+                            "log.roll.ms=3000",
                             "log.cleaner.min.cleanable.ratio=0.01",
                             "group.initial.rebalance.delay.ms=0",
                             "offsets.topic.num.partitions=3",
@@ -294,7 +292,7 @@ class BackupRoundsIT {
 
     private static void run(String line) {
         CommandRun run = CommandRun.of(line.split(" "));
-        System.out.print(LocalTime.now(ZoneOffset.UTC) + " " + run.err() + run.out());
+        System.out.print(line.startsWith("backup") ? run.err() + run.out() : "");
         assertThat(run.exitCode()).as("%s: %s", line, run).isZero();
     }
 }

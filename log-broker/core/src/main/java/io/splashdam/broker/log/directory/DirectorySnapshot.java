@@ -129,10 +129,19 @@ public final class DirectorySnapshot implements AutoCloseable {
             }
         }
         for (String name : disk.list(directory)) {
-            if (SIDE_FILES.stream().anyMatch(name::endsWith) && !isIndexBeyond(name, endBase)) {
+            if (SIDE_FILES.stream().anyMatch(name::endsWith)
+                    && !isIndexBeyond(name, endBase)
+                    && !isBelow(name, sample.segments()[0].baseOffset())) {
                 linkOptional(directory + '/' + name, target);
             }
         }
+    }
+
+    /** The side files of a deleted segment remain for {@code file.delete.delay.ms}. */
+    private static boolean isBelow(String name, long firstBase) {
+        return SIDE_FILES.stream()
+                .mapToLong(ending -> LogFiles.offsetOf(name, ending))
+                .anyMatch(offset -> offset >= 0 && offset < firstBase);
     }
 
     /** The indexes of the last segment may point behind the sampled end. A start rebuilds them. */
