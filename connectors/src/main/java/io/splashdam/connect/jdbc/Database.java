@@ -42,6 +42,11 @@ public record Database(String url, Map<String, String> properties, int timeoutMs
         return new Database(url, Map.of("user", user, "password", password), DEFAULT_TIMEOUT_MS);
     }
 
+    /** Returns a database that needs no login beyond its URL, such as {@code jdbc:sqlite:shop.db}. */
+    public static Database at(String url) {
+        return new Database(url, Map.of(), DEFAULT_TIMEOUT_MS);
+    }
+
     /** Returns the URL without its parameters, which may contain secrets. */
     @Override
     public String toString() {

@@ -69,6 +69,7 @@ final class PipelineRun {
             awaitOpen();
             launcher.onOpen(servers.addresses() + worker);
             await(new TableLoad(parts, instance.apps(), instance.connectors(), isEnding)::advance);
+            await(new StreamLoad(parts, instance.apps(), instance.connectors(), isEnding)::isDone);
             instance.release();
             awaitPlugins(Step.START);
         } catch (RuntimeException e) {
