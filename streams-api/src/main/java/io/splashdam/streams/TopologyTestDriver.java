@@ -69,6 +69,7 @@ import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs a topology without broker and threads, record by record.
@@ -605,6 +606,10 @@ public class TopologyTestDriver implements Closeable {
         engines.forEach(TaskEngine::close);
         globals.close();
         stores.deleteFiles();
+        config.metrics().drops().takeUnreported(nowMs, true).stream()
+                .filter(dropped -> dropped.cause() != DroppedRecords.Cause.SAVED_LATE)
+                .forEach(dropped ->
+                        LoggerFactory.getLogger(TopologyTestDriver.class).warn("{}", dropped));
     }
 
     private final class InMemory extends TemporaryStores {

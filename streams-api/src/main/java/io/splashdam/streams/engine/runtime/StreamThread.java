@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.state.store.RawStore;
+import io.splashdam.streams.DroppedRecords;
 import io.splashdam.streams.engine.commit.CommitCycle;
 import io.splashdam.streams.engine.commit.CommitSchedule;
 import io.splashdam.streams.engine.commit.InputOffsets;
@@ -303,7 +304,13 @@ public final class StreamThread {
     }
 
     private void logDrops(boolean isLast) {
-        drops.takeUnreported(clock.millis(), isLast).forEach(dropped -> log.warn("{}: {}", thread.getName(), dropped));
+        for (DroppedRecords dropped : drops.takeUnreported(clock.millis(), isLast)) {
+            if (dropped.cause() == DroppedRecords.Cause.SAVED_LATE) {
+                log.info("{}: {}", thread.getName(), dropped);
+            } else {
+                log.warn("{}: {}", thread.getName(), dropped);
+            }
+        }
     }
 
     private void loop() {
