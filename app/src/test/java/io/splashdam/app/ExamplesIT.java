@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class ExamplesIT {
     private static final String PENDING = "../README.md|../docs/(start|guides|operating|reference)/[^/]*";
-    private static final int MIN_EXAMPLES = 1;
+    private static final int MIN_EXAMPLES = 120;
 
     @TempDir
     private Path directory;

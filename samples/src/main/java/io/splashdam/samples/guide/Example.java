@@ -29,8 +29,8 @@ record Example(
     private static final String IMPORTS = """
             java.nio.file.* java.time.* java.util.* java.util.concurrent.* org.apache.kafka.common.serialization.*
             ~broker.Splashdam ~streams.* ~streams.embedded.* ~streams.errors.* ~streams.kstream.* ~streams.serde.*
-            ~streams.state.* ~streams.processor.* ~streams.processor.api.* ~streams.processor.api.Record
-            ~streams.processor.api.ProcessorContext ~schemas.serde.* ~connect.* ~connect.file.* ~connect.format.*
+            ~streams.state.* ~streams.processor.StateStore ~streams.processor.PunctuationType ~streams.processor.api.*
+            ~streams.processor.api.Record ~schemas.serde.* ~connect.* ~connect.file.* ~connect.format.*
             ~connect.http.* ~connect.jdbc.* ~connect.pipeline.*
             """.replace("~", "io.splashdam.").replaceAll("\\S+", "import $0;");
 

@@ -97,6 +97,7 @@ final class Runner {
         var log = new ByteArrayOutputStream();
         System.setErr(new PrintStream(log, true, UTF_8));
         String actual = run(example, classes);
+        System.setErr(REPORT);
         REPORT.print(actual);
         for (File file : workingFiles()) {
             Utils.delete(file);
@@ -129,7 +130,7 @@ final class Runner {
                     instanceof Topology topology) {
                 System.out.print(Records.run(topology, example.shown().getOrDefault("records", "")));
             }
-        } catch (ReflectiveOperationException | RuntimeException e) {
+        } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
             for (Throwable cause = e; cause != null; cause = cause.getCause()) {
                 System.out.println(cause.toString());
             }
