@@ -63,7 +63,7 @@ final class IsoTimes {
         module.addSerializer(type, new Writer<>(type, format));
         module.addDeserializer(type, new JsonDeserializer<T>() {
             @Override
-            public T deserialize(JsonParser in, DeserializationContext context) throws IOException {
+            public @Nullable T deserialize(JsonParser in, DeserializationContext context) throws IOException {
                 if (!in.hasToken(JsonToken.VALUE_STRING)) {
                     return context.reportInputMismatch(
                             type,
@@ -71,7 +71,8 @@ final class IsoTimes {
                             type.getSimpleName(),
                             in.getText());
                 }
-                return parsed(type, parse, in.getText(), context);
+                // An empty cell of a CSV file is null, as for numbers.
+                return in.getText().isEmpty() ? null : parsed(type, parse, in.getText(), context);
             }
         });
         module.addKeyDeserializer(type, new KeyDeserializer() {

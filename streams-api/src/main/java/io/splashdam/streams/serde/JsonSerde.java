@@ -13,7 +13,7 @@ import org.apache.kafka.common.serialization.Serializer;
 
 /**
  * Converts objects to JSON and back: {@code JsonSerde.of(Order.class)}. The classes of {@code java.time} are ISO 8601
- * text. Unknown fields are ignored, and a missing field is null. Thread-safe.
+ * text. Unknown fields are ignored, and a missing field is null, or an empty {@code Optional}. Thread-safe.
  *
  * <p>JSON that would be read with a wrong or lost value causes a {@link SerializationException}:
  *
@@ -54,13 +54,14 @@ public final class JsonSerde<T> implements Serde<T> {
         module.setSerializerModifier(new HiddenFields());
         IsoTimes.addTo(module);
         ObjectMapper mapper = new ObjectMapper()
-                .registerModule(module)
+                .registerModules(module, new Optionals())
                 .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                 .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
                 .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
                 .enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
         mapper.coercionConfigFor(LogicalType.Boolean).setCoercion(CoercionInputShape.Integer, CoercionAction.Fail);
+        mapper.coercionConfigFor(LogicalType.Enum).setCoercion(CoercionInputShape.EmptyString, CoercionAction.AsNull);
         return mapper;
     }
 

@@ -29,6 +29,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.apache.kafka.common.errors.SerializationException;
@@ -260,6 +261,30 @@ class JsonSerdeTest {
                 .isEqualTo(new Circle(1, "red"));
         assertThat(read(Bean.class, write(Bean.class, new Bean())).rare).isZero();
         assertThat(read(Flat.class, "{'name':'a','count':3}").bean.count).isEqualTo(3);
+    }
+
+    record Sparse(Optional<Long> count, Optional<List<Shape>> shapes, List<Optional<Shape>> each) {}
+
+    @Test
+    void optionalIsItsContentOrNull() {
+        var circle = new Circle(1, "red");
+        var full = new Sparse(
+                Optional.of(1L), Optional.of(List.of(circle)), List.of(Optional.of(circle), Optional.empty()));
+        var empty = new Sparse(Optional.empty(), Optional.empty(), List.of());
+
+        assertThat(read(Sparse.class, write(Sparse.class, full))).isEqualTo(full);
+        assertThat(write(Sparse.class, empty)).isEqualTo("{'count':null,'shapes':null,'each':[]}");
+        assertThat(read(Sparse.class, write(Sparse.class, empty))).isEqualTo(empty);
+        assertThat(read(Sparse.class, "{'each':[]}")).isEqualTo(empty);
+        refused(Sparse.class, "{'count':1.5}", "count");
+    }
+
+    record Cells(Long count, Instant at, DayOfWeek day, Optional<Instant> until) {}
+
+    @Test
+    void emptyCellsOfACsvFileAreNull() {
+        assertThat(read(Cells.class, "{'count':'','at':'','day':'','until':''}"))
+                .isEqualTo(new Cells(null, null, null, Optional.empty()));
     }
 
     private static void refused(Class<?> type, String json, String reason) {

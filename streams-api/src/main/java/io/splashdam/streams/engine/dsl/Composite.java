@@ -21,6 +21,7 @@ import java.util.LinkedList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -49,6 +50,12 @@ record Composite(String name, Function<Object, Collection<?>> split, Function<Li
             Map.entry(ArrayDeque.class, ofCollection("deque", ArrayDeque::new)),
             Map.entry(TreeSet.class, ofCollection("treeset", TreeSet::new)),
             Map.entry(TreeMap.class, ofMap("treemap", TreeMap::new)),
+            Map.entry(
+                    Optional.class,
+                    new Composite(
+                            "optional",
+                            value -> ((Optional<?>) value).stream().toList(),
+                            parts -> parts.stream().findAny())),
             ofPair(TimeWindow.class, Window::start, Window::end, TimeWindow::new),
             ofPair(SessionWindow.class, Window::start, Window::end, SessionWindow::new),
             ofPair(Windowed.class, key -> key.key(), key -> key.window(), Windowed<Object>::new),
@@ -90,7 +97,9 @@ record Composite(String name, Function<Object, Collection<?>> split, Function<Li
         return new Composite(name, split, parts -> {
             Map<?, ?> unused = (Map<?, ?>) MAP.join.apply(parts);
             Object[] arguments = components.stream()
-                    .map(each -> unused.remove(each.getName()))
+                    .map(each -> each.getType() == Optional.class && !unused.containsKey(each.getName())
+                            ? Optional.empty()
+                            : unused.remove(each.getName()))
                     .toArray();
             if (!unused.isEmpty() && parts.size() - unused.size() < types.length) {
                 throw new SerializationException(name + " has renamed " + unused.keySet() + "; restore the old names");

@@ -28,6 +28,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -88,6 +89,9 @@ final class DeclaredTypes {
     }
 
     private static boolean isOpen(JavaType type, Set<Class<?>> seen) {
+        if (type.hasRawClass(Optional.class)) {
+            return isOpen(type.containedTypeOrUnknown(0), seen);
+        }
         if (type.isContainerType()) {
             JavaType keys = type.getKeyType();
             return isOpen(type.getContentType(), seen)

@@ -1,0 +1,76 @@
+package io.splashdam.streams.serde;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.DeserializationConfig;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.SerializationConfig;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.deser.Deserializers;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.Serializers;
+import java.io.IOException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes an {@link Optional} as its content or as null, and reads null and a missing field as empty. Jackson's module for
+ * this would be a dependency that Kafka Streams does not have. It takes precedence if an application registers it.
+ */
+// A mapper's modules are never serialized.
+@SuppressWarnings("serial")
+final class Optionals extends SimpleModule {
+    @Override
+    public void setupModule(SetupContext context) {
+        context.addSerializers(new Serializers.Base() {
+            @Override
+            public @Nullable JsonSerializer<?> findSerializer(
+                    SerializationConfig config, JavaType type, BeanDescription bean) {
+                return type.hasRawClass(Optional.class) && !type.isReferenceType()
+                        ? writer(type.containedTypeOrUnknown(0))
+                        : null;
+            }
+        });
+        context.addDeserializers(new Deserializers.Base() {
+            @Override
+            public @Nullable JsonDeserializer<?> findBeanDeserializer(
+                    JavaType type, DeserializationConfig config, BeanDescription bean) {
+                return type.hasRawClass(Optional.class) ? reader(type.containedTypeOrUnknown(0)) : null;
+            }
+        });
+    }
+
+    private static JsonSerializer<Optional<?>> writer(JavaType content) {
+        return new JsonSerializer<>() {
+            @Override
+            public void serialize(Optional<?> value, JsonGenerator out, SerializerProvider provider)
+                    throws IOException {
+                if (value.isEmpty()) {
+                    out.writeNull();
+                } else {
+                    JavaType actual = provider.constructSpecializedType(
+                            content, value.get().getClass());
+                    provider.findTypedValueSerializer(actual, true, null).serialize(value.get(), out, provider);
+                }
+            }
+        };
+    }
+
+    private static JsonDeserializer<Optional<?>> reader(JavaType content) {
+        return new JsonDeserializer<>() {
+            @Override
+            public Optional<?> deserialize(JsonParser in, DeserializationContext context) throws IOException {
+                return Optional.ofNullable(context.readValue(in, content));
+            }
+
+            @Override
+            public Optional<?> getNullValue(DeserializationContext context) {
+                return Optional.empty();
+            }
+        };
+    }
+}
