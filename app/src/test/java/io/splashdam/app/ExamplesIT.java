@@ -16,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the Java examples of all user pages, or of those whose path contains the pattern {@code -Dexamples.page}. */
 @Timeout(300)
 class ExamplesIT {
-    private static final String PENDING = "../README.md|../docs/(start|guides|operating|reference)/[^/]*";
     private static final int MIN_EXAMPLES = 120;
 
     @TempDir
@@ -28,7 +27,6 @@ class ExamplesIT {
         try (var files = Files.walk(Path.of("../docs"))) {
             String report = run(Stream.concat(Stream.of("../README.md"), files.map(Path::toString))
                     .filter(page -> page.endsWith(".md") && !page.matches(".*/(adr|internals|node_modules)/.*"))
-                    .filter(page -> !selected.isEmpty() || !page.matches(PENDING))
                     .filter(page -> page.matches(".*(" + selected + ").*"))
                     .sorted()
                     .toList());
