@@ -73,6 +73,11 @@ public final class CommitSchedule {
         endedMs = nowMs;
     }
 
+    /** Called when the thread has waited for a pending commit. Otherwise the wait would use up the next interval. */
+    public void onAwaited(long nowMs) {
+        endedMs = nowMs;
+    }
+
     /** Returns how long the thread may wait for input before a commit is due, in milliseconds. */
     public long waitMs(long nowMs, Work work) {
         return work.hasUncommitted ? dueInMs(nowMs, work.isBusy()) : Long.MAX_VALUE;

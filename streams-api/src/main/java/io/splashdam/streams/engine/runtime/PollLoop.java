@@ -66,7 +66,10 @@ final class PollLoop {
         metrics.begin();
         punctuate();
         boolean hasRead = poll();
-        committer.finishCommitIfComplete();
+        if (committer.isCommitting()) {
+            committer.finishCommitIfComplete();
+            schedule.onAwaited(clock.millis());
+        }
         // The poll may have waited for a record that was written after the pause.
         isPaused |= isPausing.getAsBoolean();
         isAwaitingPlan = (hasRead || isAwaitingPlan)
