@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,15 +44,30 @@ class JavaOptionsIT {
                         "-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=1", "-XX:ArchiveRelocationMode=0");
     }
 
+    @Test
+    void aFailedArchiveIsTriedAgainAfterAnHour() throws Exception {
+        launch("false", "topics", "SPLASHDAM_NO_BUILD", "");
+        Path archive = Files.writeString(root.resolve("lib/17.archive"), "");
+        Files.setLastModifiedTime(archive, FileTime.from(Instant.now().minusSeconds(7_200)));
+
+        assertThat(launchAgain("topics", "SPLASHDAM_NO_BUILD", "")).contains("could not prepare faster starts");
+        assertThat(launchAgain("topics", "SPLASHDAM_NO_BUILD", "")).isEmpty();
+    }
+
     private String launch(String asJava, String command, String variable, String options) throws Exception {
         Path bin = Files.createDirectory(root.resolve("bin"));
-        Path launcher =
-                Files.copy(Installation.ROOT.resolve("bin/splashdam"), bin.resolve("splashdam"), COPY_ATTRIBUTES);
+
+        Files.copy(Installation.ROOT.resolve("bin/splashdam"), bin.resolve("splashdam"), COPY_ATTRIBUTES);
         Path java = Files.writeString(bin.resolve("java"), "#!/bin/sh\n" + asJava + " \"$@\"\n");
         Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
         Files.writeString(root.resolve("release"), "JAVA_VERSION=\"17\"\n");
         Files.writeString(Files.createDirectory(root.resolve("lib")).resolve("17.archive"), "classes");
-        ProcessBuilder builder = new ProcessBuilder(launcher.toString(), command).redirectErrorStream(true);
+        return launchAgain(command, variable, options);
+    }
+
+    private String launchAgain(String command, String variable, String options) throws Exception {
+        ProcessBuilder builder =
+                new ProcessBuilder(root.resolve("bin/splashdam").toString(), command).redirectErrorStream(true);
         builder.environment().put("JAVA_HOME", root.toString());
         builder.environment().keySet().removeIf(name -> name.matches(".*_OPT(ION)?S"));
         builder.environment().put(variable, options);
