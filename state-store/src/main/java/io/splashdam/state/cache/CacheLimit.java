@@ -41,6 +41,7 @@ public final class CacheLimit {
     private final @Nullable CachePool pool;
     private long wantedBytes;
     private long found;
+    private boolean isClosed;
     private int smallWritesLeft;
 
     /** @param mayBorrow false if the backend is on the heap too, or belongs to the application */
@@ -51,10 +52,15 @@ public final class CacheLimit {
                 uncommittedBytes,
                 MAX_UNWRITTEN_COMMITS * Math.min(uncommittedBytes, MAX_UNWRITTEN_BYTES / MAX_UNWRITTEN_COMMITS));
         this.pool = mayBorrow ? size.pool() : null;
+        if (pool != null) {
+            pool.addOwn(ownBytes);
+        }
     }
 
     public long bytes() {
-        return pool == null || wantedBytes == 0 ? ownBytes : ownBytes + Math.min(wantedBytes, pool.maxShareBytes());
+        return pool == null
+                ? ownBytes
+                : (long) (ownBytes * pool.ownShare()) + Math.min(wantedBytes, pool.maxShareBytes());
     }
 
     public long unwrittenBytes() {
@@ -111,7 +117,7 @@ public final class CacheLimit {
     }
 
     private void borrow(CachePool from, long totalBytes) {
-        wantedBytes = Math.min(MAX_BORROWED_BYTES, totalBytes - ownBytes);
+        wantedBytes = Math.min(MAX_BORROWED_BYTES, Math.max(0, totalBytes - (long) (ownBytes * from.ownShare())));
         from.request(this, wantedBytes);
     }
 
@@ -120,8 +126,17 @@ public final class CacheLimit {
         return Math.min(bytes(), unwrittenBytes()) / 4 * 3;
     }
 
+    /** Leaves the pool. */
+    public void close() {
+        release();
+        if (pool != null && !isClosed) {
+            isClosed = true;
+            pool.addOwn(-ownBytes);
+        }
+    }
+
     /** Returns what has been borrowed. */
-    public void release() {
+    private void release() {
         if (pool != null && wantedBytes > 0) {
             wantedBytes = 0;
             pool.request(this, 0);

@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 
 /**
  * Divides a part of the heap among the caches that want to grow (ADR 92). If they want more than there is, the largest
- * ones get equal shares of what the others leave.
+ * ones get equal shares of what the others leave. It also limits the sum of their initial sizes (ADR 165).
  *
  * <p>Thread-safe. The lock is taken only when a cache changes its size.
  */
@@ -15,15 +15,25 @@ public final class CachePool {
     private static final long RESERVED_HEAP_BYTES = 128L << 20;
 
     /** The pool of all applications in this process. The arrays of a cache can be twice as large as its entries. */
-    public static final CachePool OF_PROCESS =
-            new CachePool(Math.max(0, Runtime.getRuntime().maxMemory() - RESERVED_HEAP_BYTES) / 8, HeapState::current);
+    public static final CachePool OF_PROCESS = new CachePool(
+            Math.max(0, Runtime.getRuntime().maxMemory() - RESERVED_HEAP_BYTES) / 8,
+            Runtime.getRuntime().maxMemory() / 8,
+            HeapState::current);
 
     private final long sizeBytes;
     private final Supplier<HeapState> heap;
     private final Map<CacheLimit, Long> wantedBytes = new HashMap<>();
     private volatile long maxShareBytes;
+    private final long maxOwnBytes;
+    private long ownBytes;
+    private volatile double ownShare = 1;
 
     public CachePool(long sizeBytes, Supplier<HeapState> heap) {
+        this(sizeBytes, Long.MAX_VALUE, heap);
+    }
+
+    CachePool(long sizeBytes, long maxOwnBytes, Supplier<HeapState> heap) {
+        this.maxOwnBytes = maxOwnBytes;
         this.sizeBytes = sizeBytes;
         this.heap = heap;
     }
@@ -35,6 +45,17 @@ public final class CachePool {
     /** Returns the most that a cache gets of what it wants. This falls when other caches want more. */
     long maxShareBytes() {
         return maxShareBytes;
+    }
+
+    /** Adds the initial size of a cache, or subtracts that of a closed one. */
+    synchronized void addOwn(long bytes) {
+        ownBytes += bytes;
+        ownShare = Math.min(1, (double) maxOwnBytes / Math.max(1, ownBytes));
+    }
+
+    /** Returns the part of its initial size that each cache gets. This falls when further applications start. */
+    double ownShare() {
+        return ownShare;
     }
 
     /** Replaces the request of a cache. With 0, the cache leaves the pool. */

@@ -14,8 +14,8 @@ import org.rocksdb.WriteBufferManager;
  * Thread-safe.
  */
 public final class RocksMemory {
-    /** The default of {@code state.memory}. */
-    public static final long DEFAULT_BYTES = 64L << 20;
+    /** The default of {@code state.memory}, which follows the memory of the machine or container. */
+    public static final long DEFAULT_BYTES = ProcessMemory.current().stateBytes();
 
     /**
      * The cache does not keep a block that is larger than its shard. The Bloom filter of a file is one block, with 1.25
@@ -23,6 +23,8 @@ public final class RocksMemory {
      * million keys would read the whole filter again. The curve {@code state} of {@code perf scale} measures this.
      */
     private static final long MIN_SHARD_BYTES = 16L << 20;
+
+    private static final long AMPLE_MEMTABLE_BYTES = 64L << 20;
 
     /** RocksDB's own maximum. */
     private static final int MAX_SHARD_BITS = 6;
@@ -37,7 +39,9 @@ public final class RocksMemory {
         NativeLibrary.load();
         this.sizeBytes = sizeBytes;
         this.blockCache = new LRUCache(sizeBytes, shardBits(sizeBytes));
-        this.writeBuffers = new WriteBufferManager(sizeBytes / 2, blockCache);
+        // Unlike the block cache, memtables fill up even if the state is small.
+        long memtableBytes = Math.min(sizeBytes / 2, Math.max(AMPLE_MEMTABLE_BYTES, sizeBytes / 8));
+        this.writeBuffers = new WriteBufferManager(memtableBytes, blockCache);
     }
 
     /** Returns the binary logarithm of the number of shards for a cache of this size. */

@@ -102,7 +102,7 @@ public final class RawStore {
         synchronized (lock()) {
             isOpen = false;
         }
-        limit.release();
+        limit.close();
     }
 
     /** Returns the lock that queries hold. It keeps them from seeing a change in progress. */
@@ -127,7 +127,7 @@ public final class RawStore {
     }
 
     /** Returns the part of the cache that changes may fill. It depends on the settings only, so results may depend on it. */
-    long maxUncommittedBytes() {
+    public long maxUncommittedBytes() {
         return limit.uncommittedBytes();
     }
 

@@ -72,8 +72,8 @@ public final class RecordDispatcher {
 
     private boolean wasSliceFull;
 
-    /** The share of {@link #maxWaitingBytes} of each queue that has several lanes. */
-    private long maxSplitBytes;
+    /** The number of queues that have several lanes. */
+    private long splitQueues;
 
     private @Nullable WorkerPool workers;
 
@@ -148,9 +148,12 @@ public final class RecordDispatcher {
                 })
                 .toList();
 
-        maxSplitBytes = maxWaitingBytes
-                / Math.max(
-                        1, queues.values().stream().filter(RecordQueue::isSplit).count());
+        splitQueues = queues.values().stream().filter(RecordQueue::isSplit).count();
+    }
+
+    private long maxSplitBytes() {
+        long totalBytes = maxWaitingBytes > 0 ? maxWaitingBytes : InputMemory.share(EngineConfig.DEFAULT_WAITING_BYTES);
+        return totalBytes / Math.max(1, splitQueues);
     }
 
     /**
@@ -185,7 +188,7 @@ public final class RecordDispatcher {
         if (queue == null) {
             throw new IllegalStateException("Expected a task for " + batch.partition() + ", but found none");
         }
-        queue.add(batch, maxSplitBytes);
+        queue.add(batch, maxSplitBytes());
         writerProgress.onActivity();
     }
 
@@ -218,7 +221,7 @@ public final class RecordDispatcher {
     public Set<TopicPartition> prepareRead() {
         refresh();
         awaited.clear();
-        long maxBytes = Math.min(MAX_QUEUE_BYTES, MAX_TOTAL_BYTES / Math.max(1, queues.size()));
+        long maxBytes = Math.min(MAX_QUEUE_BYTES, InputMemory.share(MAX_TOTAL_BYTES) / Math.max(1, queues.size()));
         Set<TopicPartition> full = new HashSet<>();
         for (ConnectedTasks group : groups) {
             List<Lane> lanes = group.block();
@@ -228,7 +231,7 @@ public final class RecordDispatcher {
             }
             for (RecordQueue queue : group.queues()) {
                 // Skipping begins at the whole share, so a queue that is paused at a half rarely has to read again.
-                long limit = queue.isSplit() ? maxSplitBytes / 2 : maxBytes;
+                long limit = queue.isSplit() ? maxSplitBytes() / 2 : maxBytes;
                 if (!queue.readFor(lanes) && queue.sizeBytes() > limit) {
                     full.add(queue.partition());
                 }

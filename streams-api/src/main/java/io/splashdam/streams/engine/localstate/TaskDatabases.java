@@ -65,11 +65,10 @@ public final class TaskDatabases {
     }
 
     private RocksMemory memory() {
-        long wantedBytes = config.number("state.memory");
+        boolean isGiven = config.given().get("state.memory") != null;
+        long wantedBytes = isGiven ? config.number("state.memory") : RocksMemory.DEFAULT_BYTES;
         RocksMemory memory = RocksMemory.shared(wantedBytes);
-        if (memory.sizeBytes() != wantedBytes
-                && config.given().containsKey("state.memory")
-                && !hasWarnedOfMemory.getAndSet(true)) {
+        if (memory.sizeBytes() != wantedBytes && isGiven && !hasWarnedOfMemory.getAndSet(true)) {
             log.warn(
                     "{}: state.memory={}: no effect, because the stores of this process already share {} bytes; give"
                             + " all its applications the same value",

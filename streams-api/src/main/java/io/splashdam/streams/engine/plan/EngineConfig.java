@@ -130,9 +130,9 @@ public record EngineConfig(
         return Boolean.parseBoolean(String.valueOf(serdes.appConfigs().get(key)).trim());
     }
 
-    /** Returns {@code exchange.buffer.bytes}: the memory of a thread for records that wait for other writers. */
+    /** Returns {@code exchange.buffer.bytes}: the memory of a thread for records that wait for other writers. 0 if it is not set. */
     public long maxWaitingBytes() {
-        return number("exchange.buffer.bytes", DEFAULT_WAITING_BYTES);
+        return number("exchange.buffer.bytes", 0);
     }
 
     /** Returns {@code offset.metadata.max.bytes}: what the brokers accept. */

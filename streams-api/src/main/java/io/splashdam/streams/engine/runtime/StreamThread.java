@@ -5,6 +5,7 @@ import io.splashdam.streams.DroppedRecords;
 import io.splashdam.streams.engine.commit.CommitCycle;
 import io.splashdam.streams.engine.commit.CommitSchedule;
 import io.splashdam.streams.engine.commit.InputOffsets;
+import io.splashdam.streams.engine.input.InputMemory;
 import io.splashdam.streams.engine.input.WorkLimit;
 import io.splashdam.streams.engine.input.WorkerPool;
 import io.splashdam.streams.engine.log.RecordSource;
@@ -149,7 +150,7 @@ public final class StreamThread {
         this.restartPolicy = new RestartPolicy(name);
         this.requests = new ThreadRequests(clock);
         this.drops = appMetrics.drops();
-        this.thread = new Thread(this::run, name);
+        this.thread = new Thread(() -> InputMemory.runWithShare(this::run), name);
         this.background = Executors.newCachedThreadPool(work -> {
             Thread reader = new Thread(work, name + "-reader");
             reader.setDaemon(true);

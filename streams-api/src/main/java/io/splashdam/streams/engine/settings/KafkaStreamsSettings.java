@@ -71,6 +71,7 @@ final class KafkaStreamsSettings extends SettingTable {
                         + " commit, [unless an operator observes each update](../guides/time.md#the-rule)."
                         + " With 0 they emit every update. Unless it is set, stores that need more share"
                         + " up to a quarter of the heap."
+                        + " The defaults of all applications in a process add up to at most an eighth of the heap."
                         + " Joins, sessions and sliding windows may use as much as uncommitted changes, or a sixteenth"
                         + " of the heap, for an index.");
         define(

@@ -2,7 +2,6 @@ package io.splashdam.streams.engine.settings;
 
 import static org.apache.kafka.common.config.ConfigDef.Range.atLeast;
 
-import io.splashdam.state.rocksdb.RocksMemory;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.topology.Profile;
 import org.apache.kafka.common.config.ConfigDef;
@@ -39,7 +38,8 @@ final class OwnSettings extends SettingTable {
         define("exchange.buffer.bytes", Type.LONG, EngineConfig.DEFAULT_WAITING_BYTES, atLeast(1))
                 .means(
                         "The memory of a thread for records that [wait for a slower writer](../guides/time.md#what-it-costs)."
-                                + " Further ones are read from the log again.");
+                                + " Further ones are read from the log again. Unless it is set, all threads of the process share at"
+                                + " most an eighth of the heap.");
         define("late.records.max.percent", Type.DOUBLE, 1.0, ConfigDef.Range.between(0, 100))
                 .means(
                         "If an operator drops a greater share of its records as [late](../guides/late-records.md), the console shows a finding,"
@@ -78,9 +78,14 @@ final class OwnSettings extends SettingTable {
                         + " start prints the entries.");
         define("state.flush.interval.ms", Type.LONG, 30_000L, atLeast(1))
                 .means("How often stores are written to disk. After a crash, only later changes are replayed.");
-        define("state.memory", Type.LONG, RocksMemory.DEFAULT_BYTES, atLeast(1 << 20))
+        define("state.memory", Type.LONG, null, (name, value) -> {
+                    if (value != null) {
+                        atLeast(1 << 20).ensureValid(name, value);
+                    }
+                })
                 .means("The memory of RocksDB for all stores of the process. The first application that opens a"
-                        + " store determines it.");
+                        + " store determines it. The default is half the size of the heap, from 64 MiB to 1 GiB. It falls to as little as 32 MiB"
+                        + " if the machine or container has no room for that.");
         define("state.names", Type.LIST, "")
                 .means("Entries `NEW=OLD`, which let a store or repartition topic continue with the data that has"
                         + " another name. A refused start proposes them.");
