@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.app.StartPreview;
+import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Repartitioned;
+import io.splashdam.streams.serde.JsonSerde;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +50,31 @@ class StartPreviewIT {
                         "inserted because topic in has 1 partitions",
                         "runs    join (StartPreviewIT.java:",
                         "writes  out");
+    }
+
+    @Test
+    void namesOperatorsThatNeedEachUpdateOrConvertEachValue() {
+        record Basket(List<String> items) {}
+        String text = preview(builder -> {
+            var baskets = builder.<String, String>stream("in")
+                    .groupByKey()
+                    .aggregate(
+                            () -> new Basket(List.of()),
+                            (key, item, basket) -> basket,
+                            Materialized.as("baskets", Serdes.String(), JsonSerde.of(Basket.class)))
+                    .toStream();
+            baskets.filter((key, basket) -> true).foreach((key, basket) -> {});
+            baskets.selectKey((key, basket) -> key).to("out");
+        });
+
+        assertThat(text.replaceAll(" \\(StartPreviewIT.java:\\d+\\)", ""))
+                .contains(
+                        "cost    aggregate converts each value with JSON of",
+                        "cost    filter needs each update of store baskets\n",
+                        "cost    selectKey needs each update of store baskets; the results for topic out are merged again");
+        assertThat(preview(builder ->
+                        builder.stream("in").groupByKey().count().toStream().to("out")))
+                .doesNotContain("cost");
     }
 
     @Test

@@ -33,14 +33,20 @@ public record PipelinePlan(
      */
     public record Tasks(String application, int maxInstances, List<Stage> stages, List<String> findings, String text) {}
 
-    /** Describes a sub-topology. {@code inserted} has the reason for each topic that the planner has inserted. */
+    /**
+     * Describes a sub-topology.
+     *
+     * @param inserted the reason for each topic that the planner has inserted
+     * @param costs names the operators that need each update of a table, or convert each value
+     */
     public record Stage(
             int id,
             int tasks,
             List<String> reads,
             Map<String, String> inserted,
             List<String> calls,
-            List<String> writes) {}
+            List<String> writes,
+            List<String> costs) {}
 
     /**
      * Describes what happens to the store or topic {@code name}, which messages call {@code state}.
@@ -69,7 +75,8 @@ public record PipelinePlan(
 
     private static Tasks tasks(ExecutionPlan plan) {
         List<Stage> stages = plan.stages().stream()
-                .map(it -> new Stage(it.id(), it.tasks(), it.reads(), it.inserted(), it.calls(), it.writes()))
+                .map(it ->
+                        new Stage(it.id(), it.tasks(), it.reads(), it.inserted(), it.calls(), it.writes(), it.costs()))
                 .toList();
         return new Tasks(
                 plan.semantics().applicationId(), plan.maxInstances(), stages, plan.findings(), plan.explain());

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param diagnosis null unless the step is the bottleneck
  * @param frames the share of the samples in each frame of the application's code, the highest first
  * @param conversions why its store or repartitioning holds bytes instead of objects
+ * @param updates why it makes a table forward each update
  * @param serdeShare the share of its time since the start that was spent in serdes, or NaN if there are too few samples
  * @param inputs the partitions from which its records come
  * @param streamTimeMs the lowest watermark or stream time of its tasks, or -1
@@ -48,6 +50,7 @@ record StepDetails(
         List<Frame> frames,
         double serdeShare,
         List<String> conversions,
+        List<String> updates,
         List<Input> inputs,
         History.Points rateHistory,
         History.Points msHistory) {
@@ -93,14 +96,19 @@ record StepDetails(
                         .orElse(null),
                 frames(load),
                 serdeShare(load),
-                step.nodes().stream()
-                        .map(InstanceReport.Node::conversion)
-                        .filter(text -> !text.isEmpty())
-                        .distinct()
-                        .toList(),
+                texts(step, InstanceReport.Node::conversion),
+                texts(step, InstanceReport.Node::updates),
                 inputs(application, step),
                 history.of(Metric.STEP_RATE.of(application.id(), step.id())),
                 history.of(Metric.STEP_MS.of(application.id(), step.id())));
+    }
+
+    private static List<String> texts(Step step, Function<InstanceReport.Node, String> ofNode) {
+        return step.nodes().stream()
+                .map(ofNode)
+                .filter(text -> !text.isEmpty())
+                .distinct()
+                .toList();
     }
 
     private static List<Frame> frames(ApplicationState.Load load) {

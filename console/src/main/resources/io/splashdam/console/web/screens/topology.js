@@ -39,7 +39,7 @@ function Past({ application: { lag, lagMs, growth, finding }, points, changes, a
   </div>`
 }
 
-function Details({ application, isChosen, diagnosis, calls, frames, conversions, inputs, stores, topic, ...step }) {
+function Details({ application, isChosen, diagnosis, calls, frames, conversions, updates, inputs, stores, topic, ...step }) {
   const { hasBroker } = useSession()
   const makesCalls = calls.now.limit > 0
   const showsTime = !makesCalls && (diagnosis || step.msHistory.values.some(ms => ms >= 0.2) && !topic)
@@ -62,6 +62,9 @@ function Details({ application, isChosen, diagnosis, calls, frames, conversions,
       <ul class="bars">${frames.map(({ frame, share }) => html`
         <li><span>${frame.replace('(', ' (')}</span><b>${percent(share)}</b><i style=${{ width: percent(share) }}></i></li>`)}
       </ul>`}
+    ${updates.length > 0 && html`<h3>Each update is forwarded</h3>
+      ${updates.map(text => html`<p>This operator ${text}.</p>`)}
+      <p class="note">If you need fewer updates, use <code>suppress</code> or final results.</p>`}
     ${conversions.length > 0 && html`<h3>Each value is converted</h3>
       ${conversions.map(text => html`<p>${text}.</p>`)}
       <p class="note">If the values never change and their serde loses nothing, <code>ImmutableSerde.of(serde)</code> keeps them as objects.</p>`}

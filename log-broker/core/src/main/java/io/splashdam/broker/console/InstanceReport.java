@@ -58,6 +58,7 @@ public record InstanceReport(
      * @param line the file and line of that call, such as {@code Pages.java:31}
      * @param call the number of that call; 0 if it is unknown, or if the node belongs to a topic that is shown by itself
      * @param conversion says why its store or repartitioning holds bytes instead of objects, or is empty
+     * @param updates says why it makes a table forward each update, or is empty
      */
     public record Node(
             String name,
@@ -69,7 +70,23 @@ public record InstanceReport(
             String method,
             String line,
             int call,
-            String conversion) {
+            String conversion,
+            String updates) {
+        /** Creates a node that leaves the updates of tables to their caches. */
+        public Node(
+                String name,
+                Kind kind,
+                int subTopology,
+                List<String> parents,
+                List<String> topics,
+                List<String> stores,
+                String method,
+                String line,
+                int call,
+                String conversion) {
+            this(name, kind, subTopology, parents, topics, stores, method, line, call, conversion, "");
+        }
+
         /** Returns true for a source or sink whose topic is only a detail of a call, as in a foreign-key join. */
         public boolean hasInnerTopic() {
             return call > 0 && topics.size() == 1;

@@ -82,6 +82,6 @@ class PushedReportsTest {
 
     @Test
     void anotherEncodingRequiresAnotherTag() {
-        assertThat(PushedReports.TAG + " " + REPORTS.encode().hashCode()).isEqualTo("reports8 1874926056");
+        assertThat(PushedReports.TAG + " " + REPORTS.encode().hashCode()).isEqualTo("reports9 -1663587383");
     }
 }

@@ -25,6 +25,7 @@ import io.splashdam.streams.engine.runtime.GlobalStreamThread;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.stores.SharedStore;
+import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.errors.StreamsRebalancingException;
@@ -364,6 +365,12 @@ public final class AppThreads {
     /** Returns the topology that the application runs. Thread-safe. */
     public ProcessorTopology topology() {
         return topology;
+    }
+
+    /** Returns the order of the present plan. Thread-safe. */
+    OrderPlan order() {
+        TaskPlan present = taskPlan;
+        return present == null ? OrderPlan.ARRIVAL : present.order();
     }
 
     /** See {@link GrowthCheck#isUnchanged}. Thread-safe. */

@@ -14,6 +14,7 @@ import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.metrics.TaskMeter;
 import io.splashdam.streams.engine.metrics.ThisProcess;
 import io.splashdam.streams.engine.settings.AppSettings;
+import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.errors.DeadLetter;
 import io.splashdam.streams.processor.TaskId;
@@ -76,9 +77,12 @@ public final class InstanceReporter {
     private List<Node> nodes() {
         AppThreads threads = app.threads();
         ProcessorTopology topology = app.topology();
+        OrderPlan order = threads == null ? OrderPlan.ARRIVAL : threads.order();
         ReportedNodes known = reported;
-        if (known == null || !known.topology().equals(topology)) {
-            known = ReportedNodes.of(topology, context);
+        if (known == null
+                || !known.topology().equals(topology)
+                || !known.order().equals(order)) {
+            known = ReportedNodes.of(topology, order, context);
             reported = known;
         }
         return known.nodes();

@@ -2,6 +2,8 @@ package io.splashdam.streams.engine.app;
 
 import io.splashdam.broker.console.InstanceReport.Kind;
 import io.splashdam.broker.console.InstanceReport.Node;
+import io.splashdam.streams.engine.plan.Conversions;
+import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.CallSite;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -13,22 +15,34 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Holds the nodes of a topology in the form of reports. */
-record ReportedNodes(ProcessorTopology topology, List<Node> nodes) {
+record ReportedNodes(ProcessorTopology topology, OrderPlan order, List<Node> nodes) {
     private static final List<String> SINGLE_STEPS = List.of("deduplicate", "top", "topPerWindow");
 
-    static ReportedNodes of(ProcessorTopology topology, InstanceContext context) {
+    static ReportedNodes of(ProcessorTopology topology, OrderPlan order, InstanceContext context) {
         var conversions = new Conversions(
                 topology, context.exchange(), context.settings().serdes().value());
         return new ReportedNodes(
                 topology,
+                order,
                 Stream.concat(topology.subTopologies().stream(), topology.globals().stream())
                         .flatMap(part -> part.nodes().stream()
-                                .map(node -> node(topology, context.applicationId(), part, node, conversions.of(node))))
+                                .map(node -> node(
+                                        topology,
+                                        context.applicationId(),
+                                        part,
+                                        node,
+                                        conversions.of(node),
+                                        order.describeUpdates(part, node))))
                         .toList());
     }
 
     private static Node node(
-            ProcessorTopology topology, String applicationId, SubTopology part, TopologyNode node, String conversion) {
+            ProcessorTopology topology,
+            String applicationId,
+            SubTopology part,
+            TopologyNode node,
+            String conversion,
+            String updates) {
         CallSite call = topology.nodeCallSite(node.name()).orElse(new CallSite("", "", 0));
         return new Node(
                 node.name(),
@@ -42,7 +56,8 @@ record ReportedNodes(ProcessorTopology topology, List<Node> nodes) {
                 call.method(),
                 call.place(),
                 topics(node).stream().allMatch(topic -> isInner(topology, topic, call)) ? call.number() : 0,
-                conversion);
+                conversion,
+                updates);
     }
 
     /** Returns true for the topics of the planner, of foreign-key joins, and inside the calls of {@link #SINGLE_STEPS}. */

@@ -78,7 +78,8 @@ public record Neighbors(List<Outline> writers, Set<String> outputs, Set<String> 
         announced.forEach(each -> (each.id().equals(own.id()) ? byOwn : byOthers).addAll(each.list("claimed")));
         boolean mayHold = releases(own.topology()).anyMatch(release -> release != Release.AT_ONCE);
         // Readers would order the earlier records by time, so that an old row of a table could replace a new one.
-        boolean movesKeys = Stream.of(OperatorKind.SELECT_KEY, OperatorKind.KEY_CHANGE, OperatorKind.PROCESSOR)
+        boolean movesKeys = Stream.of(
+                        OperatorKind.SELECT_KEY, OperatorKind.MAP, OperatorKind.FLAT_MAP, OperatorKind.PROCESSOR)
                 .anyMatch(kind -> nodes(own.topology()).anyMatch(kind::is));
         return outputs(own.topology())
                 .filter(topic -> !byOthers.contains(topic))

@@ -112,6 +112,7 @@ public final class CommitCycle {
         begunNs = System.nanoTime();
         long changes = 0;
         for (Task task : tasks) {
+            task.writeMergedUpdates();
             changes += task.writeChangelogs();
         }
         if (hasRead) {

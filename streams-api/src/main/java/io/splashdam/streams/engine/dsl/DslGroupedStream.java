@@ -260,7 +260,8 @@ final class DslGroupedStream<K, V> implements KGroupedStream<K, V> {
                         materialized,
                         new StoreSpec(
                                 kept.name(), ValueLayout.TIMESTAMPED, true, materialized.unwrap(StoreShape.class))),
-                StoreSerdes.ofTable(keySerde(materialized), values, materialized.unwrap(StoreShape.class)),
+                StoreSerdes.ofTable(keySerde(materialized), values, materialized.unwrap(StoreShape.class))
+                        .withCache(kept.isCached()),
                 factory);
         return new DslTable<>(
                 graph,

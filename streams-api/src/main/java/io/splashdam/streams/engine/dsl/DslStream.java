@@ -17,6 +17,7 @@ import io.splashdam.streams.engine.operator.SelectKey;
 import io.splashdam.streams.engine.processor.ProcessorOperator;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.stores.BuiltInStoreBuilder;
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SinkTopicExtractor;
@@ -122,7 +123,8 @@ public final class DslStream<K, V> implements KStream<K, V> {
         String name = add(
                 given(named),
                 "KSTREAM-MAP-",
-                FlatMap.of((key, value) -> List.of(UserChoices.entry(map.apply(key, value)))));
+                FlatMap.of((key, value) -> List.of(UserChoices.entry(map.apply(key, value))))
+                        .as(OperatorKind.MAP));
         graph.merger().addKeyChange(name);
         return new DslStream<>(graph, name, null, null, true);
     }

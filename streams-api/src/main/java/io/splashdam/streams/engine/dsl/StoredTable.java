@@ -31,7 +31,11 @@ public record StoredTable(AggregateStore kept, StoreSpec spec) {
     }
 
     void addTo(Graph graph) {
-        graph.builder().addStore(spec, StoreSerdes.ofTable(kept.keySerde(), kept.valueSerde(), shape()));
+        graph.builder()
+                .addStore(
+                        spec,
+                        StoreSerdes.ofTable(kept.keySerde(), kept.valueSerde(), shape())
+                                .withCache(kept.isCached()));
     }
 
     void addTo(Graph graph, String node) {

@@ -41,7 +41,9 @@ record StoredWindows<K, A>(
 
     StoreSerdes serdes() {
         StoreSerdes serdes = windows.serdes(keys, values);
-        return changes.emit() == Emit.ON_WINDOW_CLOSE ? serdes.withRelease(StoreSerdes.Release.BY_EVENT_TIME) : serdes;
+        return changes.emit() == Emit.ON_WINDOW_CLOSE
+                ? serdes.withRelease(StoreSerdes.Release.BY_EVENT_TIME)
+                : serdes.withCache(materialized.isCached());
     }
 
     /** Returns the table whose changes a node forwards. */

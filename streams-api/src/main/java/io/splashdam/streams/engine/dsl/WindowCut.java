@@ -78,7 +78,7 @@ sealed interface WindowCut {
 
         @Override
         default StoreSerdes serdes(@Nullable Serde<?> keys, @Nullable Serde<?> values) {
-            return new StoreSerdes(keys, values, size(), description(), openMs(), StoreSerdes.Release.AT_ONCE);
+            return new StoreSerdes(keys, values, size(), description(), openMs(), StoreSerdes.Release.AT_ONCE, false);
         }
 
         @Override

@@ -42,7 +42,7 @@ public final class FlatMap implements StatelessOperator {
                                                     Map.Entry<? extends @Nullable Object, ? extends @Nullable Object>>>
                     mapper) {
         OperatorFactory plain = context -> new FlatMap(context.output(), mapper);
-        return plain.as(OperatorKind.KEY_CHANGE);
+        return plain.as(OperatorKind.FLAT_MAP);
     }
 
     @Override

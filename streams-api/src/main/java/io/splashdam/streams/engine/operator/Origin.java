@@ -180,6 +180,11 @@ public final class Origin {
         return new Origin(this, key, value, derived);
     }
 
+    /** Returns the same position without the record. It stays valid after the operator has returned. */
+    public Origin position() {
+        return new Origin(this, null, null, null);
+    }
+
     /** Returns the same position with a record. */
     public Origin withRecord(Field readKey, Field readValue) {
         return new Origin(this, readKey, readValue, id);

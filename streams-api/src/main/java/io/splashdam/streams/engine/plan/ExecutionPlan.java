@@ -6,9 +6,11 @@ import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Repartition;
 import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.topology.TopologyNode;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Says how an application runs. Immutable.
@@ -28,6 +30,7 @@ public record ExecutionPlan(
      * Describes a sub-topology to the user.
      *
      * @param inserted for each topic that it reads and that the planner has inserted, the reason
+     * @param costs names the operators that need each update of a table, or convert each value
      */
     public record Stage(
             int id,
@@ -35,7 +38,8 @@ public record ExecutionPlan(
             List<String> reads,
             Map<String, String> inserted,
             List<String> calls,
-            List<String> writes) {}
+            List<String> writes,
+            List<String> costs) {}
 
     /** Returns the stages, writers before their readers. */
     public List<Stage> stages() {
@@ -65,7 +69,23 @@ public record ExecutionPlan(
                 part.sinks().stream()
                         .map(sink -> sink.topicExtractor() == null ? sink.topic() : "(chosen by a function)")
                         .distinct()
+                        .toList(),
+                part.nodes().stream()
+                        .flatMap(node -> costs(part, node))
+                        .distinct()
                         .toList());
+    }
+
+    private Stream<String> costs(SubTopology part, TopologyNode node) {
+        String label =
+                topology.nodeCallSite(node.name()).map(CallSite::toString).orElse(node.name());
+        String conversion =
+                new Conversions(topology, exchange, semantics.serdes().value()).of(node);
+        return Stream.of(
+                        tasks.order().describeUpdates(part, node),
+                        conversion.isEmpty() ? "" : "converts each value with " + conversion)
+                .filter(text -> !text.isEmpty())
+                .map(text -> label + " " + text);
     }
 
     /** Returns the number of instances that can be active at the same time. */
@@ -105,6 +125,7 @@ public record ExecutionPlan(
             stage.reads.forEach(topic -> text.append("    reads   " + topic + remarks(stage, topic) + "\n"));
             stage.calls.forEach(call -> text.append("    runs    " + call + "\n"));
             stage.writes.forEach(topic -> text.append("    writes  " + topic + "\n"));
+            stage.costs.forEach(cost -> text.append("    cost    " + cost + "\n"));
         }
         findings.forEach(finding -> text.append("  Warning: " + finding + "\n"));
         return text.toString();

@@ -67,7 +67,7 @@ final class StreamSerdes {
         }
         ProcessorNode processor = (ProcessorNode) node;
         return switch (processor.operator().kind()) {
-            case SELECT_KEY, KEY_CHANGE, REGROUP, PROCESSOR -> Optional.empty();
+            case SELECT_KEY, MAP, FLAT_MAP, REGROUP, PROCESSOR -> Optional.empty();
             case AGGREGATE, TOP_N ->
                 ownStore(processor).filter(store -> store.windows().isEmpty()).map(store -> new Known(store.key()));
             default -> ofParents(node, this::keys);

@@ -62,6 +62,7 @@ public final class Task implements TimedTask, AutoCloseable {
     private final boolean isSequenced;
     private final List<TaskInput> inputs;
     private long lastPunctuationMs = TaskProgress.NONE;
+    private List<MergedUpdates> merges = List.of();
 
     Task(
             TaskId id,
@@ -461,6 +462,15 @@ public final class Task implements TimedTask, AutoCloseable {
         if (stage == stages.size() - 1) {
             clock.advanceJoinLimits();
         }
+    }
+
+    void setMerges(List<MergedUpdates> ofSinks) {
+        merges = ofSinks;
+    }
+
+    /** Writes the records that wait before sinks. Called when no operator has anything left to forward for a commit. */
+    public void writeMergedUpdates() {
+        merges.forEach(MergedUpdates::flush);
     }
 
     /** Appends all changes since the last commit to the changelogs. Returns the result of {@link ChangelogWriter#write}. */

@@ -26,6 +26,8 @@ import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.time.PositionHeader;
 import io.splashdam.streams.engine.time.Sequencer;
+import io.splashdam.streams.engine.time.TableUpdates;
+import io.splashdam.streams.engine.time.TableUpdates.MergedSink;
 import io.splashdam.streams.engine.time.WriterHeader;
 import io.splashdam.streams.engine.topology.CallStore;
 import io.splashdam.streams.engine.topology.FlushStages;
@@ -47,6 +49,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -76,6 +79,9 @@ public final class TaskBuilder {
     private final JoinPlacement placement;
     private final KeyChecks keyChecks;
     private final TaskPosition position;
+    private final List<MergedSink> mergedSinks;
+    private final Map<String, MergedUpdates.Source> mergeSources = new HashMap<>();
+    private final Map<String, MergedUpdates> merges = new LinkedHashMap<>();
 
     /**
      * Holds the environment of a task.
@@ -130,6 +136,11 @@ public final class TaskBuilder {
         this.position = new TaskPosition(partition, CallStore.generations(topology));
         this.placement = new JoinPlacement(topology, environment.serdes(), environment.hashedPartitions());
         this.keyChecks = new KeyChecks(topology, environment, placement);
+        this.mergedSinks = order.updates(part.id())
+                .filter(any -> environment.isCaching() && !environment.commitsEachRecord())
+                .map(TableUpdates::mergedSinks)
+                .orElse(List.of());
+        mergedSinks.forEach(merged -> mergeSources.put(merged.path().get(0), new MergedUpdates.Source()));
     }
 
     /**
@@ -176,7 +187,11 @@ public final class TaskBuilder {
             } else if (topologyNode instanceof ProcessorNode processor) {
                 join(topologyNode, operator(processor, stores));
             } else if (topologyNode instanceof SinkNode sink) {
-                join(topologyNode, sink(sink));
+                Operator writer = sink(sink);
+                mergedSinks.stream()
+                        .filter(merged -> merged.sink().name().equals(sink.name()))
+                        .forEach(merged -> addMerge(merged, (TopicSink) writer, Objects.requireNonNull(stores)));
+                join(topologyNode, writer);
             }
         }
         Map<String, Outputs.TopicOutput> changelogs = new LinkedHashMap<>();
@@ -208,10 +223,25 @@ public final class TaskBuilder {
                 environment.order(),
                 new TaskFill(context, part, stores),
                 onClosed);
+        task.setMerges(List.copyOf(merges.values()));
         if (stores != null) {
             setPositions(task, stores);
         }
         return task;
+    }
+
+    /** The records get the room in a transaction that the flush of the table's cache would have needed. */
+    private void addMerge(MergedSink merged, TopicSink sink, StateStores stores) {
+        String name = merged.sink().name();
+        Output parent = context.output(merged.sink().parents().get(0));
+        merges.put(
+                name,
+                new MergedUpdates(
+                        Objects.requireNonNull(mergeSources.get(merged.path().get(0))),
+                        sink,
+                        meter.of(name),
+                        row -> parent.process(row, name),
+                        stores.store(merged.store()).maxUncommittedBytes() / mergedSinks.size()));
     }
 
     private void setPositions(Task task, StateStores stores) {
@@ -274,8 +304,12 @@ public final class TaskBuilder {
 
     private Output.@Nullable Edge edge(String parent, TopologyNode child) {
         UnaryOperator<Row> ids = callPaths.ids(parent, child);
-        Output.Edge gated =
+        Output.Edge merging =
+                merges.containsKey(child.name()) ? merges.get(child.name()) : mergeSources.get(child.name());
+        Output.Edge waiting =
                 context.places == null ? null : context.places.ofEdge(parent, child, context.output(parent));
+        // The stateless nodes before a merged sink have one parent each, so they never wait for calls.
+        Output.Edge gated = merging != null ? merging : waiting;
         if (ids == null) {
             return gated;
         }

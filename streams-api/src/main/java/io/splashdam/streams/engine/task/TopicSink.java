@@ -4,6 +4,7 @@ import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.KeyPrefixPartitioner;
 import io.splashdam.streams.engine.operator.Operator;
+import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.RowPartitioner;
 import io.splashdam.streams.engine.operator.SerdeOutage;
@@ -62,6 +63,10 @@ final class TopicSink implements Operator {
     private long bytesWithoutKey;
     private int plannedPartitions;
     private boolean carriesOrigins;
+
+    /** True while the records have passed {@link #prepare}. */
+    private boolean isPrepared;
+
     private boolean keepsOrderOfNullKeys;
 
     /** Null unless the parent is a source whose route is {@link KeyRoute.Sent}. */
@@ -150,12 +155,48 @@ final class TopicSink implements Operator {
         unreadValues = codec;
     }
 
+    /**
+     * Serializes a record that {@link #process} gets later. Returns null to skip the record.
+     *
+     * @param mayKeep true to keep a value as an object if it is immutable, and cannot fail to be serialized
+     */
+    @Nullable
+    Row prepare(Row in, boolean mayKeep) {
+
+        if (!serialize(in, mayKeep && !usesHeaders)) {
+            return null;
+        }
+        Field bytes = out.key();
+        // A partitioner may need the object of the key.
+        bytes.wrap(
+                bytes.bytes(),
+                bytes.at(),
+                bytes.length(),
+                format.key(),
+                bytes.isNull() ? null : in.key().object());
+        Origin origin = in.origin();
+        return new Row(
+                bytes.copy(),
+                out.value().copy(),
+                in.timestampMs(),
+                out.headers(),
+                origin == null ? null : origin.position());
+    }
+
+    void setPrepared(boolean isOn) {
+        isPrepared = isOn;
+    }
+
     @Override
     public void process(Row in) {
-        if (owner != null) {
+        if (isPrepared) {
+            out.key().wrapBytes(in.key().bytes(), 0, in.key().length());
+            out.value().wrapBytes(in.value().isNull() ? null : in.value().toArray(format.value(), value));
+            out.reuse(in.timestampMs(), in.headers(), in.origin());
+        } else if (owner != null) {
             Objects.requireNonNull(in.origin()).wrapRecord(out);
             out.reuse(in.timestampMs(), in.headers(), in.origin());
-        } else if ((format.hasChanges() && !ChangeCodec.isChange(in)) || !serialize(in)) {
+        } else if ((format.hasChanges() && !ChangeCodec.isChange(in)) || !serialize(in, target.keepsObjects())) {
             return;
         }
         if (carriesOrigins) {
@@ -236,7 +277,7 @@ final class TopicSink implements Operator {
     }
 
     /** Fills {@link #out} with bytes, and the headers that the serdes have added. Returns false to skip the record. */
-    private boolean serialize(Row in) {
+    private boolean serialize(Row in, boolean mayKeep) {
         Headers headers = usesHeaders ? new RecordHeaders(in.headers()) : null;
         if (usesHeaders) {
             format.key().setHeaders(headers);
@@ -246,7 +287,7 @@ final class TopicSink implements Operator {
         try {
             serialize(in.key(), format.key(), key, out.key());
             side = SerializationExceptionOrigin.VALUE;
-            serializeValue(in);
+            serializeValue(in, mayKeep);
         } catch (Exception e) {
             policy.handleUnserializable(node.name(), topic, in, e, side);
             return false;
@@ -255,14 +296,14 @@ final class TopicSink implements Operator {
         return true;
     }
 
-    private void serializeValue(Row in) {
+    private void serializeValue(Row in, boolean mayKeep) {
         if (!format.hasValues()) {
             serializeUnread(in.value());
         } else if (format.hasChanges()) {
             value.clear();
             changes.encode(in, format.value(), value);
             out.value().wrap(value.array(), 0, value.size(), format.value());
-        } else if (!keepsObjects || !target.keepsObjects() || !keep(in.value())) {
+        } else if (!keepsObjects || !mayKeep || !keep(in.value())) {
             if (carriesOrigins && !in.value().isNull() && in.value().length() >= 0) {
                 serializeOrCopy(in.value());
             } else {

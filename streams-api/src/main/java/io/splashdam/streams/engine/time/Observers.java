@@ -91,6 +91,19 @@ final class Observers {
         return ordered.contains(new Node(part, node));
     }
 
+    /** Returns the stores of the tables whose caches a node turns off, unless an earlier node does that already. */
+    List<String> observedTables(Part part, String name, boolean isObservedByOthers) {
+        Node node = new Node(part, name);
+        if (!isObservedByOthers && !observes(node)) {
+            return List.of();
+        }
+        return Reachable.from(before(node).toList(), each -> observes(each) ? Stream.empty() : before(each)).stream()
+                .flatMap(each -> TableUpdates.cachedStore(each.part, nodes.get(each)).stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
     /** Returns true if the records of a source can cause further records of the same source. */
     boolean isInLoop(Part part, SourceNode source) {
         Node start = new Node(part, source.name());
@@ -293,7 +306,7 @@ final class Observers {
     }
 
     private boolean changesKeys(Node node) {
-        return is(node, OperatorKind.SELECT_KEY, OperatorKind.KEY_CHANGE);
+        return is(node, OperatorKind.SELECT_KEY, OperatorKind.MAP, OperatorKind.FLAT_MAP);
     }
 
     /** Returns true if the final rows of a node depend only on those of its input tables. */

@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -468,6 +469,16 @@ public final class OrderPlan {
                 .flatMap(part -> graph.repartitionedInto(part).stream())
                 .map(part -> part.subTopology().id())
                 .collect(Collectors.toSet());
+    }
+
+    /** Returns what happens to the updates of a sub-topology's tables, or nothing for the order of arrival. */
+    public Optional<TableUpdates> updates(int subTopology) {
+        return Optional.ofNullable(parts.get(subTopology)).map(part -> new TableUpdates(this, part));
+    }
+
+    /** See {@link TableUpdates#describe}. */
+    public String describeUpdates(SubTopology part, TopologyNode node) {
+        return updates(part.id()).map(updates -> updates.describe(node)).orElse("");
     }
 
     /** Returns true if a node, or one behind it, can observe the order and the number of its records. */

@@ -12,8 +12,8 @@ public enum OperatorKind {
     /** A {@code flatMapValues}, or a join with a global table. */
     FLAT_MAP_VALUES,
     SELECT_KEY,
-    /** A {@code map} or a {@code flatMap}. */
-    KEY_CHANGE,
+    MAP,
+    FLAT_MAP,
     /** Gives the changes of a table new keys. */
     REGROUP,
     TO_STREAM,

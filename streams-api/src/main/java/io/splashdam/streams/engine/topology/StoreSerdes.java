@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param windows describes how the DSL assigns records to windows; empty for other stores. It is compared between runs
  * @param graceMs the grace period of these windows in milliseconds
  * @param release when the records or results in the store are forwarded
+ * @param isCached true for a table that may forward only the last update of each row per commit
  */
 public record StoreSerdes(
         @Nullable Serde<?> key,
@@ -21,7 +22,8 @@ public record StoreSerdes(
         WindowSize windowSize,
         String windows,
         long graceMs,
-        Release release) {
+        Release release,
+        boolean isCached) {
     /** Says what the entries of a store wait for before they are forwarded. */
     public enum Release {
         AT_ONCE,
@@ -36,12 +38,12 @@ public record StoreSerdes(
 
     /** Creates the serdes of a store whose windows have this size in milliseconds. */
     public StoreSerdes(@Nullable Serde<?> key, @Nullable Serde<?> value, long windowSizeMs) {
-        this(key, value, WindowSize.of(windowSizeMs), "", 0, Release.AT_ONCE);
+        this(key, value, WindowSize.of(windowSizeMs), "", 0, Release.AT_ONCE, false);
     }
 
     /** Returns the serdes of a store that holds records until they are forwarded. */
     public static StoreSerdes ofBuffer(@Nullable Serde<?> key, @Nullable Serde<?> value) {
-        return new StoreSerdes(key, value, WindowSize.of(0), "", 0, Release.BY_EVENT_TIME);
+        return new StoreSerdes(key, value, WindowSize.of(0), "", 0, Release.BY_EVENT_TIME, false);
     }
 
     /** Returns the serdes of a table. The deletions of its expired rows wait for the next commits. */
@@ -51,11 +53,15 @@ public record StoreSerdes(
 
     /** Returns a copy with the description of the windows, and their grace period in milliseconds. */
     public StoreSerdes withWindows(String description, long gracePeriodMs) {
-        return new StoreSerdes(key, value, windowSize, description, gracePeriodMs, release);
+        return new StoreSerdes(key, value, windowSize, description, gracePeriodMs, release, isCached);
     }
 
     public StoreSerdes withRelease(Release when) {
-        return new StoreSerdes(key, value, windowSize, windows, graceMs, when);
+        return new StoreSerdes(key, value, windowSize, windows, graceMs, when, isCached);
+    }
+
+    public StoreSerdes withCache(boolean isOn) {
+        return new StoreSerdes(key, value, windowSize, windows, graceMs, release, isOn);
     }
 
     /** Returns true if the store only holds records until they are forwarded. */

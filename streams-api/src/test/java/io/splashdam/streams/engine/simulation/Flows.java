@@ -219,6 +219,7 @@ final class Flows {
                             .to(selected);
                     describe("toStream, filter, to " + selected);
                 } else {
+                    pipeline.outputs().put(selected, Pipeline.Kind.UPDATES);
                     table.toStream((key, value) -> key + Values.hash("" + value, 0, 3))
                             .to(selected);
                     describe("toStream, selectKey, to " + selected);

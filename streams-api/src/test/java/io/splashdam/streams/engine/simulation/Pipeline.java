@@ -56,6 +56,8 @@ record Pipeline(
 
         /** The order of the records of each key counts too. */
         SEQUENCE,
+        /** Like {@link #SEQUENCE} for each row of a table, whose key has got one more character. Of consecutive updates with one key, the last counts. */
+        UPDATES,
         /** The last value of each key counts, and null deletes a key. */
         TABLE,
         /** Like {@link #TABLE}, but each key has only one record. */

@@ -27,12 +27,26 @@ record Results(Map<String, List<String>> lines) {
                 case SEQUENCE ->
                     all.stream().collect(Collectors.groupingBy(Message::keyText)).values().stream()
                             .map(ofKey -> records(ofKey).toList().toString());
+                case UPDATES -> updates(all);
                 case TABLE -> rows(all);
                 case FINAL -> all.stream().map(each -> each.keyText() + "=" + each.valueText());
             };
             lines.put(topic, found.sorted().toList());
         });
         return new Results(lines);
+    }
+
+    private static Stream<String> updates(List<Message> all) {
+        Map<String, List<Message>> rows = new HashMap<>();
+        for (Message update : all) {
+            String key = update.keyText();
+            List<Message> ofRow = rows.computeIfAbsent(key.substring(0, key.length() - 1), any -> new ArrayList<>());
+            if (!ofRow.isEmpty() && ofRow.get(ofRow.size() - 1).keyText().equals(key)) {
+                ofRow.remove(ofRow.size() - 1);
+            }
+            ofRow.add(update);
+        }
+        return rows.values().stream().map(ofRow -> records(ofRow).toList().toString());
     }
 
     private static Stream<String> rows(List<Message> updates) {

@@ -1,8 +1,7 @@
-package io.splashdam.streams.engine.app;
+package io.splashdam.streams.engine.plan;
 
 import io.splashdam.streams.engine.operator.foreignkey.ForeignKeyNodes;
 import io.splashdam.streams.engine.operator.foreignkey.SubscriptionMessage;
-import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.ConfiguredSerde;
@@ -16,7 +15,7 @@ import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the nodes that convert the value of each record, but would keep objects with an {@code ImmutableSerde}. */
-record Conversions(
+public record Conversions(
         ProcessorTopology topology,
         ExchangeMode exchange,
         @Nullable Serde<?> defaultSerde) {
@@ -25,7 +24,7 @@ record Conversions(
             Set.of("aggregate", "reduce", "table", "toTable", "mapValues", "filter", "filterNot");
 
     /** Returns the name of the serde and the reason, or an empty text. */
-    String of(TopologyNode node) {
+    public String of(TopologyNode node) {
         if (node instanceof SinkNode sink && isExchangeOfValues(sink)) {
             return describe(sink.valueSerde());
         }
