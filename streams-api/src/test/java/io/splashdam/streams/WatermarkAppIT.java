@@ -18,6 +18,7 @@ import io.splashdam.streams.kstream.Watermarks;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -67,6 +68,7 @@ class WatermarkAppIT {
         StreamsConfig config = StreamsConfig.of("windows")
                 .with("state.dir", temp.resolve("state"))
                 .with("commit.interval.ms", 20)
+                .with("exchange.buffer.bytes", "1mb")
                 .with("exchange", exchange.name());
         return new KafkaStreams(closedCounts(), config, Embedded.on(splashdam));
     }
@@ -89,6 +91,25 @@ class WatermarkAppIT {
         try (KafkaStreams app = app(exchange)) {
             app.start();
             awaitClosed(Map.of("closed-2", 1L, "closed-3", 1L));
+        }
+    }
+
+    /** Most watermarks of a backlog are skipped (ADR 168). Each window has one record that is late by 1 ms. */
+    @ParameterizedTest
+    @EnumSource(names = {"LOCAL", "PACKED"})
+    void windowsOfABacklogCloseAtTheirExactTimes(ExchangeMode exchange) {
+        Lines lines = new Lines(Broker.of(splashdam).client());
+        lines.write(
+                0,
+                IntStream.range(0, 1_000)
+                        .flatMap(ms -> IntStream.of(ms, Math.max(0, ms - 1)))
+                        .mapToObj(String::valueOf)
+                        .toArray(String[]::new));
+        lines.write(0, "2000");
+        lines.write(1, "2000");
+        try (KafkaStreams app = app(exchange)) {
+            app.start();
+            awaitClosed(Map.of("closed-20", 1L, "closed-19", 99L));
         }
     }
 

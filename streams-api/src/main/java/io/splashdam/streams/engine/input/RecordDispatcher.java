@@ -231,7 +231,7 @@ public final class RecordDispatcher {
             }
             for (RecordQueue queue : group.queues()) {
                 // Skipping begins at the whole share, so a queue that is paused at a half rarely has to read again.
-                long limit = queue.isSplit() ? maxSplitBytes() / 2 : maxBytes;
+                long limit = queue.isSplit() ? Math.min(MAX_QUEUE_BYTES, maxSplitBytes() / 2) : maxBytes;
                 if (!queue.readFor(lanes) && queue.sizeBytes() > limit) {
                     full.add(queue.partition());
                 }

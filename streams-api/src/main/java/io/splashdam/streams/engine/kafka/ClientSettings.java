@@ -75,6 +75,9 @@ record ClientSettings(
     private static final int MIN_BATCH_BYTES = 4 * 1024;
     private static final int POLL_RECORDS = 16 * 1024;
 
+    /** Records for about one time slice. More of them would survive collections, and make the heap grow (ADR 168). */
+    private static final int MAIN_POLL_RECORDS = 2 * 1024;
+
     ClientSettings {
         if (timeoutMs < 1000) {
             throw new IllegalArgumentException(TIMEOUT + "=" + timeoutMs + ": expected at least 1000");
@@ -160,7 +163,8 @@ record ClientSettings(
         Map<String, Object> all = given("consumer.", role.prefix);
         // A fetch must not time out while the broker waits for records.
         addConnectionDefaults(all, number(all, ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 0));
-        all.putIfAbsent(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, POLL_RECORDS);
+        all.putIfAbsent(
+                ConsumerConfig.MAX_POLL_RECORDS_CONFIG, role == ConsumerRole.MAIN ? MAIN_POLL_RECORDS : POLL_RECORDS);
         all.putIfAbsent(ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, int32(timeoutMs));
         all.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, isolation.toString().toLowerCase(Locale.ROOT));
         all.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);

@@ -37,6 +37,9 @@ abstract class KafkaMember extends KafkaSource implements GroupMember {
     private static final int FETCH_BYTES_OF_WRITERS = 16 << 20;
     private static final int MIN_PARTITION_FETCH_BYTES = 48 << 10;
 
+    /** A paused partition keeps the whole response in memory, with the records of all other partitions (ADR 168). */
+    private static final int MAX_PARTITION_FETCH_BYTES = 256 << 10;
+
     final String applicationId;
     final GroupMember.Context context;
     /** Does not change when the application restarts with the same state directory. */
@@ -75,10 +78,9 @@ abstract class KafkaMember extends KafkaSource implements GroupMember {
     /** Lets many writers take short turns, because their readers have to keep the results of one turn of each. */
     Map<String, Object> withFetchSize(Map<String, Object> config) {
         int bytes = FETCH_BYTES_OF_WRITERS / Math.max(1, context.layout().orderedWriters());
-        if (bytes < ConsumerConfig.DEFAULT_MAX_PARTITION_FETCH_BYTES) {
-            config.putIfAbsent(
-                    ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, Math.max(MIN_PARTITION_FETCH_BYTES, bytes));
-        }
+        config.putIfAbsent(
+                ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG,
+                Math.max(MIN_PARTITION_FETCH_BYTES, Math.min(MAX_PARTITION_FETCH_BYTES, bytes)));
         return config;
     }
 

@@ -70,6 +70,11 @@ public final class LateRecords {
         return new LateRecords(context, isForwarded, graceMs);
     }
 
+    /** Returns true if late records are results, whose headers show the time of the operator. */
+    public boolean isForwarded() {
+        return isForwarded;
+    }
+
     /** Notes that the current record arrived too late for a window. */
     public void addMissedWindow(long windowStartMs, long windowEndMs) {
         drops.addToMetric();

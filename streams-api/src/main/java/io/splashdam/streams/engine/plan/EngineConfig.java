@@ -132,7 +132,8 @@ public record EngineConfig(
 
     /** Returns {@code exchange.buffer.bytes}: the memory of a thread for records that wait for other writers. 0 if it is not set. */
     public long maxWaitingBytes() {
-        return number("exchange.buffer.bytes", 0);
+        String key = "exchange.buffer.bytes";
+        return NumericSetting.bytes(key, serdes.appConfigs().get(key), 0);
     }
 
     /** Returns {@code offset.metadata.max.bytes}: what the brokers accept. */

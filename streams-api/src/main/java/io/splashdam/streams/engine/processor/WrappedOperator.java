@@ -44,6 +44,7 @@ final class WrappedOperator implements Operator, Output.Interceptor {
         this.output = context.output();
         this.operator = operator;
         output.setInterceptor(this);
+        context.clock().observeEachWatermark();
         this.wrapper = OperatorAsProcessor.initializing(this, () -> wrapper.create(context));
     }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 
 /**
  * The event time of one node. It never makes a record late that is held before the node, and a timestamp in the future
@@ -49,6 +50,9 @@ public final class EventClock {
     long received;
 
     private long checkedReceived;
+
+    /** See {@link #declareNextEffect}. */
+    LongUnaryOperator nextEffectMs = timeMs -> Long.MAX_VALUE;
 
     BooleanSupplier knowsHoldsBefore = () -> true;
 
@@ -176,7 +180,24 @@ public final class EventClock {
      */
     public void declareSuppressed(List<EventClock> aggregations, long earlyMs) {
         windows = aggregations;
+        if (windows.size() == 1 && windows.get(0).graceMs == graceMs) {
+            nextEffectMs = windows.get(0).nextEffectMs;
+        }
         graceMs = windows.stream().mapToLong(each -> each.graceMs).min().orElse(0) - earlyMs;
+    }
+
+    /**
+     * Declares that most watermarks change nothing for the node, so that it need not receive them (ADR 168).
+     *
+     * @param afterMs returns, for the node's time, the least watermark that can cause a result or make a record late
+     */
+    public void declareNextEffect(LongUnaryOperator afterMs) {
+        nextEffectMs = afterMs;
+    }
+
+    /** Declares that the node can observe each watermark. This is the default for nodes with stores or timers. */
+    public void observeEachWatermark() {
+        nextEffectMs = timeMs -> Long.MIN_VALUE;
     }
 
     boolean hasOwnTime() {

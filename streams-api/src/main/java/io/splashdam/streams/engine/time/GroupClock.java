@@ -34,6 +34,11 @@ public final class GroupClock {
     private final boolean mayWait;
     private final boolean stampsReleases;
     private final boolean usesWatermarks;
+    private final long leastBoundMs;
+
+    /** True if records carry the watermark to other tasks, or wait with it for calls. */
+    private final boolean isSequenced;
+
     private final Runnable drainExchanges;
     private final List<CombinedWatermark> beforeExchanges = new ArrayList<>();
     private final List<Output> outputs = new ArrayList<>();
@@ -41,6 +46,10 @@ public final class GroupClock {
     private int skippedAdvances = MAX_SKIPPED_ADVANCES;
     private long logicalTimeMs = Long.MIN_VALUE;
     private long committedAtMs;
+    private boolean isPostponed;
+
+    /** Before this logical time, no watermark closes a window or has another effect (ADR 168). */
+    private long quietUntilMs = Long.MIN_VALUE;
 
     /** A hold needs a further pass over the tasks for each topic that leads back to an earlier task. */
     private int passes = 1;
@@ -76,6 +85,11 @@ public final class GroupClock {
         });
         this.usesWatermarks =
                 upstreamFirst.stream().anyMatch(task -> task.clock().usesWatermarks());
+        this.isSequenced = tasks.values().stream().anyMatch(part -> plan.isSequenced(part.id()));
+        this.leastBoundMs = upstreamFirst.stream()
+                .mapToLong(task -> task.clock().boundMs())
+                .min()
+                .orElse(0);
         this.stampsReleases = !outputs.isEmpty()
                 && upstreamFirst.stream().anyMatch(task -> task.clock().releasesAwaited());
     }
@@ -135,10 +149,16 @@ public final class GroupClock {
 
     /** Called before a record is processed, with its timestamp and its logical time. */
     public void beforeRecord(PartitionClock input, long timestampMs, long ofRecordMs) {
+        if (isPostponed && timestampMs < logicalTimeMs - leastBoundMs) {
+            // The record may be late, and its report has to name the exact watermark.
+            advance(logicalTimeMs);
+        }
         input.advanceWatermark(timestampMs);
         if (ofRecordMs != logicalTimeMs) {
             logicalTimeMs = ofRecordMs;
-            if (!maySkipAdvance()) {
+            if (ofRecordMs < quietUntilMs && timestampMs >= ofRecordMs - leastBoundMs) {
+                isPostponed = true;
+            } else if (!maySkipAdvance()) {
                 advance(ofRecordMs);
             }
         }
@@ -198,7 +218,13 @@ public final class GroupClock {
         skippedAdvances = 0;
         boolean areHoldsFirst = stampsReleases || (usesWatermarks && passes > 1);
         boolean hasForwarded = areHoldsFirst && upToMs >= 0 && advanceTasks(WatermarkInput.NONE);
-        return advanceTasks(upToMs) || hasForwarded;
+        hasForwarded |= advanceTasks(upToMs);
+        isPostponed = false;
+        quietUntilMs = passes == 1 && !isSequenced ? Long.MAX_VALUE : Long.MIN_VALUE;
+        for (int i = 0; i < upstreamFirst.size() && quietUntilMs > Long.MIN_VALUE; i++) {
+            quietUntilMs = Math.min(quietUntilMs, upstreamFirst.get(i).clock().quietUntilMs());
+        }
+        return hasForwarded;
     }
 
     private boolean advanceTasks(long upToMs) {

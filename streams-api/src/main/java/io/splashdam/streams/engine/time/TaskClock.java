@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.time;
 
 import io.splashdam.state.store.StoreTime;
 import io.splashdam.streams.engine.time.Sequencer.DelayedHold;
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.Reachable;
 import io.splashdam.streams.engine.topology.SourceNode;
@@ -155,6 +156,9 @@ public final class TaskClock {
                     part.childrenOf(clock.node).stream().anyMatch(child -> plan.needsOrder(part, child.name()));
             boolean hasTime =
                     node != null && (!node.stores().isEmpty() || node.operator().isCustom());
+            if (hasTime || (node != null && OperatorKind.TABLE_TRANSFORMER.is(node))) {
+                clock.observeEachWatermark();
+            }
             Stage stage = byNumber.computeIfAbsent(
                     plan.stages(part.id()).of(clock.node), number -> new Stage(sequencer.gate(0, number), number));
             upstreamFirst.add(new Step(
@@ -317,6 +321,21 @@ public final class TaskClock {
     /** Returns true if all inputs of the watermark are idle. */
     boolean isIdle() {
         return inputs.isIdle();
+    }
+
+    /** Returns the logical time before which an {@link #advance} has no effect on any node. */
+    long quietUntilMs() {
+        long leastMs = usesWatermarks ? Long.MAX_VALUE - boundMs : Long.MIN_VALUE;
+        for (int i = 0; i < upstreamFirst.size() && leastMs > watermarkMs; i++) {
+            EventClock clock = upstreamFirst.get(i).clock;
+            leastMs = Math.min(leastMs, clock.nextEffectMs.applyAsLong(clock.timeMs));
+        }
+        return leastMs > watermarkMs ? leastMs + boundMs : Long.MIN_VALUE;
+    }
+
+    /** Returns how far the watermark is at least behind the logical time, or -1 without watermarks. */
+    long boundMs() {
+        return boundMs;
     }
 
     /** Returns the lowest watermark that an operator has received. */

@@ -144,7 +144,7 @@ public final class Suppress implements Operator {
     @Override
     public long nextClosingMs() {
         buffer.restore();
-        return buffer.count() > 0 ? buffer.first().getKey().timeMs() + waitMs : Long.MAX_VALUE;
+        return buffer.count() > 0 ? buffer.firstTimeMs() + waitMs : Long.MAX_VALUE;
     }
 
     @Override
@@ -157,14 +157,17 @@ public final class Suppress implements Operator {
         buffer.restore();
         if (streamTimeMs == TaskProgress.NONE && buffer.count() > 0) {
             // Windows before the first held one may still be open.
-            releasedUpToMs = Math.min(buffer.first().getKey().timeMs() - 1, taskProgress.streamTimeMs() - waitMs);
+            releasedUpToMs = Math.min(buffer.firstTimeMs() - 1, taskProgress.streamTimeMs() - waitMs);
         }
     }
 
     private void hold(Row in) {
         byte[] key = buffer.keyBytes(in.key());
-        byte[] old = buffer.valueBytes(in.oldValue());
         BufferedChange held = buffer.get(key);
+        if (held != null && replaceByObjects(key, held, in)) {
+            return;
+        }
+        byte[] old = buffer.valueBytes(in.oldValue());
         buffer.put(
                 key,
                 new BufferedChange(
@@ -175,6 +178,20 @@ public final class Suppress implements Operator {
                         held == null ? old : held.prior(),
                         old,
                         buffer.valueBytes(in.value())));
+    }
+
+    /** Returns false if the values have to be serialized now, because they are mutable or their sizes are limited. */
+    private boolean replaceByObjects(byte[] key, BufferedChange held, Row in) {
+        Object old = buffer.keptObject(in.oldValue());
+        Object value = buffer.keptObject(in.value());
+        if (old == null || value == null || plan.maxBytes() != Long.MAX_VALUE) {
+            return false;
+        }
+        var source = BufferedChange.Source.of(in.origin());
+        var change = new BufferedChange(
+                held.bufferTimeMs(), in.timestampMs(), source, in.headers(), held.prior(), held.old(), held.value());
+        buffer.put(key, change, old, value);
+        return true;
     }
 
     private long timeMs(Row in) {
@@ -189,7 +206,7 @@ public final class Suppress implements Operator {
     }
 
     private void release() {
-        while (buffer.count() > 0 && buffer.first().getKey().timeMs() <= streamTimeMs - waitMs) {
+        while (buffer.count() > 0 && buffer.firstTimeMs() <= streamTimeMs - waitMs) {
             releaseFirst();
         }
         releasedUpToMs = Math.max(releasedUpToMs, streamTimeMs - waitMs);

@@ -2,10 +2,12 @@ package io.splashdam.streams.engine.operator.table;
 
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.StateCursor;
+import io.splashdam.state.ValueFormat;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.streams.engine.time.HeldTimes;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -20,12 +22,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Owned by the task's thread. The operator shares it with those that read its table.
  */
-final class SuppressionBuffer {
+final class SuppressionBuffer implements ValueFormat {
     private final RawStore store;
     private final Codec<?> keySerde;
     private final Codec<?> valueSerde;
-    private final TreeMap<BufferKey, BufferedChange> byTime = new TreeMap<>();
-    private final Map<ByteBuffer, BufferedChange> byKey = new HashMap<>();
+    private final StoreValues values;
+    private final TreeMap<BufferKey, Entry> byTime = new TreeMap<>();
+    private final Map<ByteBuffer, Entry> byKey = new HashMap<>();
     private final ByteSink sink = new ByteSink(256);
     private long bytes;
     private boolean isRestored;
@@ -44,11 +47,27 @@ final class SuppressionBuffer {
         }
     }
 
+    private static final class Entry {
+        BufferedChange change;
+
+        /** If this is not null, it has the old and the new value, and those of {@link #change} are outdated. */
+        @Nullable
+        Unwritten unwritten;
+
+        Entry(BufferedChange change) {
+            this.change = change;
+        }
+    }
+
+    /** A change whose immutable values are serialized only for a commit or for its release (ADR 109). */
+    private record Unwritten(BufferedChange change, Object old, Object value) {}
+
     private SuppressionBuffer(OperatorContext context, AggregateStore spec) {
         this.store = context.store(spec.name());
         context.setChangelogHeader(spec.name(), BufferedChange.VERSION);
         this.keySerde = context.keyCodec(spec.name(), spec.keySerde());
         this.valueSerde = context.valueCodec(spec.name(), spec.valueSerde());
+        this.values = new StoreValues(store, valueSerde);
     }
 
     /** Returns the task's buffer for a store. */
@@ -86,9 +105,11 @@ final class SuppressionBuffer {
         return value == null || value.isNull() ? null : value.toArray(valueSerde, sink);
     }
 
+    /** Returns the change of a key. Its old and its new value may be outdated. */
     @Nullable
     BufferedChange get(byte[] key) {
-        return byKey.get(ByteBuffer.wrap(key));
+        Entry entry = byKey.get(ByteBuffer.wrap(key));
+        return entry == null ? null : entry.change;
     }
 
     /** Adds a change. If it replaces one, both must have the same buffer time. */
@@ -99,9 +120,62 @@ final class SuppressionBuffer {
         store.put(key, Arrays.copyOf(sink.array(), sink.size()));
     }
 
-    private void index(byte[] key, BufferedChange change) {
-        byTime.put(new BufferKey(change.bufferTimeMs(), key), change);
-        BufferedChange replaced = byKey.put(ByteBuffer.wrap(key), change);
+    /** Returns the object of a value if it can stand for the bytes, and otherwise null. */
+    @Nullable
+    Object keptObject(@Nullable Field value) {
+        Object object = value == null || value.length() >= 0 ? null : value.object();
+        return object != null && values.keepsObjects() && valueSerde.canKeep(object) ? object : null;
+    }
+
+    /** Adds a change with other values, which {@link #keptObject} has returned. {@link #bytes} counts those of the change. */
+    void put(byte[] key, BufferedChange change, Object old, Object value) {
+        Unwritten unwritten = new Unwritten(change, old, value);
+        index(key, change).unwritten = unwritten;
+        int slot = store.slot(key, 0, key.length);
+        store.load();
+        store.putObject(slot, change.timestampMs(), unwritten, this);
+    }
+
+    /** Queries call this method on their own threads. */
+    @Override
+    public void write(Object unwritten, ByteSink into) {
+        serialized((Unwritten) unwritten).write(into);
+    }
+
+    @Override
+    public Object read(byte[] from, int at, int length) {
+        throw new IllegalStateException(
+                "Expected " + store.name() + " to be read as bytes, but an object was requested");
+    }
+
+    private BufferedChange serialized(Unwritten unwritten) {
+        BufferedChange change = unwritten.change;
+        return new BufferedChange(
+                change.bufferTimeMs(),
+                change.timestampMs(),
+                change.source(),
+                change.headers(),
+                change.prior(),
+                bytesOf(unwritten.old),
+                bytesOf(unwritten.value));
+    }
+
+    private byte[] bytesOf(Object kept) {
+        ByteSink buffer = new ByteSink(64);
+        values.write(kept, buffer);
+        return Arrays.copyOf(buffer.array(), buffer.size());
+    }
+
+    private Entry index(byte[] key, BufferedChange change) {
+        Entry entry = byKey.get(ByteBuffer.wrap(key));
+        BufferedChange replaced = entry == null ? null : entry.change;
+        if (entry == null) {
+            entry = new Entry(change);
+            byKey.put(ByteBuffer.wrap(key), entry);
+            byTime.put(new BufferKey(change.bufferTimeMs(), key), entry);
+        }
+        entry.change = change;
+        entry.unwritten = null;
         bytes += change.bytes() + (replaced == null ? key.length : -replaced.bytes());
         if (times != null) {
             times.add(change.timestampMs());
@@ -109,6 +183,7 @@ final class SuppressionBuffer {
                 times.remove(replaced.timestampMs());
             }
         }
+        return entry;
     }
 
     /** Returns the oldest timestamp of the changes, or {@link HeldTimes#NOTHING}. */
@@ -117,8 +192,8 @@ final class SuppressionBuffer {
             restore();
             // The limits of the buffer apply.
             times = new HeldTimes(Integer.MAX_VALUE);
-            for (BufferedChange change : byKey.values()) {
-                times.add(change.timestampMs());
+            for (Entry entry : byKey.values()) {
+                times.add(entry.change.timestampMs());
             }
         }
         return times.oldestMs();
@@ -126,17 +201,23 @@ final class SuppressionBuffer {
 
     /** Returns the change that has waited longest. The buffer must not be empty. */
     Map.Entry<BufferKey, BufferedChange> first() {
-        return byTime.firstEntry();
+        Entry first = byTime.firstEntry().getValue();
+        return Map.entry(byTime.firstKey(), first.unwritten == null ? first.change : serialized(first.unwritten));
+    }
+
+    /** Returns the earliest buffer time. The buffer must not be empty. */
+    long firstTimeMs() {
+        return byTime.firstKey().timeMs();
     }
 
     void removeFirst() {
-        Map.Entry<BufferKey, BufferedChange> first = byTime.pollFirstEntry();
+        Map.Entry<BufferKey, Entry> first = byTime.pollFirstEntry();
         byte[] key = first.getKey().key();
         byKey.remove(ByteBuffer.wrap(key));
-        bytes -= key.length + first.getValue().bytes();
+        bytes -= key.length + first.getValue().change.bytes();
         store.delete(key);
         if (times != null) {
-            times.remove(first.getValue().timestampMs());
+            times.remove(first.getValue().change.timestampMs());
         }
     }
 

@@ -68,6 +68,9 @@ final class WindowSlots {
         taskProgress.keepTime(store.entries().name(), () -> streamTimeMs, this::onWatermark);
         boolean hasKnownStarts = windows instanceof TimeWindows || windows instanceof CalendarWindows;
         clock.declareTime(() -> streamTimeMs, hasKnownStarts ? this::firstOpenMs : this::closedUpToMs, graceMs);
+        if (windows instanceof TimeWindows && !late.isForwarded()) {
+            clock.declareNextEffect(timeMs -> firstStartMs(timeMs - graceMs) + size.ms() + graceMs);
+        }
     }
 
     /** Advances stream time without a record. The store keeps the closed windows until {@link #expire} is called. */
