@@ -17,6 +17,7 @@
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-server</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-shell</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-streams-api</artifactId></dependency>
+    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-schemas</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-commons</artifactId></dependency>

@@ -9,6 +9,7 @@ import io.splashdam.app.completion.CompletionCommand;
 import io.splashdam.app.configs.ConfigsCommand;
 import io.splashdam.app.connect.ConnectCommand;
 import io.splashdam.app.connect.ConnectorsCommand;
+import io.splashdam.app.connect.Installer;
 import io.splashdam.app.demo.DemoCommand;
 import io.splashdam.app.demo.SampleCommand;
 import io.splashdam.app.doctor.DoctorCommand;
@@ -114,7 +115,7 @@ final class CommandTree {
         commands.put("restore-log", RestoreLogCommand::new);
         commands.put("apply", ApplyCommand::new);
         commands.put("doctor", DoctorCommand::new);
-        commands.put("perf", PerfCommand::of);
+        commands.put("perf", terminal -> PerfCommand.of(terminal, new Installer(terminal.err())::jars));
         commands.put("completion", terminal -> new CompletionCommand(terminal, () -> of(terminal, "")));
         return commands;
     }

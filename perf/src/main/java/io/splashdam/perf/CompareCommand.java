@@ -7,7 +7,6 @@ import io.splashdam.perf.compare.Machine;
 import io.splashdam.perf.compare.Report;
 import io.splashdam.perf.compare.broker.BrokerWorkloads;
 import io.splashdam.perf.compare.report.TextReport;
-import io.splashdam.perf.jars.FetchOptions;
 import io.splashdam.perf.measure.ShownSettings;
 import io.splashdam.perf.topology.ApplicationOptions;
 import io.splashdam.shell.CommandFailure;
@@ -41,6 +40,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "  splashdam perf compare --quick --report report.html",
             "  splashdam perf compare --workloads produce,latency --pairs 5 --json report.json",
+            "  splashdam perf compare --quick --workloads variation,flink",
             "  splashdam perf compare --cluster 3",
             "  splashdam perf compare --quick --against kafka.example.com:9092",
             "  splashdam perf compare --from report.json --report report.html --markdown report.md",
@@ -48,8 +48,8 @@ import picocli.CommandLine.Spec;
             "Workloads: produce-100b, produce-1kb, produce-durable, consume-1kb, consume-prefetch, batch-1, batch-50,",
             "latency-single, latency-durable, latency-rate, transactions, memory, partitions, startup, failover-leader,",
             "failover-controller, orders, enrichment, cleanup, wordcount, map, window, tablejoin, streamjoin,",
-            "foreignkey, count-latency, and nexmark-q0 to nexmark-q11. perf/README.md describes them. 'streams' does not include",
-            "Nexmark.",
+            "foreignkey, count-latency, variation (15 workloads), nexmark-q0 to nexmark-q11, and flink.",
+            "'streams' includes none of the last three, and 'all' does not include flink. perf/README.md describes them.",
             "The exit code is 1 if a workload has failed. The results of all others are still reported."
         })
 final class CompareCommand implements Callable<Integer> {
@@ -60,6 +60,7 @@ final class CompareCommand implements Callable<Integer> {
     private static final long DISK_RESERVE_BYTES = 1_000_000_000;
 
     private final Terminal terminal;
+    private final PerfCommand.Downloader downloader;
 
     @Option(
             names = "--quick",
@@ -75,6 +76,13 @@ final class CompareCommand implements Callable<Integer> {
 
     @Option(names = "--pairs", paramLabel = "COUNT", description = "Turns of each side (default: 5; 3 with --quick).")
     private @Nullable Integer pairs;
+
+    @Option(
+            names = "--max-warm-ups",
+            paramLabel = "COUNT",
+            description = "A topology runs until its CPU time stops falling, but at most so often, before its first"
+                    + " turn (default: 10; 1 with --quick).")
+    private @Nullable Integer maxWarmUps;
 
     @Option(
             names = "--scale",
@@ -109,7 +117,8 @@ final class CompareCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    CompareCommand(Terminal terminal) {
+    CompareCommand(Terminal terminal, PerfCommand.Downloader downloader) {
+        this.downloader = downloader;
         this.terminal = terminal;
     }
 
@@ -117,6 +126,9 @@ final class CompareCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         if (pairs != null && pairs < 1) {
             throw CommandFailure.usage("--pairs " + pairs + " is too small", "use at least 1");
+        }
+        if (maxWarmUps != null && maxWarmUps < 1) {
+            throw CommandFailure.usage("--max-warm-ups " + maxWarmUps + " is too small", "use at least 1");
         }
         if (!(scale > 0 && scale <= 1_000)) {
             throw CommandFailure.usage("--scale " + scale + " is out of range", "use more than 0, and at most 1000");
@@ -138,10 +150,11 @@ final class CompareCommand implements Callable<Integer> {
         // The clients log each retry, which would hide the progress and slow down the side that causes it.
         // Their failures reach the report as exceptions.
         System.getProperties().putIfAbsent("org.slf4j.simpleLogger.log.org.apache.kafka", "off");
+        int warmUps = maxWarmUps != null ? maxWarmUps : isQuick ? 1 : 10;
         return Workspaces.run(
                 directory,
                 workspace ->
-                        compare(new Bench(isQuick, scale, workspace, fetch.cache(terminal.err()), terminal.err())));
+                        compare(new Bench(isQuick, scale, warmUps, workspace, fetch.jars(downloader), terminal.err())));
     }
 
     private Report compare(Bench bench) throws Exception {

@@ -1,11 +1,11 @@
 package io.splashdam.perf;
 
 import io.splashdam.perf.cluster.KafkaProduct;
+import io.splashdam.perf.cluster.Peer;
 import io.splashdam.perf.cluster.SplashdamProduct;
 import io.splashdam.perf.compare.Bench;
 import io.splashdam.perf.compare.Contender;
 import io.splashdam.perf.compare.LocalContender;
-import io.splashdam.perf.jars.KafkaJars;
 import io.splashdam.perf.kafka.ConnectionSettings;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
@@ -89,7 +89,7 @@ final class ContenderOptions {
             }
             return Contender.running(bench.workspace().connectTo(against, settings.kept()), nodes, pids, bench);
         }
-        var kafka = new KafkaProduct(bench.jars().fetch(KafkaJars.BROKER.jars()), kafkaSettings);
+        var kafka = new KafkaProduct(bench.jars().apply(Peer.KAFKA), kafkaSettings);
         return new LocalContender(kafka, nodes, bench.workspace());
     }
 }

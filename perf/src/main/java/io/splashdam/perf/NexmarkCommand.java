@@ -1,9 +1,8 @@
 package io.splashdam.perf;
 
+import io.splashdam.perf.cluster.Peer;
 import io.splashdam.perf.cluster.Workspace;
 import io.splashdam.perf.embedded.streams.EmbeddedEngine;
-import io.splashdam.perf.jars.FetchOptions;
-import io.splashdam.perf.jars.KafkaJars;
 import io.splashdam.perf.kafka.KafkaTopicAccess;
 import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.measure.ProcessFigures;
@@ -48,6 +47,7 @@ final class NexmarkCommand implements Callable<Integer> {
     private static final int DEFAULT_REPLICAS = -1;
 
     private final Terminal terminal;
+    private final PerfCommand.Downloader downloader;
 
     @Option(
             names = "--embedded",
@@ -109,7 +109,8 @@ final class NexmarkCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output = new OutputOptions();
 
-    NexmarkCommand(Terminal terminal) {
+    NexmarkCommand(Terminal terminal, PerfCommand.Downloader downloader) {
+        this.downloader = downloader;
         this.terminal = terminal;
     }
 
@@ -179,8 +180,7 @@ final class NexmarkCommand implements Callable<Integer> {
             for (String name : libraries) {
                 boolean isKafka = name.equals(KAFKA_STREAMS);
                 StreamsLibrary library = isKafka
-                        ? StreamsLibrary.kafkaStreams(
-                                fetch.cache(terminal.err()).fetch(KafkaJars.STREAMS.jars()), workspace)
+                        ? StreamsLibrary.kafkaStreams(fetch.jars(downloader).apply(Peer.KAFKA_STREAMS), workspace)
                         : StreamsLibrary.splashdam();
                 Map<String, String> settings = application.settings(isKafka);
                 Map<String, Object> withClients = connect.clientConfig(Map.copyOf(settings));

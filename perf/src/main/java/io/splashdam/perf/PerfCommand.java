@@ -1,6 +1,10 @@
 package io.splashdam.perf;
 
 import io.splashdam.shell.Terminal;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -17,17 +21,23 @@ import picocli.CommandLine.Command;
 public final class PerfCommand {
     private PerfCommand() {}
 
+    /** Downloads artifacts from Maven repositories. */
+    public interface Downloader {
+        /** Returns the jars of the artifacts and their dependencies. Maven's settings replace an argument that is null. */
+        List<Path> jars(List<String> coordinates, @Nullable URI repository, @Nullable Path cache);
+    }
+
     /** Returns the command with its subcommands. */
-    public static CommandLine of(Terminal terminal) {
+    public static CommandLine of(Terminal terminal, Downloader downloader) {
         var root = new CommandLine(new PerfCommand());
-        root.addSubcommand(new CompareCommand(terminal));
+        root.addSubcommand(new CompareCommand(terminal, downloader));
         root.addSubcommand(new ProduceLoadCommand(terminal));
         root.addSubcommand(new ConsumeLoadCommand(terminal));
         root.addSubcommand(new LatencyLoadCommand(terminal));
         root.addSubcommand(new TransactionsLoadCommand(terminal));
         root.addSubcommand(new WriterLoadCommand(terminal));
         root.addSubcommand(new StreamsLoadCommand(terminal));
-        root.addSubcommand(new NexmarkCommand(terminal));
+        root.addSubcommand(new NexmarkCommand(terminal, downloader));
         root.addSubcommand(new RestartCommand(terminal));
         root.addSubcommand(new CompactCommand(terminal));
         root.addSubcommand(new ScaleCommand(terminal));

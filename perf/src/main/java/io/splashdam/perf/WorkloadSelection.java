@@ -18,7 +18,7 @@ import java.util.List;
 record WorkloadSelection(List<String> words, Bench bench, int nodes, ApplicationOptions applications) {
     private static final String ALL = "all";
 
-    /** Selects the streams workloads except the Nexmark queries, which take as long as all others together. */
+    /** Selects the streams workloads except Nexmark and the variations, which take long, and Flink. */
     private static final String STREAMS = "streams";
 
     private static final List<String> QUICK = List.of(
@@ -84,10 +84,10 @@ record WorkloadSelection(List<String> words, Bench bench, int nodes, Application
     }
 
     private static boolean selects(String word, ComparedWorkload workload) {
-        return word.equals(ALL)
+        return (word.equals(ALL) && !workload.name().equals("flink"))
                 || (word.equals(STREAMS)
                         && workload.isStreams()
-                        && !workload.name().startsWith("nexmark-"))
+                        && !workload.name().matches("nexmark-.*|variation-.*|flink"))
                 || workload.name().equals(word)
                 || workload.name().startsWith(word + "-");
     }

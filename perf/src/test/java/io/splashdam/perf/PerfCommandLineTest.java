@@ -21,6 +21,7 @@ class PerfCommandLineTest {
                 "fly",
                 "compare --pairs 0",
                 "compare --scale 0",
+                "compare --max-warm-ups 0",
                 "compare --cluster 2",
                 "compare --broker-pid 1",
                 "compare --against b:1 --kafka-set a=b",

@@ -9,6 +9,7 @@ import java.io.File;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.URI;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,9 +23,10 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Puts a plugin with its dependencies into a folder of its own, completely or not at all. */
-record Installer(PrintStream progress) {
+public record Installer(PrintStream progress) {
     /** With its own copies of these jars, a plugin would meet two versions of their classes. */
     private static final Pattern OF_WORKER = Pattern.compile("((?:kafka|connect|jackson)-.*?)-\\d.*");
 
@@ -75,6 +77,16 @@ record Installer(PrintStream progress) {
                 .map(jar -> OF_WORKER.matcher(String.valueOf(jar.getFileName())))
                 .filter(Matcher::matches)
                 .forEach(name -> provided.add(name.group(1)));
+        return resolve(coordinates, provided, null, null);
+    }
+
+    /** Downloads other programs than plugins; see {@link PluginResolver#resolve}. */
+    public List<Path> jars(List<String> coordinates, @Nullable URI remote, @Nullable Path local) {
+        return List.copyOf(resolve(coordinates, Set.of(), remote, local).values());
+    }
+
+    private Map<String, Path> resolve(
+            List<String> coordinates, Set<String> provided, @Nullable URI remote, @Nullable Path local) {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(OptionalJars.INSTALLER.loader());
@@ -83,7 +95,7 @@ record Installer(PrintStream progress) {
             return ServiceLoader.load(PluginResolver.class)
                     .findFirst()
                     .orElseThrow()
-                    .resolve(coordinates, provided, jar -> progress.println("downloading " + jar));
+                    .resolve(coordinates, provided, remote, local, jar -> progress.println("downloading " + jar));
         } catch (PluginResolver.ChecksumException e) {
             throw new CommandFailure(
                     ExitCode.FAILED,

@@ -8,6 +8,7 @@ import java.io.File;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -42,13 +43,20 @@ import org.eclipse.aether.transfer.ArtifactTransferException;
 import org.eclipse.aether.transfer.ChecksumFailureException;
 import org.eclipse.aether.transfer.TransferEvent;
 import org.eclipse.aether.transfer.TransferListener;
+import org.eclipse.aether.util.repository.AuthenticationBuilder;
+import org.jspecify.annotations.Nullable;
 
 /** Uses Maven Central and the local repository, with the mirrors, proxies and repositories of the user's settings.xml. */
 public final class MavenResolver implements PluginResolver {
     private static final String SCOPE = "runtime";
 
     @Override
-    public Map<String, Path> resolve(List<String> coordinates, Set<String> excluded, Consumer<String> onDownload)
+    public Map<String, Path> resolve(
+            List<String> coordinates,
+            Set<String> excluded,
+            @Nullable URI remote,
+            @Nullable Path local,
+            Consumer<String> onDownload)
             throws IOException {
         List<Exclusion> exclusions =
                 excluded.stream().map(id -> new Exclusion("*", id, "*", "*")).toList();
@@ -57,10 +65,12 @@ public final class MavenResolver implements PluginResolver {
                 .toList();
         ContextOverrides settings = ContextOverrides.create()
                 .withUserSettings(true)
+                .withLocalRepositoryOverride(local)
                 .transferListener(listener(onDownload))
                 .build();
         try (Context maven = Runtimes.INSTANCE.getRuntime().create(settings)) {
-            var request = new DependencyRequest(new CollectRequest(wanted, null, maven.remoteRepositories()), null);
+            List<RemoteRepository> repositories = remote == null ? maven.remoteRepositories() : List.of(at(remote));
+            var request = new DependencyRequest(new CollectRequest(wanted, null, repositories), null);
             // By default, a pom that cannot be read gives a plugin without its dependencies.
             var session = new DefaultRepositorySystemSession(maven.repositorySystemSession())
                     .setArtifactDescriptorPolicy((any, artifact) -> ArtifactDescriptorPolicy.STRICT);
@@ -85,6 +95,20 @@ public final class MavenResolver implements PluginResolver {
         } catch (DependencyResolutionException | ArtifactResolutionException e) {
             throw failure(e);
         }
+    }
+
+    /** Takes the credentials out of the URL, which appears in messages. */
+    private static RemoteRepository at(URI url) {
+        var repository = new RemoteRepository.Builder(
+                "splashdam", "default", url.toString().replaceFirst("//[^/]*@", "//"));
+        if (url.getUserInfo() != null) {
+            String[] login = url.getUserInfo().split(":", 2);
+            repository.setAuthentication(new AuthenticationBuilder()
+                    .addUsername(login[0])
+                    .addPassword(login.length > 1 ? login[1] : "")
+                    .build());
+        }
+        return repository.build();
     }
 
     /**

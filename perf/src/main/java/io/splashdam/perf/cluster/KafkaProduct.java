@@ -2,7 +2,6 @@ package io.splashdam.perf.cluster;
 
 import static java.util.stream.Collectors.joining;
 
-import io.splashdam.perf.jars.KafkaJars;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -39,7 +38,7 @@ public final class KafkaProduct implements Product {
     /**
      * Creates the product.
      *
-     * @param jars the files of {@link KafkaJars#BROKER}
+     * @param jars the files of {@link Peer#KAFKA}
      * @param overrides settings of the broker, which take precedence over those of this class
      */
     public KafkaProduct(List<Path> jars, Map<String, String> overrides) {
@@ -49,7 +48,7 @@ public final class KafkaProduct implements Product {
 
     @Override
     public String name() {
-        return "Apache Kafka " + KafkaJars.VERSION;
+        return Peer.KAFKA.title();
     }
 
     @Override

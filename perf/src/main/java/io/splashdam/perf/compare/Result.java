@@ -25,6 +25,8 @@ public record Result(
         List<Figure> figures,
         @Nullable String failure,
         @Nullable String skipped) {
+    /** Is part of the settings of an application whose warm-up ended before its CPU time had stopped falling. */
+    public static final String NOT_WARM = "JVM not yet warm";
 
     /**
      * Describes how one side ran the workload.

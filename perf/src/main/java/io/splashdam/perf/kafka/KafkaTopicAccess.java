@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import java.util.zip.CRC32;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -36,6 +37,7 @@ public final class KafkaTopicAccess implements TopicAccess, AutoCloseable {
     private final int partitionCount;
     private final TopicAdmin admin;
     private String durability = "";
+    private boolean usesCrc32;
 
     /** The offsets after the last records that the writers have appended. */
     private final Map<TopicPartition, Long> endOffsets = new HashMap<>();
@@ -66,6 +68,11 @@ public final class KafkaTopicAccess implements TopicAccess, AutoCloseable {
             Thread.currentThread().interrupt();
             throw new LoadFailure("the run was interrupted", e);
         }
+    }
+
+    /** Lets writers place keys as librdkafka does by default. */
+    public void partitionByCrc32() {
+        usesCrc32 = true;
     }
 
     /** Returns the durability of the topic that was created last, or an empty string if there is none. */
@@ -143,6 +150,11 @@ public final class KafkaTopicAccess implements TopicAccess, AutoCloseable {
         public void append(int topic, long timestampMs, byte @Nullable [] key, byte[] value) {
             requireNoError();
             Integer partition = key == null ? Integer.valueOf((int) (keyless++ % partitionCount)) : null;
+            if (key != null && usesCrc32) {
+                var hash = new CRC32();
+                hash.update(key);
+                partition = (int) (hash.getValue() % partitionCount);
+            }
             producer.send(new ProducerRecord<>(topics.get(topic), partition, timestampMs, key, value), (at, error) -> {
                 if (error == null) {
                     ends[topic][at.partition()] = at.offset() + 1;

@@ -80,7 +80,7 @@ public final class ProcessHost implements TopologyHost {
         command.add("-Djava.io.tmpdir=" + directory);
         command.add("-Dorg.slf4j.simpleLogger.log.io.splashdam=warn");
         JavaProgram.addOptions(command, OPTIONS_VARIABLE);
-        command.addAll(List.of("-cp", library.classPath(), TopologyProgram.class.getName()));
+        command.addAll(List.of("-cp", library.classPath(), library.mainClass()));
         command.add(settingsFile().toString());
         try {
             Process started = workspace.start(new ProcessBuilder(command).redirectErrorStream(true));

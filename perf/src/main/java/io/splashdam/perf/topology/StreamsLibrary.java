@@ -1,43 +1,66 @@
 package io.splashdam.perf.topology;
 
+import io.splashdam.perf.cluster.Peer;
 import io.splashdam.perf.cluster.Workspace;
-import io.splashdam.perf.jars.KafkaJars;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 
 /**
- * Describes a library on which {@link TopologyProgram} can run.
+ * Describes a library on which jobs can run.
  *
  * @param name the name for people
+ * @param mainClass {@link TopologyProgram}, or a program with the same commands
  */
-public record StreamsLibrary(String name, String classPath) {
+public record StreamsLibrary(String name, String classPath, String mainClass) {
     /** Returns the library of this process. */
     public static StreamsLibrary splashdam() {
-        return new StreamsLibrary("Splashdam", System.getProperty("java.class.path"));
+        return new StreamsLibrary("Splashdam", System.getProperty("java.class.path"), TopologyProgram.class.getName());
     }
 
-    /**
-     * Prepares the topologies for Kafka Streams. Its jars come before ours on the class path, which only provide
-     * {@code JsonSerde}. Its version of Jackson is left out, so that both libraries run the same code for JSON.
-     *
-     * @param jars the files of {@link KafkaJars#STREAMS}
-     */
+    /** Prepares the topologies for the jars of {@link Peer#KAFKA_STREAMS}. */
     public static StreamsLibrary kafkaStreams(List<Path> jars, Workspace workspace) throws IOException {
         Path classes = workspace.newDirectory("topologies");
         RelocatedClasses.writeTo(classes);
+        return new StreamsLibrary(
+                Peer.KAFKA_STREAMS.title(),
+                classPath(classes, jars),
+                splashdam().mainClass());
+    }
+
+    /** Compiles the program for the jars of {@link Peer#FLINK}. */
+    public static StreamsLibrary flink(List<Path> jars, Workspace workspace) throws IOException {
+        Path classes = workspace.newDirectory("flink");
+        Path source = classes.resolve("FlinkOrders.java");
+        try (InputStream in = StreamsLibrary.class.getResourceAsStream("FlinkOrders.java")) {
+            Files.copy(Objects.requireNonNull(in), source);
+        }
+        String classPath = classPath(classes, jars);
+        ToolProvider javac = ToolProvider.findFirst("javac")
+                .orElseThrow(() -> new IOException("the program for Flink needs a compiler; set JAVA_HOME to a JDK"));
+        String[] arguments = {"-proc:none", "-cp", classPath, "-d", classes.toString(), source.toString()};
+        if (javac.run(System.err, System.err, arguments) != 0) {
+            throw new IOException("cannot compile the program for Flink");
+        }
+        return new StreamsLibrary(Peer.FLINK.title(), classPath, "io.splashdam.perf.workload.FlinkOrders");
+    }
+
+    /**
+     * The jars of a peer come before ours, which only provide the serdes. Its version of Jackson is left out, so that both
+     * libraries run the same code for JSON.
+     */
+    private static String classPath(Path classes, List<Path> jars) {
         String theirs = jars.stream()
                 .filter(jar -> !String.valueOf(jar.getFileName()).startsWith("jackson-"))
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
-        return new StreamsLibrary(
-                "Kafka Streams " + KafkaJars.VERSION,
-                String.join(
-                        File.pathSeparator,
-                        classes.toString(),
-                        theirs,
-                        splashdam().classPath()));
+        return String.join(
+                File.pathSeparator, classes.toString(), theirs, splashdam().classPath());
     }
 }

@@ -3,6 +3,8 @@ package io.splashdam.perf.topology;
 import io.splashdam.perf.nexmark.NexmarkJob;
 import io.splashdam.perf.nexmark.Query;
 import io.splashdam.perf.workload.Job;
+import io.splashdam.perf.workload.Variation;
+import io.splashdam.perf.workload.VariationJob;
 import io.splashdam.perf.workload.Workload;
 import io.splashdam.perf.workload.WorkloadJob;
 import io.splashdam.streams.CloseOptions;
@@ -94,6 +96,7 @@ public final class TopologyProgram {
     private static Job job(String name) {
         List<Job> jobs = new ArrayList<>();
         Stream.of(Workload.values()).forEach(workload -> jobs.add(new WorkloadJob(workload, 0, 0)));
+        Stream.of(Variation.values()).forEach(variation -> jobs.add(new VariationJob(variation, 0, 0)));
         Stream.of(Query.values()).forEach(query -> jobs.add(new NexmarkJob(query, 0, 0)));
         return jobs.stream().filter(job -> job.name().equals(name)).findFirst().orElseThrow();
     }

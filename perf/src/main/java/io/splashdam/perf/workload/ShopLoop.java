@@ -35,7 +35,12 @@ public final class ShopLoop {
         this.results = results;
     }
 
-    private record CityWindow(String city, long startMs) {
+    record CityWindow(String city, long startMs) {
+        static CityWindow of(Order order) {
+            long atMs = order.at().toEpochMilli();
+            return new CityWindow(order.city(), atMs - atMs % Shop.WINDOW_SIZE.toMillis());
+        }
+
         /** Returns the key in the format of Kafka's windowed serdes. */
         byte[] bytes() {
             byte[] name = city.getBytes(StandardCharsets.UTF_8);
@@ -64,8 +69,7 @@ public final class ShopLoop {
     private void aggregate(int topic, long timestampMs, byte @Nullable [] key, byte[] value) {
         Order order = orderReader.deserialize(TOPIC, value);
         if (order.hasItems()) {
-            var window = new CityWindow(order.city(), timestampMs - timestampMs % Shop.WINDOW_SIZE.toMillis());
-            sales.compute(window, (same, sum) -> (sum == null ? Sales.NONE : sum).plus(order));
+            sales.compute(CityWindow.of(order), (same, sum) -> (sum == null ? Sales.NONE : sum).plus(order));
         }
     }
 

@@ -11,11 +11,14 @@ import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.Joined;
 import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.SessionWindows;
 import io.splashdam.streams.kstream.StreamJoined;
+import io.splashdam.streams.kstream.TimeWindowedKStream;
 import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.kstream.WindowedSerdes;
 import java.time.Duration;
 import java.util.Arrays;
@@ -33,20 +36,7 @@ public enum Workload {
     ORDERS {
         @Override
         void build(SourceStreams sources, String output) {
-            sources.orders()
-                    .filter((id, order) -> order.hasItems())
-                    .groupBy((id, order) -> order.city(), Grouped.with(TEXT, Shop.ORDER))
-                    .windowedBy(TimeWindows.ofSizeAndGrace(Shop.WINDOW_SIZE, GRACE))
-                    .aggregate(
-                            () -> Sales.NONE,
-                            (city, order, sales) -> sales.plus(order),
-                            Materialized.with(TEXT, Shop.SALES))
-                    .toStream()
-                    .to(
-                            output,
-                            Produced.with(
-                                    WindowedSerdes.timeWindowedSerdeFrom(String.class, Shop.WINDOW_SIZE.toMillis()),
-                                    Shop.SALES));
+            sales(byCity(sources.orders(), GRACE)).toStream().to(output, windowsOf(Shop.SALES));
         }
     },
 
@@ -54,13 +44,7 @@ public enum Workload {
     ENRICHMENT {
         @Override
         void build(SourceStreams sources, String output) {
-            sources.orders()
-                    .selectKey((id, order) -> order.customer())
-                    .join(
-                            sources.builder().table(sources.topics().get(1), Consumed.with(TEXT, Shop.CUSTOMER)),
-                            Shipment::of,
-                            Joined.with(TEXT, Shop.ORDER, Shop.CUSTOMER))
-                    .to(output, Produced.with(TEXT, Shop.SHIPMENT));
+            sources.shipments().to(output, Produced.with(TEXT, Shop.SHIPMENT));
         }
 
         @Override
@@ -231,18 +215,33 @@ public enum Workload {
         }
     };
 
-    private static final Serde<String> TEXT = Serdes.String();
+    static final Serde<String> TEXT = Serdes.String();
     static final Duration WINDOW_SIZE = Duration.ofSeconds(10);
     private static final Duration JOIN_DIFFERENCE = Duration.ofSeconds(5);
     static final Duration SESSION_GAP = Duration.ofSeconds(5);
 
     /** Behind a repartitioning, Kafka Streams would otherwise drop most records of a backlog as late. */
-    private static final Duration GRACE = Duration.ofDays(1);
+    static final Duration GRACE = Duration.ofDays(1);
 
     /** The first character of an output value whose join partner was not found, which is an error. */
     private static final char NOT_FOUND = '-';
 
     abstract void build(SourceStreams sources, String output);
+
+    static TimeWindowedKStream<String, Order> byCity(KStream<String, Order> orders, Duration grace) {
+        return orders.filter((id, order) -> order.hasItems())
+                .groupBy((id, order) -> order.city(), Grouped.with(TEXT, Shop.ORDER))
+                .windowedBy(TimeWindows.ofSizeAndGrace(Shop.WINDOW_SIZE, grace));
+    }
+
+    static KTable<Windowed<String>, Sales> sales(TimeWindowedKStream<String, Order> orders) {
+        return orders.aggregate(
+                () -> Sales.NONE, (city, order, sales) -> sales.plus(order), Materialized.with(TEXT, Shop.SALES));
+    }
+
+    static <V> Produced<Windowed<String>, V> windowsOf(Serde<V> values) {
+        return Produced.with(WindowedSerdes.timeWindowedSerdeFrom(String.class, Shop.WINDOW_SIZE.toMillis()), values);
+    }
 
     /** Returns true if the values are the records of {@link Shop}. */
     public boolean isJson() {
@@ -275,6 +274,14 @@ public enum Workload {
     record SourceStreams(StreamsBuilder builder, List<String> topics) {
         KStream<String, String> stream(int topic) {
             return builder.stream(topics.get(topic), Consumed.with(TEXT, TEXT));
+        }
+
+        KStream<String, Shipment> shipments() {
+            return orders().selectKey((id, order) -> order.customer())
+                    .join(
+                            builder.table(topics.get(1), Consumed.with(TEXT, Shop.CUSTOMER)),
+                            Shipment::of,
+                            Joined.with(TEXT, Shop.ORDER, Shop.CUSTOMER));
         }
 
         KStream<String, Order> orders() {

@@ -49,7 +49,7 @@ class TurnRunnerTest {
 
     private Result run(ComparedWorkload workload) throws IOException {
         try (var workspace = Workspace.in(directory)) {
-            var bench = new Bench(true, 1, workspace, null, new PrintStream(OutputStream.nullOutputStream()));
+            var bench = new Bench(true, 1, 1, workspace, null, new PrintStream(OutputStream.nullOutputStream()));
             return new TurnRunner(bench, running -> events.add("pause"))
                     .runWarm(workload, List.of(side("A", true), side("B", false)), 2);
         }

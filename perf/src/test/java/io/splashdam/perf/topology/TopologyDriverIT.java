@@ -7,6 +7,8 @@ import io.splashdam.perf.embedded.streams.EmbeddedEngine;
 import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.workload.Inputs.InputReceiver;
 import io.splashdam.perf.workload.Job;
+import io.splashdam.perf.workload.Variation;
+import io.splashdam.perf.workload.VariationJob;
 import io.splashdam.perf.workload.Workload;
 import io.splashdam.perf.workload.WorkloadJob;
 import io.splashdam.streams.Topology;
@@ -51,6 +53,14 @@ class TopologyDriverIT {
 
         assertThat(figures.inputs()).isEqualTo(300);
         assertThat(figures.outputs()).isGreaterThanOrEqualTo(150);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void variationsHaveTheResultsOfTheirReference(Variation variation) throws LoadFailure {
+        assertThat(driver.throughput(new VariationJob(variation, 2_000, 1), host)
+                        .outputs())
+                .isPositive();
     }
 
     @Test

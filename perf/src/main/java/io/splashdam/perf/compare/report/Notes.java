@@ -13,7 +13,7 @@ import java.util.function.Function;
 
 /** Explains the method of a comparison, and lists the reasons for doubt that its report shows. */
 record Notes(Report report) {
-    /** Kafka's CPU time per record stops falling after about this many records (docs/reference/performance.md). */
+    /** Kafka's CPU time per record stops falling after about this many records. */
     private static final long WARM_RECORDS = 20_000_000;
 
     private static final double MAX_BUSY_SHARE = 0.2;
@@ -34,6 +34,14 @@ record Notes(Report report) {
         }
         addWarming(warnings, report.splashdam(), Figure::splashdam);
         addWarming(warnings, report.other(), Figure::other);
+        List<String> notWarm = report.results().stream()
+                .filter(Notes::isStillWarming)
+                .map(Result::workload)
+                .toList();
+        if (!notWarm.isEmpty()) {
+            warnings.add(
+                    "An application was not yet warm in " + String.join(", ", notWarm) + ". Raise --max-warm-ups.");
+        }
         if (report.busyShare() > MAX_BUSY_SHARE) {
             warnings.add("The machine was " + Math.round(report.busyShare() * 100)
                     + " % busy between the turns. Other work has probably disturbed the figures.");
@@ -47,6 +55,10 @@ record Notes(Report report) {
                     + " security and other load are unknown, while Splashdam shared this machine with the client.");
         }
         return warnings;
+    }
+
+    static boolean isStillWarming(Result result) {
+        return (result.splashdam().settings() + result.other().settings()).contains(Result.NOT_WARM);
     }
 
     private boolean hasWarmResults() {

@@ -1,10 +1,10 @@
 package io.splashdam.perf.compare.streams;
 
+import io.splashdam.perf.cluster.Peer;
 import io.splashdam.perf.compare.Bench;
 import io.splashdam.perf.compare.Metric;
 import io.splashdam.perf.compare.Side;
 import io.splashdam.perf.compare.Turn;
-import io.splashdam.perf.jars.KafkaJars;
 import io.splashdam.perf.kafka.KafkaTopicAccess;
 import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.topology.ApplicationOptions;
@@ -13,18 +13,24 @@ import io.splashdam.perf.topology.StreamsLibrary;
 import io.splashdam.perf.topology.TopicAccess;
 import io.splashdam.perf.topology.TopologyDriver;
 import io.splashdam.perf.topology.TopologyHost;
+import io.splashdam.perf.workload.Variation;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps the application process and the input of one workload on each side, from its warm-up to its last turn. */
 final class Applications implements AutoCloseable {
     private final Bench bench;
     private final ApplicationOptions options;
+    private final @Nullable Variation variation;
+    private final int partitions;
     private final Map<Side, Application> bySide = new LinkedHashMap<>();
 
-    Applications(Bench bench, ApplicationOptions options) {
+    Applications(Bench bench, ApplicationOptions options, @Nullable Variation variation) {
+        this.variation = variation;
+        this.partitions = variation == Variation.PARTITIONS ? 64 : TopicAccess.PARTITIONS;
         this.bench = bench;
         this.options = options;
     }
@@ -55,11 +61,19 @@ final class Applications implements AutoCloseable {
     private Application create(Side side) throws IOException {
         StreamsLibrary library = side.isSplashdam()
                 ? StreamsLibrary.splashdam()
-                : StreamsLibrary.kafkaStreams(bench.jars().fetch(KafkaJars.STREAMS.jars()), bench.workspace());
+                : variation == Variation.FLINK
+                        ? StreamsLibrary.flink(bench.jars().apply(Peer.FLINK), bench.workspace())
+                        : StreamsLibrary.kafkaStreams(bench.jars().apply(Peer.KAFKA_STREAMS), bench.workspace());
         Map<String, Object> settings = new HashMap<>(options.settings(!side.isSplashdam()));
         settings.putIfAbsent("replication.factor", side.replicas());
+        if (variation == Variation.FLINK) {
+            settings.putIfAbsent("exchange", "local");
+        }
         var host = new ProcessHost(library, side.connect().clientConfig(settings), bench.workspace());
-        var topics = new KafkaTopicAccess(side.connect(), side.replicas());
+        var topics = new KafkaTopicAccess(side.connect(), side.replicas(), partitions);
+        if (variation == Variation.LIBRDKAFKA) {
+            topics.partitionByCrc32();
+        }
         var driver = new TopologyDriver(
                 topics, side.newName("streams") + "-", () -> side.usage().cpuNs());
         return new Application(library, topics, driver, host);
@@ -72,7 +86,7 @@ final class Applications implements AutoCloseable {
                 ", ",
                 application.library().name(),
                 input,
-                TopicAccess.PARTITIONS + " partitions",
+                partitions + " partitions",
                 options.describe(!side.isSplashdam()),
                 ProcessHost.HEAP_OPTION);
         return new Turn() {

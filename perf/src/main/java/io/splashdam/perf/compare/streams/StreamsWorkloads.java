@@ -7,6 +7,8 @@ import io.splashdam.perf.nexmark.Query;
 import io.splashdam.perf.topology.ApplicationOptions;
 import io.splashdam.perf.topology.PacedCount;
 import io.splashdam.perf.workload.Job;
+import io.splashdam.perf.workload.Variation;
+import io.splashdam.perf.workload.VariationJob;
 import io.splashdam.perf.workload.Workload;
 import io.splashdam.perf.workload.WorkloadJob;
 import java.util.ArrayList;
@@ -42,6 +44,16 @@ public final class StreamsWorkloads {
                 throughput("Stream-table join", "records", job(Workload.TABLEJOIN, 400_000, 800_000)),
                 throughput("Stream-stream join", "records", job(Workload.STREAMJOIN, 300_000, 600_000)),
                 new CountLatencyWorkload(paced, job(Workload.COUNT, 200_000, 500_000), applications())));
+        for (Variation variation : Variation.values()) {
+            long orders = switch (variation) {
+                case FLINK -> bench.amount(1_000_000, 2_000_000);
+                case FOREIGN_KEY -> bench.amount(100_000, 400_000);
+                default -> bench.amount(200_000, 1_000_000);
+            };
+            var job = new VariationJob(variation, orders, SEED);
+            var applications = new Applications(bench, options, variation);
+            all.add(new ThroughputWorkload(variation.title(), "orders", job, applications, bench));
+        }
         for (Query query : Query.values()) {
             long events = bench.amount(query.defaultEvents() / 2, query.defaultEvents());
             all.add(throughput(
@@ -55,10 +67,10 @@ public final class StreamsWorkloads {
     }
 
     private ComparedWorkload throughput(String title, String unit, Job job) {
-        return new ThroughputWorkload(title, unit, job, applications());
+        return new ThroughputWorkload(title, unit, job, applications(), bench);
     }
 
     private Applications applications() {
-        return new Applications(bench, options);
+        return new Applications(bench, options, null);
     }
 }

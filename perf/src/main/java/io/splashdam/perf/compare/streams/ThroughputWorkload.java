@@ -1,39 +1,57 @@
 package io.splashdam.perf.compare.streams;
 
+import io.splashdam.perf.compare.Bench;
 import io.splashdam.perf.compare.ComparedWorkload;
 import io.splashdam.perf.compare.Metric;
+import io.splashdam.perf.compare.Result;
 import io.splashdam.perf.compare.Side;
 import io.splashdam.perf.compare.Turn;
 import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.topology.RunFigures;
 import io.splashdam.perf.workload.Job;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures how fast a topology processes a backlog. The warm-up is the first run in a new JVM, and gives the cold
- * figures. Each turn is a new application in the same JVM.
+ * Measures how fast a topology processes a backlog. The first run in a new JVM gives the cold figures. Further runs warm
+ * the JVM up until its CPU time stops falling. Each run is a new application.
  */
 final class ThroughputWorkload implements ComparedWorkload {
     private static final Metric COLD_RATE = new Metric("cold_rate", "throughput, new JVM", "1/s", true);
     private static final Metric COLD_CPU =
             new Metric("cold_application_cpu", "application CPU, new JVM", "s per million", false);
+    private static final Metric COLD_MEMORY =
+            new Metric("cold_application_memory", "application memory, new JVM", "MB", false);
     private static final Metric FIRST_RESULT = new Metric("first_result", "first result, new JVM", "ms", false);
 
     /** Covers input, internal topics, stores and output. The word count needs most, with ten words in each line. */
     private static final long DISK_BYTES_PER_RECORD = 600;
 
+    /** A run has become cheaper if it needs less than this share of the CPU time of the best earlier run. */
+    private static final double FALLING_SHARE = 0.95;
+
+    /** A single run may fail to become cheaper by chance. */
+    private static final int STEADY_RUNS = 2;
+
+    private final Bench bench;
+    private final Set<Side> warmSides = new HashSet<>();
     private final String title;
     private final String unit;
     private final Job job;
     private final Applications applications;
     private final Map<Side, RunFigures> unreportedColdRuns = new HashMap<>();
 
-    ThroughputWorkload(String title, String unit, Job job, Applications applications) {
+    ThroughputWorkload(String title, String unit, Job job, Applications applications, Bench bench) {
+        this.bench = bench;
         this.title = title;
         this.unit = unit;
         this.job = job;
@@ -68,15 +86,38 @@ final class ThroughputWorkload implements ComparedWorkload {
     @Override
     public long warmUp(Side side) throws IOException, LoadFailure {
         Applications.Application application = applications.on(side);
-        unreportedColdRuns.put(side, application.driver().throughput(job, application.host()));
-        return job.records();
+        List<Double> cpu = new ArrayList<>();
+        while (cpu.size() < bench.maxWarmUps() && !isWarm(cpu)) {
+            RunFigures run = application.driver().throughput(job, application.host());
+            unreportedColdRuns.putIfAbsent(side, run);
+            cpu.add(run.applicationCpuSPerMillion());
+            bench.progress()
+                    .printf(
+                            "%s warm-up, %s: application CPU %.1f%n",
+                            name(), side.name(), run.applicationCpuSPerMillion());
+        }
+        if (isWarm(cpu)) {
+            warmSides.add(side);
+        }
+        return job.records() * cpu.size();
+    }
+
+    /** Returns true if the CPU times of successive runs have stopped falling. */
+    static boolean isWarm(List<Double> cpu) {
+        int earlier = cpu.size() - STEADY_RUNS;
+        return earlier > 0 && Collections.min(cpu) >= FALLING_SHARE * Collections.min(cpu.subList(0, earlier));
     }
 
     @Override
     public Turn prepare(Side side) throws IOException {
         return applications.turn(
                 side,
-                String.format(Locale.ROOT, "%,d %s", job.records(), unit),
+                String.format(
+                        Locale.ROOT,
+                        "%,d %s, %s",
+                        job.records(),
+                        unit,
+                        warmSides.contains(side) ? "warm JVM" : Result.NOT_WARM),
                 (driver, host) -> figures(driver.throughput(job, host), unreportedColdRuns.remove(side)));
     }
 
@@ -90,6 +131,7 @@ final class ThroughputWorkload implements ComparedWorkload {
         if (cold != null) {
             figures.put(COLD_RATE, cold.inputsPerS());
             figures.put(COLD_CPU, cold.applicationCpuSPerMillion());
+            figures.put(COLD_MEMORY, cold.residentBytes() / 1e6);
             figures.put(FIRST_RESULT, cold.firstResultMs());
         }
         // The usage of a process is zero if it is unknown.

@@ -30,7 +30,7 @@ class BrokerWorkloadsIT {
 
     @BeforeEach
     void connect(@TempDir Path directory) throws Exception {
-        bench = new Bench(true, 0.001, Workspace.in(directory), null, System.err);
+        bench = new Bench(true, 0.001, 1, Workspace.in(directory), null, System.err);
         side = Contender.running(connect, 1, List.of(), bench).start().side();
     }
 

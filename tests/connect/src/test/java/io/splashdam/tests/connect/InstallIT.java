@@ -84,6 +84,15 @@ class InstallIT extends WithPlugins {
         assertThat(home.resolve("newer/plugin-1/plugin-1.jar")).hasContent("code");
     }
 
+    @Test
+    void perfCompareUsesItsRepositoryAndHidesThePassword() throws Exception {
+        String compare = "perf compare --quick --scale 0.01 --cache jars --repository http://ann:secret@127.0.0.1:1/m2";
+        assertThat(machine.start(compare).awaitExit(4))
+                .contains("http://127.0.0.1:1/m2")
+                .doesNotContain("secret");
+        assertThat(machine.directory.resolve("jars/org/apache/kafka")).exists();
+    }
+
     private static void writeChecksum(Path file) throws Exception {
         byte[] digest = MessageDigest.getInstance("SHA-1").digest(Files.readAllBytes(file));
         Files.writeString(Path.of(file + ".sha1"), HexFormat.of().formatHex(digest));

@@ -19,8 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Runs an application with a slow or blocked function. The soak runs it with both libraries, and prints the times for
- * {@code docs/reference/performance.md}.
+ * Runs an application with a slow or blocked function. The soak runs it with both libraries, and prints the times.
  */
 @Timeout(300)
 class SlowFunctionsIT {

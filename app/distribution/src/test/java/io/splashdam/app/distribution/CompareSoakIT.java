@@ -1,19 +1,15 @@
-package io.splashdam.app.perf;
+package io.splashdam.app.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.app.CommandRun;
-import io.splashdam.perf.cluster.SplashdamProduct;
 import io.splashdam.perf.compare.Figure;
 import io.splashdam.perf.compare.Metric;
 import io.splashdam.perf.compare.Report;
 import io.splashdam.perf.compare.Result;
-import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,16 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 class CompareSoakIT {
     @TempDir
     Path directory;
-
-    @BeforeEach
-    void useALauncherWithoutMaven() throws IOException {
-        LinkedInstallation.use(directory.resolve("installation"));
-    }
-
-    @AfterEach
-    void forgetLauncher() {
-        System.clearProperty(SplashdamProduct.LAUNCHER_PROPERTY);
-    }
 
     @Test
     void everyBrokerWorkloadRunsOnBothProducts() throws Exception {
@@ -48,12 +34,18 @@ class CompareSoakIT {
 
     @Test
     void everyStreamsWorkloadRunsOnBothLibraries() throws Exception {
-        Report report = compare("--workloads", "streams,nexmark-q5");
+        Report report = compare("--workloads", "streams,variation,nexmark-q5");
 
-        assertThat(report.results()).hasSize(10).allSatisfy(result -> {
+        assertThat(report.results()).hasSize(26).allSatisfy(result -> {
             assertThat(result.splashdam().settings()).startsWith("Splashdam").contains("exactly_once_v2");
             assertThat(result.other().settings()).startsWith("Kafka Streams").contains("exactly_once_v2");
         });
+    }
+
+    @Test
+    void flinkHasTheSameResults() throws Exception {
+        assertThat(compare("--workloads", "flink").results().get(0).other().settings())
+                .startsWith("Flink");
     }
 
     @Test
@@ -72,9 +64,12 @@ class CompareSoakIT {
         words.addAll(List.of("--dir", data.toString(), "--json", json.toString(), "-o", "json"));
         words.addAll(List.of(options));
 
-        CommandRun run = CommandRun.of(words.toArray(String[]::new));
+        Process run = Installation.start(directory, words.toArray(String[]::new));
+        run.getInputStream().readAllBytes();
 
-        assertThat(run.exitCode()).as(run.err()).isZero();
+        assertThat(run.waitFor())
+                .as(Files.readString(directory.resolve("errors")))
+                .isZero();
         Report report = Report.read(json);
         assertThat(report.isComplete()).isTrue();
         for (Result result : report.results()) {
@@ -85,7 +80,8 @@ class CompareSoakIT {
             }
         }
         assertThat(data).isEmptyDirectory();
-        assertThat(ProcessHandle.current().children()).isEmpty();
+        assertThat(ProcessHandle.allProcesses())
+                .noneMatch(process -> process.info().commandLine().orElse("").contains(data.toString()));
         return report;
     }
 }

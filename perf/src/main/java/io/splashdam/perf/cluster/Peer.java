@@ -1,0 +1,40 @@
+package io.splashdam.perf.cluster;
+
+import java.util.List;
+
+/** Lists the programs with which Splashdam is compared. They are downloaded when a workload needs them. */
+public enum Peer {
+    KAFKA(
+            "Apache Kafka",
+            "org.apache.kafka:kafka_2.13:" + Peer.KAFKA_VERSION,
+            "org.apache.logging.log4j:log4j-slf4j-impl:2.25.5"),
+    KAFKA_STREAMS("Kafka Streams", "org.apache.kafka:kafka-streams:" + Peer.KAFKA_VERSION),
+    FLINK(
+            "Flink",
+            "org.apache.flink:flink-clients:" + Peer.FLINK_VERSION,
+            "org.apache.flink:flink-connector-base:" + Peer.FLINK_VERSION,
+            "org.apache.flink:flink-connector-kafka:5.0.0-2.2");
+
+    private static final String KAFKA_VERSION = "4.4.0";
+
+    /** The newest version for which the connector is published. */
+    private static final String FLINK_VERSION = "2.2.1";
+
+    private final String title;
+    private final List<String> coordinates;
+
+    Peer(String name, String... coordinates) {
+        this.title = name + " " + coordinates[0].substring(coordinates[0].lastIndexOf(':') + 1);
+        this.coordinates = List.of(coordinates);
+    }
+
+    /** Returns the name and the version. */
+    public String title() {
+        return title;
+    }
+
+    /** Returns the artifacts as {@code GROUP:ARTIFACT:VERSION}. */
+    public List<String> coordinates() {
+        return coordinates;
+    }
+}
