@@ -4,6 +4,8 @@ import io.splashdam.connect.SourceConnector;
 import io.splashdam.connect.plugin.PluginDefinition;
 import io.splashdam.connect.reset.InternalTopics;
 import io.splashdam.connect.reset.ResetStage;
+import io.splashdam.connect.reset.StageApplication;
+import io.splashdam.connect.reset.StageKind;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.app.FoundSources;
 import io.splashdam.streams.engine.log.LogClient;
@@ -44,9 +46,9 @@ final class ResetStages {
         SourceConnector source = connector.source();
         return source != null
                 ? new ResetStage(
-                        ResetStage.Kind.SOURCE, connector.name(), Set.of(), topics, letters, source.resetAdvice(), null)
+                        StageKind.SOURCE, connector.name(), Set.of(), topics, letters, source.resetAdvice(), null)
                 : new ResetStage(
-                        ResetStage.Kind.SINK,
+                        StageKind.SINK,
                         connector.name(),
                         topics,
                         Set.of(),
@@ -59,7 +61,7 @@ final class ResetStages {
         Set<String> topics = Set.copyOf(plugin.topicsAmong(existing));
         return plugin.isSource()
                 ? new ResetStage(
-                        ResetStage.Kind.SOURCE,
+                        StageKind.SOURCE,
                         plugin.name(),
                         Set.of(),
                         topics,
@@ -69,7 +71,7 @@ final class ResetStages {
                         null,
                         plugin)
                 : new ResetStage(
-                        ResetStage.Kind.SINK,
+                        StageKind.SINK,
                         plugin.name(),
                         topics,
                         Set.of(),
@@ -116,13 +118,13 @@ final class ResetStages {
         reads.addAll(globals);
         Path state = new AppSettings(application.config()).stateDirectory(logClient);
         return new ResetStage(
-                ResetStage.Kind.APPLICATION,
+                StageKind.APPLICATION,
                 id,
                 reads,
                 writes,
                 application.deadLetterTopic(),
                 advice,
-                new ResetStage.Application(tables, globals, internal, state));
+                new StageApplication(tables, globals, internal, state));
     }
 
     private static Stream<String> inputs(SourceNode source, String id, Set<String> topics) {

@@ -47,14 +47,14 @@ final class Planner {
         plan.journal().deleted().values().forEach(deleted::addAll);
         scope.emptied().stream().filter(topic -> !deleted.contains(topic)).forEach(this::empty);
         for (ResetStage stage : scope.reset()) {
-            ResetStage.Application application = stage.application();
+            StageApplication application = stage.application();
             if (application != null) {
                 setOffsets(stage, application);
                 step(
                         "delete state",
                         application.stateDirectory().resolve(stage.id()),
                         "other machines delete theirs at the next start");
-            } else if (stage.kind() == ResetStage.Kind.SOURCE) {
+            } else if (stage.kind() == StageKind.SOURCE) {
                 step("read again", stage, "into " + String.join(", ", stage.writes()));
                 Optional.ofNullable(stage.plugin()).ifPresent(this::noteUndeclaredTopics);
             } else {
@@ -170,7 +170,7 @@ final class Planner {
         step("empty topic", topic, "created again with its settings and partitions=" + wanted.partitions());
     }
 
-    private void setOffsets(ResetStage stage, ResetStage.Application application) {
+    private void setOffsets(ResetStage stage, StageApplication application) {
         Map<TopicPartition, Long> next = new HashMap<>();
         for (String topic : new TreeSet<>(stage.reads())) {
             if (application.globals().contains(topic)) {

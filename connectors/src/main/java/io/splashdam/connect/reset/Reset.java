@@ -92,7 +92,7 @@ public final class Reset {
         emptied.addAll(interrupted.emptied().keySet());
         if (request.options().rereadsSources) {
             stages.stream()
-                    .filter(stage -> stage.kind() == ResetStage.Kind.SOURCE)
+                    .filter(stage -> stage.kind() == StageKind.SOURCE)
                     .forEach(source -> emptied.addAll(source.writes()));
         }
         for (String topic : request.options().kept) {

@@ -22,43 +22,24 @@ import org.jspecify.annotations.Nullable;
  * @param plugin null unless it is a connector of Kafka Connect
  */
 public record ResetStage(
-        Kind kind,
+        StageKind kind,
         String id,
         Set<String> reads,
         Set<String> writes,
         @Nullable String deadLetters,
         String advice,
-        @Nullable Application application,
+        @Nullable StageApplication application,
         @Nullable PluginDefinition plugin) {
     public ResetStage(
-            Kind kind,
+            StageKind kind,
             String id,
             Set<String> reads,
             Set<String> writes,
             @Nullable String deadLetters,
             String advice,
-            @Nullable Application application) {
+            @Nullable StageApplication application) {
         this(kind, id, reads, writes, deadLetters, advice, application, null);
     }
-
-    public enum Kind {
-        SOURCE,
-        APPLICATION,
-        SINK
-    }
-
-    /**
-     * Holds what only applications have.
-     *
-     * @param tables the inputs that are read as tables, which need all their records
-     * @param globals the topics of global stores, which have no offsets
-     * @param internalTopics the names that the topology gives its internal topics; null if the topology is unknown
-     */
-    public record Application(
-            Set<String> tables,
-            Set<String> globals,
-            @Nullable Set<String> internalTopics,
-            Path stateDirectory) {}
 
     /**
      * Returns an application whose topology is unknown. Its offsets show what it reads.
@@ -78,14 +59,14 @@ public record ResetStage(
         }
         reads.removeIf(topic -> InternalTopics.isRepartition(id, topic));
         return new ResetStage(
-                Kind.APPLICATION,
+                StageKind.APPLICATION,
                 id,
                 reads,
                 Set.of(),
                 null,
                 "without the pipeline file, its outputs keep their records, so their readers get the results twice, and"
                         + " tables start at the same position as streams; name the file, or add --empty-topic",
-                new Application(Set.of(), Set.of(), null, stateDirectory));
+                new StageApplication(Set.of(), Set.of(), null, stateDirectory));
     }
 
     boolean isWriterOf(String topic) {

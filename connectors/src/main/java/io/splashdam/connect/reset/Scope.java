@@ -88,7 +88,7 @@ final class Scope {
                     .filter(reached::add)
                     .forEach(open::add);
         }
-        return reached.contains(topic) || writers(topic).anyMatch(stage -> stage.kind() == ResetStage.Kind.SOURCE);
+        return reached.contains(topic) || writers(topic).anyMatch(stage -> stage.kind() == StageKind.SOURCE);
     }
 
     /** Returns true if an application or a connector reads or writes the topic. */

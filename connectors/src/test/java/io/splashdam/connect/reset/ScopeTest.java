@@ -12,11 +12,11 @@ import org.junit.jupiter.api.Test;
 /** Checks which topics and stages a reset claims. */
 class ScopeTest {
     private static final ResetStage SOURCE =
-            new ResetStage(ResetStage.Kind.SOURCE, "in", Set.of(), Set.of("raw"), "bad", "", null);
+            new ResetStage(StageKind.SOURCE, "in", Set.of(), Set.of("raw"), "bad", "", null);
     private static final ResetStage CLEAN = application("clean", "raw", "mid");
     private static final ResetStage SUM = application("sum", "mid", "sums");
     private static final ResetStage ARCHIVE =
-            new ResetStage(ResetStage.Kind.SINK, "archive", Set.of("raw"), Set.of(), null, "", null);
+            new ResetStage(StageKind.SINK, "archive", Set.of("raw"), Set.of(), null, "", null);
     private static final List<ResetStage> ALL = List.of(SOURCE, CLEAN, SUM, ARCHIVE);
 
     @Test
@@ -93,7 +93,7 @@ class ScopeTest {
     }
 
     private static ResetStage application(String id, String input, String output) {
-        var application = new ResetStage.Application(Set.of(), Set.of(), Set.of(), Path.of("state"));
-        return new ResetStage(ResetStage.Kind.APPLICATION, id, Set.of(input), Set.of(output), "bad", "", application);
+        var application = new StageApplication(Set.of(), Set.of(), Set.of(), Path.of("state"));
+        return new ResetStage(StageKind.APPLICATION, id, Set.of(input), Set.of(output), "bad", "", application);
     }
 }

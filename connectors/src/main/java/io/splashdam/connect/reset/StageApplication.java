@@ -1,0 +1,15 @@
+package io.splashdam.connect.reset;
+
+import java.nio.file.Path;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds what only applications have.
+ *
+ * @param tables the inputs that are read as tables, which need all their records
+ * @param globals the topics of global stores, which have no offsets
+ * @param internalTopics the names that the topology gives its internal topics; null if the topology is unknown
+ */
+public record StageApplication(
+        Set<String> tables, Set<String> globals, @Nullable Set<String> internalTopics, Path stateDirectory) {}
