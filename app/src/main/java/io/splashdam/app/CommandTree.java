@@ -27,7 +27,9 @@ import io.splashdam.app.records.ProduceCommand;
 import io.splashdam.app.records.RestoreLogCommand;
 import io.splashdam.app.records.StoresCommand;
 import io.splashdam.app.repair.RepairCommand;
+import io.splashdam.app.reset.RescaleCommand;
 import io.splashdam.app.reset.ResetCommand;
+import io.splashdam.app.reset.SavepointCommand;
 import io.splashdam.app.run.RunCommand;
 import io.splashdam.app.schemas.SchemasCommand;
 import io.splashdam.app.secure.SecureCommand;
@@ -85,6 +87,8 @@ final class CommandTree {
         commands.put("broker", BrokerCommand::new);
         commands.put("run", RunCommand::new);
         commands.put("reset", ResetCommand::new);
+        commands.put("savepoint", SavepointCommand::new);
+        commands.put("rescale", RescaleCommand::new);
         commands.put("dead-letters", DeadLettersCommand::new);
         commands.put("connect", ConnectCommand::new);
         commands.put("connectors", ConnectorsCommand::new);

@@ -10,7 +10,6 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import io.splashdam.app.reset.ResetCommand;
 import io.splashdam.app.run.CommandKeys;
 import io.splashdam.http.HttpSender;
 import java.net.URL;
@@ -31,7 +30,7 @@ class ArchitectureTest {
                             .contains(slice.getNamePart(1))))
             .should()
             .notDependOnEachOther()
-            .ignoreDependency(ResetCommand.class, CommandKeys.class);
+            .ignoreDependency("io.splashdam.app.reset.PipelineOptions", CommandKeys.class.getName());
 
     @ArchTest
     static final ArchRule onlyCommandsThatRunABrokerKnowIt = noClasses()

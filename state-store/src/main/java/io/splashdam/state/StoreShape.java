@@ -185,6 +185,18 @@ public record StoreShape(Kind kind, long retentionMs, long segmentMs, boolean re
                 && (retainsDuplicates || bytes.getInt(end - Integer.BYTES) == 0);
     }
 
+    /**
+     * Adapts the key of a window store to a copy of its changelog. A store numbers new duplicates from the end of its
+     * changelog on, so a shorter copy would let them replace existing ones.
+     *
+     * @param nextOffset follows the record in the copy
+     */
+    public static void renumber(byte[] key, int at, int length, long nextOffset) {
+        if (!isTimeKey(key, at, length) && !isWindowKey(key, at, length, false)) {
+            ByteBuffer.wrap(key).putInt(at + length - Integer.BYTES, (int) (nextOffset & Integer.MAX_VALUE));
+        }
+    }
+
     /** Returns true if the key ends with the end and the start of a session. */
     public static boolean isSessionKey(byte[] key, int at, int length) {
         if (length < Kind.SESSION.suffixBytes()) {

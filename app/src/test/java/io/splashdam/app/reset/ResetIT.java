@@ -143,6 +143,24 @@ class ResetIT {
         assertThat(run()).isEqualTo(Map.of("d", 1L));
     }
 
+    /** The sink cannot delete, because the keys of the records are not known to name its rows. */
+    @ParameterizedTest
+    @ValueSource(strings = {"FILE", "--application-id p-sum"})
+    void aSavepointCorrectsTheTableAndCanBeRescaled(String target) throws Exception {
+        edit("sink.out.columns=word,total", "topic.sums.cleanup.policy=compact");
+        edit("sink.out.key.columns=word", "");
+        run();
+        ok("savepoint " + target + " " + temp.resolve("saved"));
+        Files.writeString(temp.resolve("lines"), "a d\n", StandardOpenOption.APPEND);
+        run();
+        assertThat(ok("reset " + target + " --execute -o json --to-savepoint " + temp.resolve("saved"))
+                        .out())
+                .contains("correct output");
+        assertThat(ok("rescale FILE --tasks 6 --application-id sum").err()).contains("add --execute");
+        ok("rescale FILE --tasks 6 --application-id sum --execute");
+        assertThat(run()).isEqualTo(Map.of("a", 4L, "d", 1L));
+    }
+
     /** Each change of the file causes a message that recommends this reset. */
     @ParameterizedTest
     @Tag("soak")

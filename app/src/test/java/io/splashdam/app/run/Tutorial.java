@@ -2,6 +2,7 @@ package io.splashdam.app.run;
 
 import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.app.Main;
 import io.splashdam.broker.process.JavaCommand;
@@ -27,6 +28,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.assertj.core.api.ThrowingConsumer;
 
 /** Does what docs/start/tutorial.md says, in a copy of {@code samples/starter}. */
 public final class Tutorial {
@@ -80,6 +82,37 @@ public final class Tutorial {
         assertThat(source).containsOnlyOnce(without('+', diff));
         Files.writeString(file, source.replace(without('+', diff), without('-', diff)));
         compile();
+    }
+
+    /**
+     * Saves the pipeline, runs a version with a wrong formula, loses the earlier input, returns, and gets more tasks.
+     *
+     * @param place the options that name the log
+     * @param deleteReports deletes the records of the topic {@code reports} before an offset
+     */
+    public void undoAWrongFormulaAndRescale(String place, ThrowingConsumer<Long> deleteReports) throws Exception {
+        String pipeline = " quakes.properties " + place;
+        String run = "run" + pipeline + " --exit-at-end --keep-windows";
+        Path file = project.resolve("src/main/java/org/example/quakes/Sums.java");
+        String right = Files.readString(file);
+        writeReportsUpTo(700);
+        awaitExit(startAny(run), 0);
+        awaitExit(startAny("savepoint quakes.properties saved " + place), 0);
+        Files.writeString(file, right.replace("quakes + 1", "quakes + 7"));
+        compile();
+        writeReportsUpTo(1_300);
+        awaitExit(startAny(run), 0);
+        assertThatThrownBy(() -> expectSums(Duration.ofHours(24))).isInstanceOf(AssertionError.class);
+        deleteReports.accept(699L);
+        Files.writeString(file, right);
+        compile();
+        assertThat(awaitExit(startAny("reset" + pipeline + " --to-savepoint saved --execute"), 0))
+                .contains("correct output", "sink periods");
+        assertThat(awaitExit(startAny("rescale" + pipeline + " --tasks 12 --execute"), 0))
+                .contains("from 4 to 12");
+        writeReportsUpTo(LINES);
+        awaitExit(startAny(run), 0);
+        expectSums(Duration.ofHours(24));
     }
 
     private static String without(char sign, String diff) {

@@ -4,6 +4,8 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
+import io.splashdam.broker.Splashdam;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -69,6 +71,16 @@ class TutorialIT {
         String rows = tutorial.shell(query);
         assertThat(Tutorial.blocks("console"))
                 .anySatisfy(block -> assertThat(block).endsWith("$ sql \"" + query + "\"\n" + rows));
+    }
+
+    @Test
+    @Tag("soak")
+    void aWrongFormulaIsUndoneByASavepoint() throws Exception {
+        new Tutorial(project).undoAWrongFormulaAndRescale("--embedded data", offset -> {
+            try (Splashdam splashdam = Splashdam.open(project.resolve("data"))) {
+                Broker.of(splashdam).client().deleteRecordsBefore("reports", 0, offset);
+            }
+        });
     }
 
     @ParameterizedTest

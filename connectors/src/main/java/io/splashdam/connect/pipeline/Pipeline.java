@@ -3,9 +3,11 @@ package io.splashdam.connect.pipeline;
 import io.splashdam.connect.PipelineException;
 import io.splashdam.connect.PipelineException.Reason;
 import io.splashdam.connect.reset.Request;
+import io.splashdam.connect.reset.Rescale;
 import io.splashdam.connect.reset.Reset;
 import io.splashdam.connect.reset.ResetOptions;
 import io.splashdam.connect.reset.ResetReport;
+import io.splashdam.connect.reset.Savepoint;
 import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.connect.runtime.ConnectorHold;
 import io.splashdam.connect.runtime.ConnectorStatus;
@@ -13,11 +15,13 @@ import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
+import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.log.LogClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
@@ -46,6 +50,7 @@ import java.util.function.UnaryOperator;
  */
 public final class Pipeline implements AutoCloseable {
     private final PipelineParts parts;
+    private final Map<String, String> clientSettings;
     private final LogClient connection;
     private final PipelineInstance instance;
     private final PipelineRun run;
@@ -57,6 +62,7 @@ public final class Pipeline implements AutoCloseable {
 
     Pipeline(PipelineDefinition definition, LogConnection connection, Launcher launcher) {
         this.parts = definition.parts();
+        this.clientSettings = definition.clientSettings();
         this.connection = connection.unwrap(LogClient.class);
         this.instance = new PipelineInstance(parts, this.connection, definition.clientSettings());
         this.run = new PipelineRun(definition, instance, launcher);
@@ -220,11 +226,59 @@ public final class Pipeline implements AutoCloseable {
      * @throws PipelineException if an affected part is running, or the options have to decide about a topic
      */
     public ResetReport reset(ResetOptions options) {
+        return whileStopped(options, (log, request) -> Reset.run(log, request, ResetStages.of(parts, log)));
+    }
+
+    /**
+     * Copies the state and the offsets of all applications to a new or empty directory, as {@code splashdam savepoint} does.
+     * {@link ResetOptions#toSavepoint} returns to them. Call it before the start or after {@link #close}. Producers may go on.
+     *
+     * @throws PipelineException if an application is running, or the directory cannot be used
+     */
+    public ResetReport savepoint(Path directory) {
+        return savepoint(directory, new ResetOptions());
+    }
+
+    /** Like {@link #savepoint(Path)}, with the options {@code timeout} and {@code onProgress}. */
+    public ResetReport savepoint(Path directory, ResetOptions options) {
+        return whileStopped(
+                options, (log, request) -> Savepoint.write(log, request, ResetStages.of(parts, log), directory));
+    }
+
+    /**
+     * Spreads each store over this number of tasks, as {@code splashdam rescale --execute} does. The report names the stores
+     * that keep their tasks. Call it before the start or after {@link #close}. It can be repeated, also after a failure.
+     *
+     * @throws PipelineException if an application is running, or {@code tasks} is not a multiple of a present number
+     */
+    public ResetReport rescale(int tasks) {
+        return rescale(tasks, new ResetOptions());
+    }
+
+    /** Like {@link #rescale(int)}, with the options {@code application}, {@code keyedStore}, {@code dryRun}, {@code timeout} and {@code onProgress}. */
+    public ResetReport rescale(int tasks, ResetOptions options) {
+        return whileStopped(options, (log, request) -> {
+            // The applications of this object would remember the plans for the earlier state.
+            try (PipelineInstance planning = new PipelineInstance(parts, log, clientSettings)) {
+                return new Rescale(
+                                log,
+                                request,
+                                tasks,
+                                (id, keyed) -> planning.apps()
+                                        .get(parts.indexOf(id))
+                                        .unwrap(Lifecycle.class)
+                                        .rescale(tasks, keyed))
+                        .run(ResetStages.of(parts, log));
+            }
+        });
+    }
+
+    private ResetReport whileStopped(ResetOptions options, BiFunction<LogClient, Request, ResetReport> command) {
         UnaryOperator<String> idOf =
                 name -> parts.applications().get(parts.indexOf(name)).config().applicationId();
         // A consumer waits for its last fetch when it is closed.
         try (LogClient own = instance.logClient().withSettings(Map.of("fetch.max.wait.ms", 10))) {
-            return Reset.run(own, new Request(parts.id(), parts.topics(), idOf, options), ResetStages.of(parts, own));
+            return command.apply(own, new Request(parts.id(), parts.topics(), idOf, options));
         } catch (RuntimeException e) {
             throw PipelineRun.failure(e);
         }

@@ -78,6 +78,35 @@ record Cluster(LogClient logClient) {
         }
     }
 
+    /** Deletes those of the topics that exist. */
+    void delete(Set<String> topics) {
+        admin().deleteTopics(topics().stream().filter(topics::contains).collect(Collectors.toSet()));
+    }
+
+    void create(String name, Journal.Topic topic) {
+        admin().createTopic(name, topic.partitions(), topic.replicationFactor(), topic.config());
+        // Waits until a broker knows the topic.
+        logClient.growTopic(name, topic.partitions());
+    }
+
+    /** Returns the end offset of each partition, or none if the topic does not exist. */
+    List<Long> ends(String topic) {
+        return List.copyOf(offsets(topic, ResetOptions.Start.END).values());
+    }
+
+    /** Returns the entries of an application's store definitions. */
+    Map<String, String> definitions(String id) {
+        return topics().contains(id + InternalTopics.DEFINITIONS)
+                ? values(id + InternalTopics.DEFINITIONS)
+                : new TreeMap<>();
+    }
+
+    /** Returns the value of an application's {@link ResetMarker}, which may be empty. */
+    String marker(String id) {
+        String topic = ResetMarker.topicOf(id);
+        return topics().contains(topic) ? values(topic).getOrDefault(ResetMarker.KEY, "") : "";
+    }
+
     /** Sets the value of the {@link ResetMarker} of each application. */
     void mark(Collection<String> applicationIds, String value) {
         for (String id : applicationIds) {

@@ -1,5 +1,7 @@
 package io.splashdam.connect.reset;
 
+import io.splashdam.streams.engine.commit.ProgressTopic;
+import io.splashdam.streams.engine.log.ResetMarker;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -46,7 +48,8 @@ public record InternalTopics(Set<String> own, Set<String> doubtful) {
         boolean areStoresKnown = hasTopology || topics.contains(id + DEFINITIONS);
         for (String topic : topics) {
             if (topic.equals(id + DEFINITIONS)
-                    || topic.equals(id + "-writer-progress")
+                    || topic.equals(id + ProgressTopic.SUFFIX)
+                    || topic.equals(id + ResetMarker.RESCALE_SUFFIX)
                     || claims.apply(id).contains(topic)) {
                 found.own.add(topic);
             } else if (hasInternalName(id, topic)) {

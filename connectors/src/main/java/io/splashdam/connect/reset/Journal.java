@@ -19,8 +19,7 @@ import java.util.TreeMap;
  * @param emptied the topics that are deleted and created again
  */
 record Journal(Map<String, Set<String>> deleted, Map<String, Topic> emptied) {
-    private static final ObjectMapper JSON =
-            new ObjectMapper().setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
+    static final ObjectMapper JSON = new ObjectMapper().setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
 
     /** Holds what is needed to create a topic again. */
     record Topic(int partitions, int replicationFactor, Map<String, String> config) {
@@ -44,7 +43,8 @@ record Journal(Map<String, Set<String>> deleted, Map<String, Topic> emptied) {
     /** Adds the content of the value of a {@link ResetMarker}, if its reset has not finished. */
     void addPending(String marker) {
         if (marker.startsWith(ResetMarker.PENDING)) {
-            Journal stored = parse(marker.substring(ResetMarker.PENDING.length()));
+            Journal stored =
+                    parse(marker.substring(ResetMarker.PENDING.length()).split("\n", 2)[0]);
             deleted.putAll(stored.deleted);
             emptied.putAll(stored.emptied);
         }

@@ -6,7 +6,9 @@ import io.splashdam.connect.PipelineException.Reason;
 import io.splashdam.connect.plugin.PluginDefinition;
 import io.splashdam.connect.reset.ResetOptions.Start;
 import io.splashdam.connect.runtime.TopicDefinition;
+import io.splashdam.streams.engine.changes.StoreDefinitions;
 import io.splashdam.streams.engine.operator.ReplayTarget;
+import io.splashdam.streams.engine.plan.Layout;
 import io.splashdam.streams.engine.topology.CallStore;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -80,7 +82,7 @@ final class Planner {
         return plan;
     }
 
-    private void deleteInternalTopics(ResetStage stage) {
+    InternalTopics internalTopics(ResetStage stage) {
         Set<String> known = new HashSet<>(groups);
         scope.all().stream().filter(other -> other.application() != null).forEach(other -> known.add(other.id()));
         topics.stream()
@@ -90,7 +92,16 @@ final class Planner {
         // The topics of the pipeline may have names like those of internal topics.
         candidates.removeIf(topic -> scope.isUsed(topic) && !claims(stage.id()).contains(topic));
         boolean hasTopology = namesOfTopology(stage.id()).isPresent();
-        InternalTopics found = InternalTopics.of(stage.id(), hasTopology, candidates, known, this::claims);
+        return InternalTopics.of(stage.id(), hasTopology, candidates, known, this::claims);
+    }
+
+    private void deleteInternalTopics(ResetStage stage) {
+        boolean hasTopology = namesOfTopology(stage.id()).isPresent();
+        InternalTopics found = internalTopics(stage);
+        if (cluster.definitions(stage.id()).keySet().stream()
+                .anyMatch(key -> key.startsWith(StoreDefinitions.LAYOUT + Layout.PARTITIONS))) {
+            plan.notes().add(stage + " loses the tasks that a rescale has added; start it once, and rescale it again");
+        }
         for (String topic : found.doubtful()) {
             String doubt = "topic " + topic + " may belong to " + stage + " or to something else";
             if (request.options().emptied.contains(topic)) {

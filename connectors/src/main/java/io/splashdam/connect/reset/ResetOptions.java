@@ -1,19 +1,32 @@
 package io.splashdam.connect.reset;
 
+import io.splashdam.connect.PipelineException;
+import io.splashdam.connect.PipelineException.Reason;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
- * Holds the options of a reset, such as {@code new ResetOptions().application("daily").dryRun()}. Messages name them as
+ * Holds the options of a reset, a savepoint or a rescale, such as {@code new ResetOptions().application("daily").dryRun()}. Messages name them as
  * {@code splashdam reset} does: {@code --keep-topic} is {@link #keepTopic}. No argument may be null. Not thread-safe.
  */
 public final class ResetOptions {
     final Set<String> applications = new TreeSet<>();
     final Set<String> emptied = new TreeSet<>();
     final Set<String> kept = new TreeSet<>();
+    final Set<String> skipped = new TreeSet<>();
+    final Set<String> keyedStores = new TreeSet<>();
+
+    @Nullable
+    Path savepoint;
+
+    Consumer<String> progress = LoggerFactory.getLogger(Reset.class)::info;
     Start start = Start.BEGINNING;
     boolean rereadsSources;
     boolean isDryRun;
@@ -46,6 +59,33 @@ public final class ResetOptions {
         return this;
     }
 
+    /**
+     * Returns all applications to the state and the offsets of a savepoint. No output is emptied. An output of
+     * {@link #keepTopic} is not corrected either, and the applications read it like an input.
+     */
+    public ResetOptions toSavepoint(Path directory) {
+        savepoint = directory;
+        return this;
+    }
+
+    /** With {@link #toSavepoint}: lets the applications skip the later records of an output that may have input too. Repeatable. */
+    public ResetOptions skipTopic(String topic) {
+        skipped.add(topic);
+        return this;
+    }
+
+    /** For a rescale: declares that processors use only the key of the current record in this store. Repeatable. */
+    public ResetOptions keyedStore(String store) {
+        keyedStores.add(store);
+        return this;
+    }
+
+    /** Sets the receiver of the lines that report how far state has been copied. It runs in the calling thread. By default, they are logged. */
+    public ResetOptions onProgress(Consumer<String> receiver) {
+        progress = receiver;
+        return this;
+    }
+
     /** Also empties the topics of the sources, which then read their files and tables again. */
     public ResetOptions rereadSources() {
         rereadsSources = true;
@@ -74,5 +114,32 @@ public final class ResetOptions {
     public ResetOptions timeout(Duration limit) {
         timeout = limit;
         return this;
+    }
+
+    /** Refuses the options whose names do not match a pattern. */
+    void expectOnly(String command, String allowed) {
+        Map.of(
+                        "application-id",
+                        !applications.isEmpty(),
+                        "empty-topic",
+                        !emptied.isEmpty(),
+                        "keep-topic",
+                        !kept.isEmpty(),
+                        "skip-topic",
+                        !skipped.isEmpty(),
+                        "keyed-store",
+                        !keyedStores.isEmpty(),
+                        "to-savepoint",
+                        savepoint != null,
+                        "to-latest or --to-datetime",
+                        !start.equals(Start.BEGINNING),
+                        "reread-sources",
+                        rereadsSources)
+                .forEach((name, isSet) -> {
+                    if (isSet && !name.matches(allowed)) {
+                        throw new PipelineException(
+                                Reason.INVALID, "--" + name + " has no effect for " + command + "; remove the option");
+                    }
+                });
     }
 }

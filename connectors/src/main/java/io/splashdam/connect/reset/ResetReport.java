@@ -3,10 +3,10 @@ package io.splashdam.connect.reset;
 import java.util.List;
 
 /**
- * Describes what a reset has done, or would do. Immutable.
+ * Describes what a reset, a savepoint or a rescale has done, or would do. Immutable.
  *
  * @param notes what the user has to do or know, such as the targets of sinks that have to be emptied
- * @param hasChanges false if there is nothing to reset
+ * @param hasChanges false if there is nothing to do
  */
 public record ResetReport(List<Step> steps, List<String> notes, boolean hasChanges) {
     /** Describes an action, such as {@code empty topic}, on the topic or part with this name. */

@@ -3,12 +3,15 @@ package io.splashdam.connect.reset;
 import io.splashdam.connect.PipelineException;
 import io.splashdam.connect.PipelineException.Reason;
 import io.splashdam.connect.plugin.PluginDefinition;
+import io.splashdam.streams.engine.changes.Outline;
+import io.splashdam.streams.engine.changes.StoreDefinition;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.ResetMarker;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +70,19 @@ public record ResetStage(
                 "without the pipeline file, its outputs keep their records, so their readers get the results twice, and"
                         + " tables start at the same position as streams; name the file, or add --empty-topic",
                 new StageApplication(Set.of(), Set.of(), null, stateDirectory));
+    }
+
+    /** Adds the outputs that an application with an unknown topology has announced to its readers. */
+    ResetStage withAnnouncedOutputs(Cluster cluster) {
+        if (application == null
+                || application.internalTopics() != null
+                || !cluster.topics().contains(Outline.TOPIC)) {
+            return this;
+        }
+        var outline = new Outline(
+                id, StoreDefinition.parse(cluster.values(Outline.TOPIC).getOrDefault(id, "")));
+        return new ResetStage(
+                kind, id, reads, outline.topics("outputs").collect(Collectors.toSet()), null, advice, application);
     }
 
     boolean isWriterOf(String topic) {

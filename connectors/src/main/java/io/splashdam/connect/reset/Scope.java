@@ -51,6 +51,20 @@ final class Scope {
         }
     }
 
+    /** Returns the scope of all applications, in which no topic is emptied. */
+    static Scope ofApplications(List<ResetStage> stages) {
+        Set<String> outputs = new HashSet<>();
+        stages.forEach(stage -> {
+            outputs.addAll(stage.writes());
+            Optional.ofNullable(stage.deadLetters()).ifPresent(outputs::add);
+        });
+        return new Scope(
+                stages,
+                stages.stream().filter(stage -> stage.application() != null).toList(),
+                Set.of(),
+                outputs);
+    }
+
     private boolean addOutputs() {
         int before = emptied.size();
         for (ResetStage stage : reset()) {

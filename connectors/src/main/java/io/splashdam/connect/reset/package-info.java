@@ -1,8 +1,10 @@
 /**
- * Resets a pipeline or an application (ADR 70). Used by the caller's thread.
+ * Resets, saves and rescales a pipeline or an application (ADRs 70, 159 and 160). Used by the caller's thread.
  *
  * <pre>
  *   ResetStage ─► Scope: what is affected ─► Planner reads the cluster ─► Plan ─► Reset
+ *   Savepoint ─► Archive in a directory ─► Restore ─┬─► Copier installs the state
+ *   Rescale   ─► Archive in a topic ────────────────┘
  * </pre>
  */
 @NullMarked

@@ -326,7 +326,7 @@ final class SinkTask extends ConnectorTask {
         int before = left.size();
         left.removeIf(record -> {
             String reason = failure.reasons().get(record);
-            if (reason != null) {
+            if (reason != null && !record.headers().contains(Withdrawal.HEADER)) {
                 deadLetters.reject(commit, record, reason);
             }
             return reason != null;
@@ -337,7 +337,10 @@ final class SinkTask extends ConnectorTask {
                     + failure.reasons().size() + " others");
         }
         commit.commit();
-        rejected.add(removed);
+        rejected.add(removed
+                - failure.reasons().keySet().stream()
+                        .filter(record -> record.headers().contains(Withdrawal.HEADER))
+                        .count());
     }
 
     private void clearPending() {

@@ -133,6 +133,11 @@ public final class Expiry {
         }
     }
 
+    /** Returns the key of the store in a key of the index, or null for the entry with the current time. */
+    public static @Nullable ByteBuffer indexedKey(ByteBuffer key) {
+        return key.equals(ByteBuffer.wrap(TIME_KEY)) ? null : key.slice(Long.BYTES, key.limit() - Long.BYTES);
+    }
+
     private void addToIndex(int slot, long timestampMs) {
         long expiryMs = expiresAtMs(timestampMs);
         byte[] key = ByteBuffer.allocate(Long.BYTES + store.keyLength(slot))

@@ -4,6 +4,7 @@ import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.local.GroupOffsets.Committed;
 import io.splashdam.streams.engine.log.LogAdmin;
+import io.splashdam.streams.engine.log.LogClient.Commit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,9 +57,9 @@ record EmbeddedLogAdmin(Broker broker) implements LogAdmin {
     }
 
     @Override
-    public void setOffsets(String group, Map<TopicPartition, Long> offsets, String metadata) {
+    public void setOffsets(String group, Map<TopicPartition, Commit> commits) {
         Map<TopicPartition, Committed> all = new HashMap<>();
-        offsets.forEach((partition, offset) -> all.put(partition, new Committed(offset, metadata)));
+        commits.forEach((partition, it) -> all.put(partition, new Committed(it.offset(), it.metadata())));
         broker.client().groupOffsets().commitWithMetadata(group, all).join();
     }
 }

@@ -9,6 +9,7 @@ public enum FormatVersion {
     DATA_DIRECTORY(2, "or another directory"),
     /** Format 2 stores a segment in several files. A backup without such a segment is written as format 1. */
     BACKUP(2, "or another backup"),
+    SAVEPOINT(1, "or another savepoint"),
     STATE_DIRECTORY(1, "or another state.dir"),
     /** Covers the internal topics and the offsets of an application or pipeline, and the positions of its connectors. */
     APPLICATION(2, "or another id for the application or pipeline"),

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * <p>Thread-safe. Stream threads call {@link #hasChanged}, so the lock is not held while an announcement is written.
  */
 final class Discovery {
-    static final String TOPIC = "__splashdam_applications";
+    static final String TOPIC = Outline.TOPIC;
 
     private static final Logger log = LoggerFactory.getLogger(Discovery.class);
     private static final Map<String, String> SETTINGS = Map.of("cleanup.policy", "compact", "segment.bytes", "1048576");

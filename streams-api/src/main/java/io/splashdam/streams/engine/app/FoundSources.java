@@ -105,6 +105,7 @@ public final class FoundSources {
                 || (topic.endsWith(KnownPartitions.CONNECTOR_TOPIC_SUFFIX) && !Profile.isKafkaStreams())
                 || topic.equals(Discovery.TOPIC)
                 || topic.endsWith(ResetMarker.SUFFIX)
+                || topic.endsWith(ResetMarker.RESCALE_SUFFIX)
                 || topic.endsWith(ProgressTopic.SUFFIX)
                 || (topic.startsWith(applicationId + "-")
                         && (topic.endsWith("-changelog")

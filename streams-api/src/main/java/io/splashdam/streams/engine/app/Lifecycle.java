@@ -4,6 +4,7 @@ import io.splashdam.broker.console.PushedReports;
 import io.splashdam.state.StateException;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
+import io.splashdam.streams.engine.changes.Rescaling;
 import io.splashdam.streams.engine.changes.StateNames;
 import io.splashdam.streams.engine.localstate.StateDirectory;
 import io.splashdam.streams.engine.log.HostBroker;
@@ -30,6 +31,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -154,6 +156,11 @@ public final class Lifecycle {
      */
     public StartPreview preview(Map<String, Integer> planned) {
         return new StartPreview(planning, context, planned);
+    }
+
+    /** Returns the state that an application which has not started would have with more tasks. */
+    public Rescaling rescale(int tasks, Set<String> keyedStores) {
+        return planning.rescale(tasks, keyedStores);
     }
 
     /** Implements {@link KafkaStreams#start}. */

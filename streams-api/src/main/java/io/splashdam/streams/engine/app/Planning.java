@@ -4,6 +4,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.changes.ChangeCheck;
 import io.splashdam.streams.engine.changes.EarlierRuns;
 import io.splashdam.streams.engine.changes.Neighbors;
+import io.splashdam.streams.engine.changes.Rescaling;
 import io.splashdam.streams.engine.changes.SampledKeys;
 import io.splashdam.streams.engine.changes.SeparateApplications;
 import io.splashdam.streams.engine.changes.StoreDefinitions;
@@ -13,6 +14,7 @@ import io.splashdam.streams.engine.plan.Draft;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.ExecutionPlan;
 import io.splashdam.streams.engine.plan.Layout;
+import io.splashdam.streams.engine.plan.MoreTasks;
 import io.splashdam.streams.engine.plan.Planner;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.settings.AppSettings;
@@ -86,6 +88,13 @@ final class Planning {
         ExecutionPlan plan = input(separate, planned).plan();
         StartChecks.checkOutputs(plan.topology(), settings, logClient, planned.keySet());
         return new Start(plan, new ChangeCheck(plan, read, settings, logClient), separate);
+    }
+
+    /** Plans the application with more tasks. Changes nothing. */
+    Rescaling rescale(int tasks, Set<String> keyedStores) {
+        EarlierRuns read = readEarlierRuns().runs;
+        Input input = input(new SeparateApplications(settings, logClient, read), Map.of());
+        return new Rescaling(new MoreTasks(input.draft, input.others, tasks, keyedStores), read, settings, logClient);
     }
 
     /** Lays out the applications of the pipeline for the present topics. */

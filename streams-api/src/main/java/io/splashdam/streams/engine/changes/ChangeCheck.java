@@ -170,7 +170,7 @@ public final class ChangeCheck {
         warnOfTwins();
         if (exchange() == ExchangeMode.LOCAL && settings.exchange(logClient) != ExchangeMode.LOCAL) {
             log.warn(
-                    "Application {} has one active instance, with exchange=local, because {}. docs/operating/scaling.md explains how to share its tasks",
+                    "Application {} has one active instance, with exchange=local, because {}. `splashdam rescale` lets instances share its tasks, if that keeps the order",
                     applicationId,
                     execution.reasonForOneInstance());
         }
@@ -273,6 +273,10 @@ public final class ChangeCheck {
         }
         log.warn("{}. It starts anyway, because state.changes is warn.", message);
         fills = Fills.NONE;
+    }
+
+    boolean hasFills() {
+        return !fillPlan.open.isEmpty();
     }
 
     /** Returns the unfinished steps that fill new stores. Called after {@link #record}. */

@@ -35,6 +35,9 @@ import java.util.stream.Stream;
  * </pre>
  */
 public record Outline(String id, StoreDefinition recorded) {
+    /** Partition 0 of this topic has the announced outlines, by the ids of their applications. */
+    public static final String TOPIC = "__splashdam_applications";
+
     private static final SourceTimestampExtractor EXTRACTOR = new SourceTimestampExtractor() {};
 
     /** Describes the application that has a plan. Outputs that do not name their writers are left out. */

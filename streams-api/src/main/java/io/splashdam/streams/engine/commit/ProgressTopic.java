@@ -4,6 +4,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.LogClient.Commit;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
@@ -16,6 +17,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.apache.kafka.common.errors.InterruptException;
 
 /**
@@ -51,10 +54,53 @@ public final class ProgressTopic {
     private final Map<TopicPartition, Long> slots = new HashMap<>();
 
     ProgressTopic(EngineConfig config, LogClient logClient, Outputs outputs) {
-        this.topic = config.applicationId() + SUFFIX;
-        this.isExactlyOnce = config.guarantee() == ProcessingGuarantee.EXACTLY_ONCE;
+        this(config.applicationId(), config.guarantee(), logClient, outputs);
+    }
+
+    private ProgressTopic(String applicationId, ProcessingGuarantee guarantee, LogClient logClient, Outputs outputs) {
+        this.topic = applicationId + SUFFIX;
+        this.isExactlyOnce = guarantee == ProcessingGuarantee.EXACTLY_ONCE;
         this.logClient = logClient;
         this.outputs = outputs;
+    }
+
+    /** Returns the commits of a stopped application, with the progress that is in its topic. */
+    public static Map<TopicPartition, Commit> readCommits(LogClient logClient, String applicationId) {
+        // Waits for the last transactions.
+        var unused = logClient.committedOffsets(applicationId);
+        return convert(logClient, applicationId, logClient.latestCommits(applicationId), progress -> progress::load);
+    }
+
+    /** Sets the offsets of a stopped application to the results of {@link #readCommits}. */
+    public static void writeCommits(LogClient logClient, String applicationId, Map<TopicPartition, Commit> commits) {
+        if (!commits.isEmpty()) {
+            logClient
+                    .admin()
+                    .setOffsets(applicationId, convert(logClient, applicationId, commits, progress -> progress::store));
+        }
+    }
+
+    private static Map<TopicPartition, Commit> convert(
+            LogClient logClient,
+            String id,
+            Map<TopicPartition, Commit> commits,
+            Function<ProgressTopic, BiFunction<TopicPartition, CommitMetadata, CommitMetadata>> step) {
+        Map<TopicPartition, Commit> converted = new HashMap<>(commits);
+        try (var writer = logClient.transaction(id, "progress", ProcessingGuarantee.AT_LEAST_ONCE)) {
+            var progress = new ProgressTopic(id, ProcessingGuarantee.EXACTLY_ONCE, logClient, writer);
+            commits.forEach((input, commit) -> {
+                CommitMetadata metadata = CommitMetadata.decode(commit.metadata());
+                if (metadata.emittedMs().containsKey(ENTRY)) {
+                    converted.put(
+                            input,
+                            new Commit(
+                                    commit.offset(),
+                                    step.apply(progress).apply(input, metadata).encode()));
+                    writer.commit();
+                }
+            });
+        }
+        return converted;
     }
 
     /** Writes the progress of the writers to the topic. Returns the metadata that refers to that record. */

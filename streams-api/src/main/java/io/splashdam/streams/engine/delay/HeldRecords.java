@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.delay;
 
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.StateCursor;
+import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -16,6 +17,7 @@ import io.splashdam.streams.engine.time.HeldTimes;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.serialization.Serde;
@@ -32,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A new record is never stored before one that has already been released, so scans can skip the deleted range. Owned
  * by the task's thread.
  */
-final class HeldRecords {
+public final class HeldRecords {
     private static final byte[] MARK = {-1, -1, -1, -1, -1, -1, -1, -1};
 
     /** The key under which the owner keeps a value of its own. Scans end before it. */
@@ -110,6 +112,24 @@ final class HeldRecords {
             }
         }
         return times.oldestMs();
+    }
+
+    /** Records leave in the order of their keys, so one waits if the greatest key in the changelog has a value. */
+    public static boolean areLeftIn(ChangelogReader changelog) {
+        TreeMap<byte[], Boolean> greatest = new TreeMap<>(Arrays::compareUnsigned);
+        greatest.put(new byte[0], false);
+        for (long at = changelog.beginningOffset(); at < changelog.endOffset(); ) {
+            at = changelog.read(
+                    Math.max(at, changelog.beginningOffset()),
+                    (timeMs, key, keyAt, keyLength, value, valueAt, valueLength) -> {
+                        if (key[keyAt] != MARK[0]
+                                && greatest.put(Arrays.copyOfRange(key, keyAt, keyAt + keyLength), valueLength >= 0)
+                                        == null) {
+                            greatest.pollFirstEntry();
+                        }
+                    });
+        }
+        return greatest.containsValue(true);
     }
 
     /** Counts the stored records by reading all of them. */

@@ -13,6 +13,7 @@ import io.splashdam.streams.engine.operator.window.WindowAggregate;
 import io.splashdam.streams.engine.operator.window.WindowedChanges;
 import io.splashdam.streams.engine.serde.RowSerde;
 import io.splashdam.streams.engine.time.Emit;
+import io.splashdam.streams.engine.topology.KeyLayout;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.StoreSerdes;
@@ -88,7 +89,9 @@ final class DslTop<K, V, G> {
         var heap = new StoreSpec(spec.store(), ValueLayout.PLAIN, how.isLogged(), shape);
         Serde<?> raw = Serdes.ByteArray();
         StoreSerdes bytes = cut == null ? new StoreSerdes(raw, raw) : cut.serdes(raw, raw);
-        table.graph.builder().addStore(heap.withType(new StoreType.Companion(store)), bytes);
+        table.graph
+                .builder()
+                .addStore(heap.withType(new StoreType.Companion(store)), bytes.withKeyLayout(KeyLayout.SIZED_PREFIX));
         var grouped = (DslGroupedTable<?, ?>) table.groupBy(
                 (key, value) -> KeyValue.pair(group.apply(key, value), List.of(new Ranked<>(1, key, value))),
                 Grouped.with(how.keySerde(), rows));

@@ -11,6 +11,7 @@ import io.splashdam.streams.engine.operator.foreignkey.SubscriptionReceiver;
 import io.splashdam.streams.engine.operator.foreignkey.SubscriptionResponse;
 import io.splashdam.streams.engine.operator.foreignkey.SubscriptionSender;
 import io.splashdam.streams.engine.operator.table.TableView;
+import io.splashdam.streams.engine.topology.KeyLayout;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.Profile;
@@ -118,7 +119,8 @@ record ForeignKeyJoins<K, V, KO, VO, R>(
         graph.builder()
                 .addStore(
                         new StoreSpec(store, ValueLayout.TIMESTAMPED, true),
-                        new StoreSerdes(right.keySerde(), SubscriptionMessage.MessageSerde.INSTANCE));
+                        new StoreSerdes(right.keySerde(), SubscriptionMessage.MessageSerde.INSTANCE)
+                                .withKeyLayout(KeyLayout.SIZED_PREFIX));
         graph.add(new ProcessorNode(
                 receive,
                 List.of(askingSource),

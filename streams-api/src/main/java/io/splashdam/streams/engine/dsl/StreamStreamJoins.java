@@ -259,7 +259,7 @@ final class StreamStreamJoins<K, V1, V2, R> {
                         new StoreSpec(name + "-store", ValueLayout.PLAIN, how.isLogged())
                                 .withType(new StoreType.Companion(left.store()))
                                 .withChangelogConfig(how.changelogConfig()),
-                        StoreSerdes.ofBuffer(keys, left.valueSerde()));
+                        StoreSerdes.ofBuffer(keys, left.valueSerde()).withKeyLayout(StreamStreamJoin.WAITING_KEYS));
         return name + "-store";
     }
 }

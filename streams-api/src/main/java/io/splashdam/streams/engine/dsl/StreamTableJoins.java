@@ -52,7 +52,8 @@ final class StreamTableJoins {
             graph.builder()
                     .addStore(
                             new StoreSpec(buffer, ValueLayout.PLAIN, true),
-                            StoreSerdes.ofBuffer(held.keySerde(), held.valueSerde()));
+                            StoreSerdes.ofBuffer(held.keySerde(), held.valueSerde())
+                                    .withKeyLayout(GraceBuffer.KEYS));
             operator = GraceBuffer.of(held, view, operator);
             stores.add(0, buffer);
         }

@@ -36,7 +36,7 @@ public final class RecordQueue {
      * The entry in the metadata of an offset that is committed inside a block, or with the progress of writers; see
      * {@link Origin#offsetOfRow}. It ties that progress to the offset, because MirrorMaker copies metadata to other offsets.
      */
-    private static final String NEXT_ROW = CommitMetadata.OF_INPUT + "row";
+    static final String NEXT_ROW = CommitMetadata.OF_INPUT + "row";
 
     private static final long NOT_EMPTY = Long.MIN_VALUE;
 
@@ -177,7 +177,10 @@ public final class RecordQueue {
     }
 
     boolean awaitsProducers() {
-        return order.awaitsProducers() && context.mayWait();
+        // The only partition of an input cannot lag behind another one.
+        boolean hasOneSender =
+                order.kind() == InputOrder.Kind.PACKED && order.writers().size() == 1;
+        return order.awaitsProducers() && !hasOneSender && context.mayWait();
     }
 
     boolean isSplit() {

@@ -2,7 +2,9 @@ package io.splashdam.streams.engine.kafka;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.LogAdmin;
+import io.splashdam.streams.engine.log.LogClient.Commit;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -86,9 +88,14 @@ record KafkaLogAdmin(KafkaCluster cluster, SharedAdminClient admin) implements L
     }
 
     @Override
-    public void setOffsets(String group, Map<TopicPartition, Long> offsets, String metadata) {
-        var all =
-                KafkaOffsets.of(offsets, offsets.keySet().stream().collect(Collectors.toMap(it -> it, it -> metadata)));
+    public void setOffsets(String group, Map<TopicPartition, Commit> commits) {
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        Map<TopicPartition, String> metadata = new HashMap<>();
+        commits.forEach((partition, commit) -> {
+            offsets.put(partition, commit.offset());
+            metadata.put(partition, commit.metadata());
+        });
+        var all = KafkaOffsets.of(offsets, metadata);
         admin.callForTopics(
                 offsets.keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet()),
                 "setting the offsets of " + group,

@@ -25,5 +25,5 @@ public interface LogAdmin {
     void createTopic(String topic, int partitions, int replicas, Map<String, String> config);
 
     /** Sets the offsets of a group without members. */
-    void setOffsets(String group, Map<TopicPartition, Long> offsets, String metadata);
+    void setOffsets(String group, Map<TopicPartition, LogClient.Commit> commits);
 }

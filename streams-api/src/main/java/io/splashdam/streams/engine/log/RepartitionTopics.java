@@ -9,6 +9,7 @@ import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.Repartition;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Function;
 
 /** Creates and checks the repartition topics of an application. They do not exist with {@code exchange=local}. */
 public final class RepartitionTopics {
@@ -51,6 +52,19 @@ public final class RepartitionTopics {
      * @throws StartFailure if a topic exists with a different number of partitions
      */
     public void create(TaskPlan taskPlan, ProcessorTopology topology) {
+        Function<String, Map<String, String>> settingsOf = settings(topology);
+        taskPlan.repartitionPartitionCounts().forEach((name, count) -> {
+            // There are none if the writer reads a pattern that matches no topic yet.
+            if (count > 0) {
+                logClient.createTopicIfAbsent(
+                        ExchangeMode.physical(applicationId, name), count, settingsOf.apply(name));
+            }
+        });
+        check(taskPlan);
+    }
+
+    /** Returns the settings of the topics, by their names in the topology. */
+    public Function<String, Map<String, String>> settings(ProcessorTopology topology) {
         Map<String, String> ofInserted = new HashMap<>(settings);
         int inputBytes = topology.repartitions().stream().anyMatch(Repartition::isInserted) ? maxBytes(topology) : 0;
         if (inputBytes > DEFAULT_RECORD_BYTES) {
@@ -58,16 +72,7 @@ public final class RepartitionTopics {
             ofInserted.putIfAbsent("max.message.bytes", String.valueOf(bytes));
             logClient.allowRecordsOf(bytes);
         }
-        taskPlan.repartitionPartitionCounts().forEach((name, partitions) -> {
-            // There are none if the writer reads a pattern that matches no topic yet.
-            if (partitions > 0) {
-                logClient.createTopicIfAbsent(
-                        ExchangeMode.physical(applicationId, name),
-                        partitions,
-                        topology.isInserted(name) ? ofInserted : settings);
-            }
-        });
-        check(taskPlan);
+        return name -> topology.isInserted(name) ? ofInserted : settings;
     }
 
     private int maxBytes(ProcessorTopology topology) {

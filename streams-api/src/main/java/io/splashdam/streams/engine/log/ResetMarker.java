@@ -15,10 +15,13 @@ public final class ResetMarker {
     /** What follows the application id in the name of the topic. */
     public static final String SUFFIX = "-splashdam-reset";
 
+    /** The same for the topic in which a rescale collects the new state. */
+    public static final String RESCALE_SUFFIX = "-splashdam-rescale";
+
     /** The key of all records. */
     public static final String KEY = "state";
 
-    /** The beginning of the value while a reset has not finished. */
+    /** The beginning of the value while a reset has not finished. A second line may name another command. */
     public static final String PENDING = "pending ";
 
     /** The beginning of the value after a reset has finished. */
@@ -46,8 +49,10 @@ public final class ResetMarker {
                 ? CompactedTopic.read(logClient, topic).getOrDefault(KEY, "")
                 : "";
         if (!state.isEmpty() && !state.startsWith(DONE)) {
-            throw new StartFailure("The reset of application " + applicationId + " has not finished, so its offsets and"
-                    + " stores do not match; repeat `splashdam reset --execute`");
+            String command = state.lines().skip(1).findFirst().orElse("reset");
+            throw new StartFailure("The " + command.split(" ", 2)[0] + " of application " + applicationId
+                    + " has not finished, so its offsets and" + " stores do not match; repeat `splashdam " + command
+                    + " --execute`");
         }
         return state;
     }

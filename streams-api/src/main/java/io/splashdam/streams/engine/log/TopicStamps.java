@@ -34,6 +34,11 @@ public final class TopicStamps {
         this.logClient = logClient;
     }
 
+    /** Returns true if an entry of the metadata has the name of a stamp. */
+    public static boolean isStamp(String entry) {
+        return entry.startsWith(DownstreamTimes.PREFIX) && entry.contains(":");
+    }
+
     /** Reads the id of a topic before its first record is read. Later calls have no effect. */
     public void remember(String topic) {
         byTopic.computeIfAbsent(topic, this::read);

@@ -21,7 +21,7 @@ public final class TaskProgress {
     public static final long NONE = -1;
 
     /** The entry for the time that a partition had when its operators were moved behind an inserted exchange. */
-    private static final String HANDED_OVER = OperatorTimes.PREFIX;
+    public static final String HANDED_OVER = OperatorTimes.PREFIX;
 
     private final TaskClock clock;
     private final UnaryOperator<String> storedNames;

@@ -15,12 +15,14 @@ import java.util.function.Consumer;
 public final class Draft {
     private final Semantics semantics;
     private final Catalog catalog;
+    private final ProcessorTopology declared;
     private ProcessorTopology topology;
     private Layout layout;
     private final List<String> findings = new ArrayList<>();
     private final List<String> conflicts = new ArrayList<>();
 
     Draft(ProcessorTopology topology, Semantics semantics, Catalog catalog) {
+        this.declared = topology;
         this.topology = topology;
         this.semantics = semantics;
         this.catalog = catalog;
@@ -124,5 +126,10 @@ public final class Draft {
 
     public Catalog catalog() {
         return catalog;
+    }
+
+    /** Returns the topology before the first pass. */
+    ProcessorTopology declared() {
+        return declared;
     }
 }

@@ -29,10 +29,10 @@ import org.apache.kafka.common.serialization.Serde;
  *
  * @param meetings the sets of sources whose equal keys meet in the stores and joins of the DSL
  */
-record KeyGroup(ProcessorTopology topology, List<SubTopology> parts, List<Set<SourceNode>> meetings) {
+record KeyGroup(ProcessorTopology topology, Layout layout, List<SubTopology> parts, List<Set<SourceNode>> meetings) {
     /** Returns the groups that have stores by key. */
-    static List<KeyGroup> of(ProcessorTopology topology) {
-        KeyGroup all = new KeyGroup(topology, topology.subTopologies(), List.of());
+    static List<KeyGroup> of(ProcessorTopology topology, Layout layout) {
+        KeyGroup all = new KeyGroup(topology, layout, topology.subTopologies(), List.of());
         List<Set<SourceNode>> meetings = connected(Stream.concat(
                 all.storesOfDsl().map(all::sourcesOf),
                 topology.joinInputs().values().stream()
@@ -40,6 +40,7 @@ record KeyGroup(ProcessorTopology topology, List<SubTopology> parts, List<Set<So
         return connected(Stream.concat(meetings.stream(), all.parts.stream().map(SubTopology::sources))).stream()
                 .map(sources -> new KeyGroup(
                         topology,
+                        layout,
                         all.parts.stream()
                                 .filter(part -> sources.containsAll(part.sources()))
                                 .toList(),
@@ -72,6 +73,14 @@ record KeyGroup(ProcessorTopology topology, List<SubTopology> parts, List<Set<So
         return sources().flatMap(source -> source.topics().stream());
     }
 
+    /** Returns true if the program has a {@code StreamPartitioner}, or has declared that it relies on the producers. */
+    boolean hasOwnPlacement(KeyFacts facts) {
+        return topics().anyMatch(facts::hasPartitioner)
+                || sources()
+                        .anyMatch(source -> source.route() == KeyRoute.Direct.DECLARED
+                                || sinksBefore(source).anyMatch(SinkNode::hasOwnPartitioner));
+    }
+
     boolean isKeyed(SourceNode source) {
         return meetings.stream().anyMatch(meeting -> meeting.contains(source));
     }
@@ -84,13 +93,18 @@ record KeyGroup(ProcessorTopology topology, List<SubTopology> parts, List<Set<So
     }
 
     private Stream<StoreSpec> storesOfDsl() {
-        return stores().filter(
-                        store -> users(store).anyMatch(node -> !node.operator().isCustom()));
+        return stores().filter(store -> isDeclaredKeyed(store)
+                || users(store).anyMatch(node -> !node.operator().isCustom()));
     }
 
     Stream<StoreSpec> storesOfProcessors() {
-        return stores().filter(
-                        store -> users(store).allMatch(node -> node.operator().isCustom()));
+        return stores().filter(store -> !isDeclaredKeyed(store)
+                && users(store).allMatch(node -> node.operator().isCustom()));
+    }
+
+    /** Returns true for the store of a processor that has been rescaled, and is since placed like those of the DSL. */
+    boolean isDeclaredKeyed(StoreSpec store) {
+        return !layout.get(Layout.KEYED + store.storedName()).isEmpty();
     }
 
     /** Returns the stores whose keys are those of their records, possibly with a window. */
@@ -100,6 +114,7 @@ record KeyGroup(ProcessorTopology topology, List<SubTopology> parts, List<Set<So
                 && users(store)
                         .map(node -> node.operator().kind())
                         .anyMatch(kind -> kind.isAggregation()
+                                || isDeclaredKeyed(store)
                                 || kind == OperatorKind.DEDUPLICATE
                                 || kind == OperatorKind.TABLE_SOURCE
                                 || kind == OperatorKind.DERIVED_TABLE

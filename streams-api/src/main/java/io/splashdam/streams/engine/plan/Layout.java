@@ -22,6 +22,12 @@ public record Layout(Map<String, String> entries) {
 
     static final String PLANNED = "planned";
 
+    /** Begins the entry for a store of a processor that uses the keys of its records, as the user has declared. */
+    static final String KEYED = "keyed.";
+
+    /** Begins the entry with the partitions that a rescale has given a repartition topic. They outlast its stores. */
+    public static final String PARTITIONS = "partitions.";
+
     /** Copies the entries. */
     public Layout {
         entries = Collections.unmodifiableMap(new TreeMap<>(entries));
@@ -37,5 +43,10 @@ public record Layout(Map<String, String> entries) {
         Map<String, String> changed = new TreeMap<>(entries);
         changed.put(key, value);
         return new Layout(changed);
+    }
+
+    /** Returns the entry {@link #PARTITIONS} of a topic, or 0. */
+    int partitions(String topic) {
+        return Integer.parseInt(entries.getOrDefault(PARTITIONS + topic, "0"));
     }
 }

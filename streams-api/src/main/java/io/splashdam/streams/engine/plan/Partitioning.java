@@ -7,7 +7,6 @@ import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Repartition;
-import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.Collections;
@@ -23,10 +22,10 @@ import java.util.stream.Stream;
  */
 final class Partitioning {
     /** Begins the entry of the layout that says where the keys of a store are. */
-    private static final String KEYS = "keys.";
+    static final String KEYS = "keys.";
 
-    private static final String HASHED = "hashed";
-    private static final String OF_PRODUCERS = "producers";
+    static final String HASHED = "hashed";
+    static final String OF_PRODUCERS = "producers";
 
     /** The program or its settings have prevented the check. The entries are sampled when that ends. */
     private static final String UNCHECKED = "unchecked";
@@ -60,6 +59,8 @@ final class Partitioning {
                         group.stores()
                                 .filter(any -> draft.mayRewrite() || hasExchange())
                                 .map(facts::tasks),
+                        Stream.concat(group.topics(), group.inputs().map(Partitioning::exchangeOf))
+                                .map(draft.layout()::partitions),
                         group.inputs().flatMap(this::partitionCounts),
                         group.parts().stream().map(part -> plain.partitions().getOrDefault(part.id(), 0)))
                 .map(counts -> counts.reduce(0, Math::max))
@@ -74,7 +75,10 @@ final class Partitioning {
         }
         TaskPlan plain = plainTasks(draft);
         Map<String, Integer> counts = new HashMap<>();
-        for (KeyGroup group : KeyGroup.of(draft.topology())) {
+        draft.topology().repartitions().stream()
+                .filter(each -> each.partitions() == 0 && draft.layout().partitions(each.topic()) > 0)
+                .forEach(each -> counts.put(each.topic(), draft.layout().partitions(each.topic())));
+        for (KeyGroup group : KeyGroup.of(draft.topology(), draft.layout())) {
             Partitioning pass = new Partitioning(draft, group, plain);
             boolean isHashed = pass.place();
             if (isHashed || (draft.mayRewrite() && group.sources().count() == 1)) {
@@ -146,12 +150,7 @@ final class Partitioning {
     }
 
     private boolean isPlacedByProgram() {
-        return group.meetings().isEmpty()
-                || chosen.size() > 1
-                || group.topics().anyMatch(facts::hasPartitioner)
-                || group.sources()
-                        .anyMatch(source -> source.route() == KeyRoute.Direct.DECLARED
-                                || group.sinksBefore(source).anyMatch(SinkNode::hasOwnPartitioner));
+        return group.meetings().isEmpty() || chosen.size() > 1 || group.hasOwnPlacement(facts);
     }
 
     private boolean hasMisplacedEntries() {

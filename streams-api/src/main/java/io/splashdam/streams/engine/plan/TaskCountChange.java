@@ -26,7 +26,10 @@ public record TaskCountChange(int before, int now, boolean hasOwnChangelog) {
                 + " selectKey().repartition().groupByKey() replaces groupBy(), and stream().repartition().toTable()"
                 + " replaces table(). This requires keys that were hashed as by Kafka's Java client. Start with"
                 + " state.changes=fail, because generated names change. ";
-        return (hasOwnChangelog ? keep : "")
+        String move = hasOwnChangelog && now % before == 0 && !Profile.isKafkaStreams()
+                ? "If the program asks for more tasks, `splashdam rescale --tasks " + now + "` moves the state. "
+                : "";
+        return move + (hasOwnChangelog ? keep : "")
                 + "Even empty state needs a repartition() before it if an input has grown, because the records of a"
                 + " key are then in two partitions.";
     }

@@ -26,10 +26,10 @@ final class TaskLimit {
         }
         ProcessorTopology topology = draft.topology();
         Map<Integer, Integer> tasks = Partitioning.plainTasks(draft).partitions();
-        List<KeyGroup> groups = new ArrayList<>(KeyGroup.of(topology));
+        List<KeyGroup> groups = new ArrayList<>(KeyGroup.of(topology, draft.layout()));
         for (SubTopology part : topology.subTopologies()) {
             if (groups.stream().noneMatch(group -> group.parts().contains(part))) {
-                groups.add(new KeyGroup(topology, List.of(part), List.of()));
+                groups.add(new KeyGroup(topology, draft.layout(), List.of(part), List.of()));
             }
         }
         for (KeyGroup group : groups) {

@@ -41,7 +41,7 @@ public final class JoinPlacement {
     /** The topics with windowed keys that are joined with a windowed aggregation, directly or through each other. */
     private final Set<String> meetingWindows;
 
-    JoinPlacement(ProcessorTopology topology, DefaultSerdes serdes, ToIntFunction<String> hashedPartitions) {
+    public JoinPlacement(ProcessorTopology topology, DefaultSerdes serdes, ToIntFunction<String> hashedPartitions) {
         this.topology = topology;
         this.serdes = serdes;
         this.partitions = hashedPartitions;
@@ -60,7 +60,7 @@ public final class JoinPlacement {
      *
      * @throws TopologyException if the keys also reach a store, whose entries and queries rely on the usual hash
      */
-    SinkNode place(SinkNode sink) {
+    public SinkNode place(SinkNode sink) {
         if (!meetingWindows.contains(sink.topic()) || !isHashed(sink.topic())) {
             return sink;
         }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PartitionClock {
     /** The entry in the metadata for the oldest timestamp that the writers hold. It is absent if they hold nothing. */
-    private static final String HELD = CommitMetadata.OF_INPUT + "held";
+    public static final String HELD = CommitMetadata.OF_INPUT + "held";
 
     // The entries of the ExtractedHold in the metadata.
     private static final String WRITTEN = CommitMetadata.OF_INPUT + "written";

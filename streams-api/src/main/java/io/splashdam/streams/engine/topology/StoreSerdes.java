@@ -23,12 +23,25 @@ public record StoreSerdes(
         String windows,
         long graceMs,
         Release release,
-        boolean isCached) {
+        boolean isCached,
+        KeyLayout keyLayout) {
     /** Says what the entries of a store wait for before they are forwarded. */
     public enum Release {
         AT_ONCE,
         BY_EVENT_TIME,
         BY_WALL_CLOCK
+    }
+
+    /** Creates the serdes of a store that uses the keys of its records. */
+    public StoreSerdes(
+            @Nullable Serde<?> key,
+            @Nullable Serde<?> value,
+            WindowSize windowSize,
+            String windows,
+            long graceMs,
+            Release release,
+            boolean isCached) {
+        this(key, value, windowSize, windows, graceMs, release, isCached, KeyLayout.PLAIN);
     }
 
     /** Creates the serdes of a store without windows. */
@@ -53,15 +66,19 @@ public record StoreSerdes(
 
     /** Returns a copy with the description of the windows, and their grace period in milliseconds. */
     public StoreSerdes withWindows(String description, long gracePeriodMs) {
-        return new StoreSerdes(key, value, windowSize, description, gracePeriodMs, release, isCached);
+        return new StoreSerdes(key, value, windowSize, description, gracePeriodMs, release, isCached, keyLayout);
     }
 
     public StoreSerdes withRelease(Release when) {
-        return new StoreSerdes(key, value, windowSize, windows, graceMs, when, isCached);
+        return new StoreSerdes(key, value, windowSize, windows, graceMs, when, isCached, keyLayout);
+    }
+
+    public StoreSerdes withKeyLayout(KeyLayout layout) {
+        return new StoreSerdes(key, value, windowSize, windows, graceMs, release, isCached, layout);
     }
 
     public StoreSerdes withCache(boolean isOn) {
-        return new StoreSerdes(key, value, windowSize, windows, graceMs, release, isOn);
+        return new StoreSerdes(key, value, windowSize, windows, graceMs, release, isOn, keyLayout);
     }
 
     /** Returns true if the store only holds records until they are forwarded. */

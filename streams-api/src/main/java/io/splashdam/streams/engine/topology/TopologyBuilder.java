@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.topology;
 
 import io.splashdam.state.StoreSpec;
+import io.splashdam.state.store.Expiry;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.ConnectorRef;
 import java.util.ArrayList;
@@ -225,7 +226,11 @@ public final class TopologyBuilder {
                     + "; give one of them another name with Materialized.as");
         }
         StoreSpec expiry = store.expiry();
-        return expiry == null ? this : addStore(expiry, new StoreSerdes(Serdes.ByteArray(), Serdes.ByteArray()));
+        return expiry == null
+                ? this
+                : addStore(
+                        expiry,
+                        new StoreSerdes(Serdes.ByteArray(), Serdes.ByteArray()).withKeyLayout(Expiry::indexedKey));
     }
 
     /**

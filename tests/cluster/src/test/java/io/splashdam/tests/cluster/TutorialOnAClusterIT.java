@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -78,6 +80,29 @@ class TutorialOnAClusterIT extends ClusterFixture {
         assertThat(pipeline.exitValue()).as(tutorial.output()).isZero();
         assertThat(cluster.partitions("reports")).hasSize(partitions);
         tutorial.expectSums(Duration.ofHours(24));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SPLASHDAM", "KAFKA"})
+    void aWrongFormulaIsUndoneByASavepoint(Product product) throws Exception {
+        cluster.add(
+                        3,
+                        product,
+                        NodeProcess.Roles.BOTH,
+                        "num.partitions=1",
+                        "default.replication.factor=3",
+                        "offsets.topic.num.partitions=4",
+                        "transaction.state.log.num.partitions=4")
+                .start();
+        new Tutorial(directory.resolve("quakes"))
+                .undoAWrongFormulaAndRescale("--bootstrap " + cluster.bootstrap(), offset -> {
+                    try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
+                        admin.deleteRecords(
+                                        Map.of(new TopicPartition("reports", 0), RecordsToDelete.beforeOffset(offset)))
+                                .all()
+                                .get();
+                    }
+                });
     }
 
     /** Waits until the pipeline has counted a backlog, then appends single reports, and returns while they are on their way. */

@@ -18,6 +18,7 @@ import io.splashdam.streams.engine.operator.table.TableView;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.engine.time.HeldTimes;
+import io.splashdam.streams.engine.topology.KeyLayout;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +43,7 @@ import org.jspecify.annotations.Nullable;
 public final class GraceBuffer implements Operator {
     private static final int NUMBER_BYTES = Integer.BYTES;
     private static final int KEY_AT = 1 + Long.BYTES;
+    public static final KeyLayout KEYS = KeyLayout.between(KEY_AT, NUMBER_BYTES);
 
     private final String name;
     private final @Nullable OperatorFailureHandler operatorFailureHandler;

@@ -16,6 +16,7 @@ import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.streams.engine.time.EventClock;
+import io.splashdam.streams.engine.topology.KeyLayout;
 import io.splashdam.streams.kstream.JoinWindows;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by the task's thread.
  */
 public final class StreamStreamJoin implements Operator {
+    /** The layout of the store for the records that wait for a match. */
+    public static final KeyLayout WAITING_KEYS = KeyLayout.between(WaitingRecords.KEY_AT, 0);
+
     private final Output output;
     private final TaskProgress taskProgress;
     private final EventClock clock;

@@ -20,7 +20,7 @@ import java.util.List;
  * <p>Owned by the task's thread.
  */
 final class WaitingRecords {
-    private static final int KEY_AT = Long.BYTES + 1;
+    static final int KEY_AT = Long.BYTES + 1;
     private static final byte VARIABLE_SIZES = 1;
 
     private final RawStore store;

@@ -1,0 +1,79 @@
+package io.splashdam.app.reset;
+
+import io.splashdam.connect.reset.ResetOptions;
+import io.splashdam.connect.reset.ResetReport;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ExitCode;
+import io.splashdam.shell.Terminal;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command line of {@code splashdam rescale}. */
+@Command(
+        name = "rescale",
+        sortOptions = false,
+        customSynopsis = "splashdam rescale FILE --tasks N (--embedded DIR | --bootstrap HOST:PORT) [OPTIONS]",
+        description = {
+            "Spread the state of a stopped pipeline over more tasks.",
+            "Shows the steps, and takes them with --execute. The program, its file, its inputs and its outputs stay as they are.",
+            ""
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  splashdam rescale quakes.properties --tasks 12 --embedded data",
+            "  splashdam rescale --tasks 12 quakes.properties --bootstrap broker:9092 --application-id sums --execute"
+        })
+public final class RescaleCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Parameters(arity = "0..1", paramLabel = "FILE", description = "The pipeline file of `splashdam run`.")
+    private @Nullable Path file;
+
+    @Option(
+            names = "--tasks",
+            required = true,
+            paramLabel = "N",
+            description = "The tasks of each store: a multiple of the present number.")
+    private int tasks;
+
+    @Option(
+            names = "--keyed-store",
+            paramLabel = "NAME",
+            description = "A store in which your processors use only the key of the current record. Repeatable.")
+    private List<String> keyedStores = new ArrayList<>();
+
+    @Option(names = "--execute", description = "Execute the rescale. It can be repeated after a failure.")
+    private boolean isExecuted;
+
+    @Mixin
+    private PipelineOptions pipeline = new PipelineOptions();
+
+    /** Creates the command. */
+    public RescaleCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        if (file == null) {
+            throw CommandFailure.usage(
+                    "FILE is needed, because the topology says where keys belong",
+                    "write one with application.id, app and classpath, or call Pipeline.rescale in the program");
+        }
+        ResetOptions options = isExecuted ? new ResetOptions() : new ResetOptions().dryRun();
+        keyedStores.forEach(options::keyedStore);
+        ResetReport report =
+                pipeline.run(terminal, file, options, (whole, chosen) -> whole.rescale(tasks, chosen), null);
+        pipeline.print(terminal, report, isExecuted);
+        String end = isExecuted ? "the rescale is complete" : "nothing was changed; add --execute to rescale";
+        terminal.err().println(report.hasChanges() ? end : "no store gets more tasks");
+        return ExitCode.OK.number();
+    }
+}

@@ -1,0 +1,68 @@
+package io.splashdam.app.reset;
+
+import io.splashdam.connect.reset.ResetOptions;
+import io.splashdam.connect.reset.ResetReport;
+import io.splashdam.connect.reset.Savepoint;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ExitCode;
+import io.splashdam.shell.Terminal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** The command line of {@code splashdam savepoint}. */
+@Command(
+        name = "savepoint",
+        sortOptions = false,
+        customSynopsis =
+                "splashdam savepoint (FILE | --application-id ID) DIR (--embedded DIR | --bootstrap HOST:PORT) [OPTIONS]",
+        description = {
+            "Copy the state and the offsets of a stopped pipeline or application to a directory.",
+            "Its producers may go on. `splashdam reset --to-savepoint DIR` returns to this point.",
+            ""
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  splashdam savepoint quakes.properties before-v2 --embedded data",
+            "  splashdam savepoint --application-id pages before-v2 --bootstrap broker:9092 -o json"
+        })
+public final class SavepointCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Parameters(
+            arity = "1..2",
+            paramLabel = "[FILE] DIR",
+            hideParamSyntax = true,
+            description = "The pipeline file, and a new or empty directory.")
+    private List<Path> paths = new ArrayList<>();
+
+    @Mixin
+    private PipelineOptions pipeline = new PipelineOptions();
+
+    /** Creates the command. */
+    public SavepointCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        Path directory = paths.get(paths.size() - 1);
+        if (paths.size() > 2 || Files.isRegularFile(directory)) {
+            throw CommandFailure.usage("one DIR is needed after FILE", "see `splashdam savepoint --help`");
+        }
+        ResetReport report = pipeline.run(
+                terminal,
+                paths.size() == 2 ? paths.get(0) : null,
+                new ResetOptions(),
+                (whole, options) -> whole.savepoint(directory, options),
+                (log, request, stages) -> Savepoint.write(log, request, stages, directory));
+        pipeline.print(terminal, report, true);
+        terminal.err().println("the savepoint in " + directory + " is complete");
+        return ExitCode.OK.number();
+    }
+}

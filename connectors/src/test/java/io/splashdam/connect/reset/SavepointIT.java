@@ -1,0 +1,156 @@
+package io.splashdam.connect.reset;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.connect.pipeline.Pipeline;
+import io.splashdam.connect.pipeline.PipelineBuilder;
+import io.splashdam.streams.KeyValue;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.embedded.TopicReader;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.Retry;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class SavepointIT extends SavedStateFixture {
+    private PipelineBuilder version(String suffix) {
+        return pipeline(builder -> in(builder)
+                        .flatMap((key, value) -> Stream.of(key, key + suffix)
+                                .distinct()
+                                .map(each -> KeyValue.pair(each, value + suffix))
+                                .toList())
+                        .to("between"))
+                .application("b", builder -> concat(builder.stream("between")))
+                .topic("out", 2, Map.of("cleanup.policy", "compact"));
+    }
+
+    private ResetReport save(Pipeline pipeline) {
+        return pipeline.savepoint(temp.resolve("saved"));
+    }
+
+    private ResetReport restore(Pipeline pipeline) {
+        return pipeline.reset(new ResetOptions().toSavepoint(temp.resolve("saved")));
+    }
+
+    private void saveAndGoWrong() throws InterruptedException {
+        run(version(""), "a", 1);
+        call(version(""), this::save);
+        run(version("!"), "b", 2);
+    }
+
+    private void deleteInput(long before) {
+        Embedded.on(broker).unwrap(LogClient.class).deleteBefore(Map.of(new TopicPartition("in", 0), before));
+    }
+
+    @Test
+    void aBadVersionIsUndoneAlthoughOldInputIsGoneAndEachStepIsKilled() throws Exception {
+        run(version(""), "a", 1);
+        for (int steps = 0; Kill.after(steps, version(""), Embedded.on(broker), this::save); steps++) {
+            assertThatThrownBy(() -> call(version(""), this::restore)).hasMessageContaining("incomplete");
+        }
+        run(version("!"), "b", 2);
+        deleteInput(KEYS);
+        assertThat(call(
+                        version(""),
+                        pipeline -> pipeline.reset(new ResetOptions()
+                                .toSavepoint(temp.resolve("saved"))
+                                .dryRun())))
+                .contains("correct output out", "skip records between");
+        for (int steps = 0; Kill.after(steps, version(""), Embedded.on(broker), this::restore); steps++) {
+            if (steps == 10) {
+                assertThatThrownBy(() -> run(version(""), "c", 3))
+                        .hasMessageContaining("repeat `splashdam reset --to-savepoint");
+            }
+        }
+        expect("out", "a");
+        run(version(""), "d", 4);
+        expect("out", "abcd");
+    }
+
+    @Test
+    void aResetAndARescaleAreUndone() throws Exception {
+        saveAndGoWrong();
+        call(version(""), Pipeline::reset);
+        call(version(""), this::restore);
+        expect("out", "a");
+        call(version(""), pipeline -> pipeline.rescale(3));
+        run(version(""), "c", 3);
+        call(version(""), this::restore);
+        run(version(""), "d", 4);
+        expect("out", "abcd");
+    }
+
+    @Test
+    void damageAndLostInputAreRefusedBeforeAnythingChanges() throws Exception {
+        saveAndGoWrong();
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(temp.resolve("saved"))))
+                .isEqualTo("rwx------");
+        assertThatThrownBy(() -> call(version(""), this::save)).hasMessageContaining("name a new directory");
+        for (File each : temp.resolve("saved").toFile().listFiles()) {
+            byte[] intact = Files.readAllBytes(each.toPath());
+            byte[] flipped = intact.clone();
+            flipped[intact.length / 2] ^= 1;
+            for (byte[] damaged : List.of(flipped, Arrays.copyOf(intact, intact.length - 1), new byte[0])) {
+                Files.write(each.toPath(), damaged);
+                assertThatThrownBy(() -> call(version(""), this::restore)).hasMessageContaining("damaged");
+            }
+            Files.delete(each.toPath());
+            assertThatThrownBy(() -> call(version(""), this::restore)).hasMessageContaining(each.getName());
+            Files.write(each.toPath(), intact);
+        }
+        deleteInput(KEYS + 1);
+        assertThatThrownBy(() -> call(version(""), this::restore)).hasMessageContaining("in-0 no longer has");
+        run(version(""), "c", 3);
+        assertThat(TopicReader.latest(broker, "out", TEXT, TEXT)).containsEntry("k0", "ab!c");
+    }
+
+    @Test
+    void waitingRetriesAreSavedAndSurviveARescale() throws Exception {
+        AtomicBoolean isDown = new AtomicBoolean(true);
+        Set<String> failed = ConcurrentHashMap.newKeySet();
+        Duration pause = Duration.ofMillis(200);
+        PipelineBuilder definition = pipeline(builder -> {
+            KStream<String, String> in = in(builder);
+            concat(in);
+            in.retry(Retry.after(pause, Collections.nCopies(99, pause).toArray(Duration[]::new)))
+                    .mapValues((key, value) -> {
+                        if (isDown.get()) {
+                            failed.add(key);
+                            throw new IllegalStateException("down");
+                        }
+                        return value;
+                    })
+                    .to("called");
+        });
+        run(definition, "a", 1);
+        assertThat(failed).hasSize(KEYS);
+        call(definition, this::save);
+        isDown.set(false);
+        for (int round = 1; round <= 2; round++) {
+            int expected = round * KEYS;
+            try (Pipeline pipeline = definition.build(Embedded.on(broker))) {
+                restore(pipeline);
+                pipeline.rescale(round);
+                pipeline.start();
+                await().atMost(TIMEOUT).until(() -> values("called").size() == expected);
+                assertThatThrownBy(() -> pipeline.savepoint(temp.resolve("other")))
+                        .hasMessageContaining("is running");
+            }
+        }
+    }
+}
