@@ -1,7 +1,9 @@
 package io.splashdam.connect.pipeline;
 
 import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.time.Upstream;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
@@ -38,8 +40,11 @@ record Stage(
         List<Stage> all = new ArrayList<>();
         for (int i = 0; i < apps.size(); i++) {
             PipelineApplication application = parts.applications().get(i);
-            for (SubTopology part : application.topology().subTopologies()) {
-                all.add(of(application, apps.get(i), part));
+            // The planner may have moved windows to sub-topologies that the program does not have.
+            ProcessorTopology planned =
+                    apps.get(i).unwrap(Lifecycle.class).started().topology();
+            for (SubTopology part : planned.subTopologies()) {
+                all.add(of(application, planned, apps.get(i), part));
             }
         }
         parts.connectors().stream().filter(each -> !each.isSource()).forEach(sink -> all.add(of(sink)));
@@ -59,17 +64,20 @@ record Stage(
         return false;
     }
 
-    private static Stage of(PipelineApplication application, KafkaStreams app, SubTopology part) {
+    private static Stage of(
+            PipelineApplication application, ProcessorTopology planned, KafkaStreams app, SubTopology part) {
         Set<String> writes = new HashSet<>();
-        part.sinks().forEach(sink -> writes.add(sink.topicExtractor() == null ? id(application, sink.topic()) : ANY));
+        part.sinks()
+                .forEach(sink ->
+                        writes.add(sink.topicExtractor() == null ? id(application, planned, sink.topic()) : ANY));
         Optional.ofNullable(application.deadLetterTopic()).ifPresent(writes::add);
         return new Stage(
                 app,
                 part,
                 "",
-                topic -> part.sources().stream().anyMatch(source -> reads(application, source, topic)),
+                topic -> part.sources().stream().anyMatch(source -> reads(application, planned, source, topic)),
                 writes,
-                part.nodes().stream().anyMatch(new Upstream(application.topology())::hasWindows));
+                part.nodes().stream().anyMatch(new Upstream(planned)::hasWindows));
     }
 
     private static Stage of(ConnectorDefinition sink) {
@@ -83,20 +91,21 @@ record Stage(
                 false);
     }
 
-    private static boolean reads(PipelineApplication application, SourceNode source, String topic) {
+    private static boolean reads(
+            PipelineApplication application, ProcessorTopology planned, SourceNode source, String topic) {
         Pattern pattern = source.pattern();
         if (topic.equals(ANY)) {
-            return source.topics().stream().noneMatch(application.topology()::isRepartition);
+            return source.topics().stream().noneMatch(planned::isRepartition);
         }
         return pattern != null
                 ? !topic.contains("/") && pattern.matcher(topic).matches()
                 : source.topics().stream()
-                        .anyMatch(read -> id(application, read).equals(topic));
+                        .anyMatch(read -> id(application, planned, read).equals(topic));
     }
 
     /** The repartition topics of two applications may have the same name. */
-    private static String id(PipelineApplication application, String topic) {
-        return application.topology().isRepartition(topic) ? application.name() + "/" + topic : topic;
+    private static String id(PipelineApplication application, ProcessorTopology planned, String topic) {
+        return planned.isRepartition(topic) ? application.name() + "/" + topic : topic;
     }
 
     private boolean feeds(Stage other) {

@@ -67,6 +67,12 @@ class RandomRescaleIT {
         assertThat(failures).isEmpty();
     }
 
+    /** The end of a pipeline has missed the operators that the planner had moved behind a cut. */
+    @Test
+    void seedThatHasFailedInTheSoak() {
+        assertThat(check(24)).isEmpty();
+    }
+
     /** Returns an empty text, or how to repeat a failure. */
     private String check(long seed) {
         Random random = new Random(new SplittableRandom(seed).nextLong());

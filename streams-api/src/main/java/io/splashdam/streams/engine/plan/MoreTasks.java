@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which stores of an application get more tasks, and plans the application with them (ADR 160). Has no side effects. */
@@ -82,7 +83,9 @@ public final class MoreTasks {
             if (isOfUser(group, store)
                     && new Upstream(group.topology())
                             .inTask(group.users(store).toList())
-                            .anyMatch(node -> OperatorKind.SELECT_KEY.is(node) || OperatorKind.KEY_CHANGE.is(node))) {
+                            .anyMatch(
+                                    node -> Stream.of(OperatorKind.SELECT_KEY, OperatorKind.MAP, OperatorKind.FLAT_MAP)
+                                            .anyMatch(kind -> kind.is(node)))) {
                 return "the key changes before the processor of store " + store.name() + "; add repartition() there";
             }
             if (isOfUser(group, store) && !group.isDeclaredKeyed(store) && !keyed.contains(store.name())) {

@@ -30,8 +30,9 @@ import org.apache.kafka.common.serialization.Serdes;
 
 /** Generates up to three applications whose results do not depend on their numbers of tasks, and input in the order of time. */
 public final class ScalablePipeline {
-    /** The results of these operators depend on the stream time of a task, or they set its number. */
-    private static final Pattern DEPENDENT = Pattern.compile("TTL|for a time|punctuate|repartition\\(");
+    /** The results of these operators depend on the stream time of a task, or they set its number. Deletions of merged sessions can be late. */
+    private static final Pattern DEPENDENT =
+            Pattern.compile("(?s)session[^\\n]*toStream.*versioned|TTL|for a time|punctuate|repartition\\(");
 
     /** The results of these have an order that depends on the tasks, so they may only be written to an output. */
     private static final Pattern HELD =
