@@ -26,6 +26,14 @@ public interface Source extends AutoCloseable {
      */
     default void onCommitted() throws IOException {}
 
+    /**
+     * Returns true if the last poll has left existing input unread. A starting pipeline may delay its applications until
+     * this is false for the first time.
+     */
+    default boolean hasBacklog() {
+        return false;
+    }
+
     /** Returns true if the source has ended and will return no more records. */
     default boolean isExhausted() {
         return false;

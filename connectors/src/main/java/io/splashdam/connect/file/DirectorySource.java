@@ -48,6 +48,8 @@ final class DirectorySource implements Source {
     private @Nullable LogFile reading;
     private String readingKey = "";
     private boolean isEmpty;
+    private long listedMs;
+    private long firstListedMs = Long.MAX_VALUE;
 
     DirectorySource(DirectoryWatch watch, Map<String, String> committed) throws IOException {
         this.watch = watch;
@@ -100,6 +102,7 @@ final class DirectorySource implements Source {
 
     private void list() throws IOException {
         isEmpty = true;
+        listedMs = watch.clock().millis();
         for (Arrival arrival : inbox.arrivals()) {
             InboxPosition position = positions.get(arrival.key());
             boolean isDone =
@@ -109,6 +112,7 @@ final class DirectorySource implements Source {
                 waiting.put(arrival.key(), arrival.file());
             }
         }
+        firstListedMs = Math.min(firstListedMs, watch.clock().millis());
         for (Arrival moved : inbox.moved()) {
             InboxPosition position = positions.get(moved.key());
             boolean hasRest = position != null
@@ -325,6 +329,12 @@ final class DirectorySource implements Source {
                             State.DONE));
             inbox.watchMoved(moved.toString());
         }
+    }
+
+    /** The files of the first listing count until they have had the time to settle. */
+    @Override
+    public boolean hasBacklog() {
+        return reader != null || !waiting.isEmpty() || (!isEmpty && listedMs - firstListedMs < watch.settleMs());
     }
 
     @Override

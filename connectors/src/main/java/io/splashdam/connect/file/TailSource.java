@@ -263,6 +263,11 @@ final class TailSource implements Source {
     }
 
     @Override
+    public boolean hasBacklog() {
+        return current != null && !current.isAtEnd;
+    }
+
+    @Override
     public boolean isExhausted() {
         return tail.isOnce() && hasSelectedAll && current == null;
     }

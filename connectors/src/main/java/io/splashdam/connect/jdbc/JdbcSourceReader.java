@@ -32,6 +32,7 @@ final class JdbcSourceReader implements Source {
     private final @Nullable OpenInserts openInserts;
     private @Nullable JdbcPosition position;
     private boolean isAtEnd;
+    private boolean hasBacklog;
 
     private JdbcSourceReader(JdbcSource source, Connection connection, @Nullable JdbcPosition position)
             throws IOException, SQLException {
@@ -198,9 +199,9 @@ final class JdbcSourceReader implements Source {
         reader.expectSameColumns(rows);
         SourceColumn timestamp = time;
         long bytes = 0;
-        isAtEnd = true;
+        int count = 0;
         while (bytes < maxBytes && rows.next()) {
-            isAtEnd = false;
+            count++;
             try {
                 String key = String.valueOf(reader.value(rows, id.column()));
                 position = new JdbcPosition(
@@ -210,6 +211,8 @@ final class JdbcSourceReader implements Source {
                 throw new IOException(source.table() + ": " + e.getMessage(), e);
             }
         }
+        isAtEnd = count == 0;
+        hasBacklog = !isAtEnd && (count == source.maxRows() || bytes >= maxBytes);
         if (!isAtEnd && position != null) {
             output.setOffset(source.table(), position.toString());
         }
@@ -227,6 +230,11 @@ final class JdbcSourceReader implements Source {
             output.reject(source.table(), place, keyBytes, String.valueOf(e.getMessage()));
             return keyBytes.length;
         }
+    }
+
+    @Override
+    public boolean hasBacklog() {
+        return hasBacklog;
     }
 
     @Override

@@ -173,6 +173,11 @@ final class JdbcTableReader implements Source {
     }
 
     @Override
+    public boolean hasBacklog() {
+        return !hasRead;
+    }
+
+    @Override
     public boolean isExhausted() {
         return source.isOnce() && hasRead;
     }

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 final class StreamLoad {
     private static final Logger log = LoggerFactory.getLogger(StreamLoad.class);
 
-    /** Limits the wait of a service, whose sources may be unavailable or never idle. */
+    /** Limits the wait of a service for a source that is unavailable, or has no backlog but is never idle. */
     private static final long MAX_HEAD_START_S = 10;
 
     private final ConnectRunner connectors;
@@ -28,9 +28,10 @@ final class StreamLoad {
         this.connectors = connectors;
         this.isEnding = isEnding;
         List<String> withEventTime = parts.applications().stream()
-                .flatMap(app -> app.topology().subTopologies().stream())
-                .flatMap(part -> part.sources().stream().filter(node -> !part.isReadAsTable(node)))
-                .filter(node -> node.timestampExtractor() != null)
+                .flatMap(app -> app.topology().subTopologies().stream()
+                        .flatMap(part -> part.sources().stream().filter(node -> !part.isReadAsTable(node)))
+                        .filter(node -> node.timestampExtractor() != null
+                                || app.config().originals().containsKey("default.timestamp.extractor")))
                 .flatMap(node -> node.topics().stream())
                 .toList();
         List<ConnectorDefinition> found = parts.connectors().stream()
@@ -46,14 +47,16 @@ final class StreamLoad {
 
     /** Returns true when the pipeline can be {@linkplain PipelineInstance#release released}. */
     boolean isDone() {
-        return sources.stream().allMatch(this::needsNoWait)
-                || (!isEnding && System.nanoTime() - startNs > TimeUnit.SECONDS.toNanos(MAX_HEAD_START_S));
+        return sources.stream().allMatch(this::needsNoWait);
     }
 
     private boolean needsNoWait(ConnectorDefinition source) {
         ConnectorState state = connectors.status(source.name()).state();
+        ConnectorHold hold = connectors.unwrap(ConnectorHold.class);
+        boolean isOverdue = System.nanoTime() - startNs > TimeUnit.SECONDS.toNanos(MAX_HEAD_START_S)
+                && (state != ConnectorState.RUNNING || !hold.isLoading(source.name()));
         return state == ConnectorState.EXHAUSTED
                 || state == ConnectorState.STANDBY
-                || (!isEnding && connectors.unwrap(ConnectorHold.class).hasBeenIdle(source.name()));
+                || (!isEnding && (isOverdue || hold.hasBeenIdle(source.name())));
     }
 }

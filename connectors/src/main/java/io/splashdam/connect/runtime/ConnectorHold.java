@@ -48,6 +48,11 @@ public final class ConnectorHold {
         return task(name).idlePolls() > 0;
     }
 
+    /** Returns true until a source has committed the input that it found at its start. */
+    public boolean isLoading(String name) {
+        return task(name).isLoading();
+    }
+
     /** Returns a test for whether the sources that run in this process have committed what they can read now. */
     public BooleanSupplier sourcesCaughtUp() {
         // The poll that is in progress may have missed the latest data.

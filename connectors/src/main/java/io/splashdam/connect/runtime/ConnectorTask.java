@@ -104,6 +104,11 @@ abstract class ConnectorTask implements Runnable {
     /** Copies the next records. Returns false if there was nothing to do. */
     abstract boolean work() throws IOException;
 
+    /** Returns true until a source has committed the input that it found at its start. Thread-safe. */
+    boolean isLoading() {
+        return false;
+    }
+
     /** Returns true if the source has ended and all its records are committed. */
     abstract boolean isExhausted();
 
@@ -265,7 +270,7 @@ abstract class ConnectorTask implements Runnable {
                 leaveElection();
                 state = ConnectorState.EXHAUSTED;
             } else if (!work() && shouldRun() && !isExhausted()) {
-                idlePolls.increment();
+                idlePolls.add(isLoading() ? 0 : 1);
                 park(settings.pollIntervalMs());
             }
             if (error != null && clock.millis() - openedMs - RECOVERY_MS > settings.commitIntervalMs()) {

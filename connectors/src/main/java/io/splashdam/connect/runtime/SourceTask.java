@@ -51,6 +51,7 @@ final class SourceTask extends ConnectorTask implements SourceOutput {
     private volatile String position = "";
     private String topicId = "";
     private volatile boolean fillsTable;
+    private volatile boolean isLoading = true;
     private boolean isFirstRun;
     private long pendingBytes;
     private long pendingRecords;
@@ -149,12 +150,19 @@ final class SourceTask extends ConnectorTask implements SourceOutput {
         open.poll(this, maxCommitBytes() - pendingBytes);
         boolean isAll = pendingBytes == before && hadChanged == offsets.hasChanged();
         if (pendingBytes == 0 && !offsets.hasChanged()) {
+            isLoading &= open.hasBacklog();
             return false;
         }
         if (isAll || isDue() || open.isExhausted()) {
             commit(open);
+            isLoading &= open.hasBacklog();
         }
         return true;
+    }
+
+    @Override
+    boolean isLoading() {
+        return isLoading;
     }
 
     private boolean isDue() {

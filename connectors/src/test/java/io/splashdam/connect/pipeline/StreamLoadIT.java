@@ -3,6 +3,7 @@ package io.splashdam.connect.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
+import io.splashdam.connect.file.DirectoryWatch;
 import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.streams.StreamsBuilder;
@@ -15,6 +16,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.Consumer;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +57,42 @@ class StreamLoadIT {
                 assertThat(pipeline.app().droppedRecords()).isEmpty();
                 assertThat(pipeline.summary().application("match").written()).isEqualTo(ORDERS / 100);
             }
+        }
+    }
+
+    /** The directory needs longer than a service waits for an unavailable source. */
+    @Test
+    void serviceWaitsForASlowSource() throws Exception {
+        expectAllMatchesWithDirectory(11_000, StreamLoadIT::match);
+    }
+
+    @Test
+    void serviceFillsATableFromADirectoryFirst() throws Exception {
+        var events = Consumed.of(Event.class);
+        expectAllMatchesWithDirectory(
+                1_000,
+                builder -> builder.withTypes(Event.class).stream("refunds", events)
+                        .join(builder.table("orders", events), (refund, order) -> refund)
+                        .to("matches"));
+    }
+
+    private void expectAllMatchesWithDirectory(long settleMs, Consumer<StreamsBuilder> topology) throws Exception {
+        Path inbox = Files.createDirectory(directory.resolve("inbox"));
+        Path refunds = Files.writeString(directory.resolve("refunds.csv"), "id,at,note\n");
+        append(Files.writeString(inbox.resolve("orders.csv"), "id,at,note\n"), 0, 1);
+        append(refunds, 0, 100);
+        try (var log = Splashdam.open(directory.resolve("data"));
+                var pipeline = Pipeline.builder("books")
+                        .source(
+                                "orders",
+                                DirectoryWatch.of(inbox).withSettleMs(settleMs).as(CsvLines.of("id")))
+                        .source("refunds", FileTail.of(refunds).as(CsvLines.of("id")))
+                        .application("match", topology)
+                        .build(Embedded.on(log))) {
+            pipeline.start();
+            Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> Files.notExists(inbox.resolve("orders.csv")));
+            assertThat(pipeline.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
+            assertThat(pipeline.summary().application("match").written()).isEqualTo(ORDERS / 100);
         }
     }
 
