@@ -99,7 +99,13 @@ final class TopicRestore implements AutoCloseable {
 
     void run() throws IOException {
         int partitions = source.topic().partitions();
-        long[] present = create() ? new long[partitions] : countRestored();
+        Map<String, String> whileCopying = new HashMap<>(source.topic().configs());
+        whileCopying.putAll(WHILE_COPYING);
+        long[] present = new long[partitions];
+        if (!create(whileCopying)) {
+            present = countRestored();
+            configure(whileCopying);
+        }
         report.note("restoring " + Words.count(partitions, "partition") + " to '" + name + "', which has "
                 + Words.count(Arrays.stream(present).sum(), "record"));
         Map<String, Object> defaults = Map.of(
@@ -117,13 +123,11 @@ final class TopicRestore implements AutoCloseable {
                 copy(number, present[number], producer);
             }
         }
-        configure();
+        configure(source.topic().configs());
     }
 
     /** Returns false if the topic exists. */
-    private boolean create() {
-        Map<String, String> configs = new HashMap<>(source.topic().configs());
-        configs.putAll(WHILE_COPYING);
+    private boolean create(Map<String, String> configs) {
         var created = admin.createTopics(
                         List.of(new NewTopic(name, Optional.of(source.topic().partitions()), Optional.empty())
                                 .configs(configs)))
@@ -210,16 +214,14 @@ final class TopicRestore implements AutoCloseable {
         });
     }
 
-    private void configure() {
+    private void configure(Map<String, String> configs) {
         Map<String, AlterConfigOp> changes = new HashMap<>();
         WHILE_COPYING
                 .keySet()
                 .forEach(key ->
                         changes.put(key, new AlterConfigOp(new ConfigEntry(key, null), AlterConfigOp.OpType.DELETE)));
-        source.topic()
-                .configs()
-                .forEach((key, value) ->
-                        changes.put(key, new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET)));
+        configs.forEach((key, value) ->
+                changes.put(key, new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET)));
         var topic = new ConfigResource(ConfigResource.Type.TOPIC, name);
         KafkaFailures.await(
                 admin.incrementalAlterConfigs(Map.of(topic, changes.values())).all(),

@@ -182,6 +182,16 @@ class RemoteBackupIT {
     }
 
     @Test
+    void settingsOfAnExistingEmptyTopicDoNotApplyToTheCopy() {
+        succeed("backup -b @ ~/1");
+        source.client().createTopic("empty", 1, Map.of("message.timestamp.before.max.ms", "0"));
+
+        succeed("restore -b @ --topic t --as empty ~/1");
+
+        assertThat(read(source, "empty")).containsExactly("a", "b");
+    }
+
+    @Test
     void storesOfTheLostHistoryAreDiscardedEvenIfTheChangelogHasPassedThem() throws Exception {
         concatenate(source, "state");
         succeed("backup -b @ ~/1");
