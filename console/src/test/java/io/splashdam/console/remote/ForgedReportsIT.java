@@ -62,7 +62,7 @@ class ForgedReportsIT {
     @Test
     void theEdgesOfTopologiesCountInTheBudget() {
         List<String> topics = IntStream.range(0, 198).mapToObj(String::valueOf).toList();
-        var sink = new Node("out", Kind.SINK, 0, List.of("in"), topics.subList(99, 198), List.of(), "", "", 0, "");
+        var sink = new Node("out", Kind.SINK, 0, List.of("in"), topics.subList(99, 198), List.of(), "", "", 0, "", "");
         long budgetMb = Broker.of(node).budgets().reports().limit() >> 20;
         for (int i = 0; i < 2 * budgetMb; i++) {
             push("eve", List.of(instance("eve" + i, "", source(topics.subList(0, 99)), sink)), List.of());
@@ -77,7 +77,7 @@ class ForgedReportsIT {
     }
 
     private static Node source(List<String> topics) {
-        return new Node("in", Kind.SOURCE, 0, List.of(), topics, List.of(), "", "", 0, "");
+        return new Node("in", Kind.SOURCE, 0, List.of(), topics, List.of(), "", "", 0, "", "");
     }
 
     private static InstanceReport instance(String id, String deadLetterTopic, Node... nodes) {

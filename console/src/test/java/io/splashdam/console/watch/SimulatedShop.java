@@ -25,7 +25,18 @@ final class SimulatedShop {
     private static final ClusterImage IMAGE =
             ClusterImage.empty("cluster", 1).withTopic(new TopicImage(new UUID(1, 1), "orders", 1, Map.of(), 0));
     private static final List<Node> TOPOLOGY = List.of(
-            new Node("source", Kind.SOURCE, 0, List.of(), List.of("orders"), List.of(), "stream", "Shop.java:1", 0, ""),
+            new Node(
+                    "source",
+                    Kind.SOURCE,
+                    0,
+                    List.of(),
+                    List.of("orders"),
+                    List.of(),
+                    "stream",
+                    "Shop.java:1",
+                    0,
+                    "",
+                    ""),
             new Node(
                     "charge",
                     Kind.PROCESSOR,
@@ -36,6 +47,7 @@ final class SimulatedShop {
                     "mapValues",
                     "Shop.java:2",
                     2,
+                    "",
                     ""));
 
     final Monitor monitor;

@@ -72,21 +72,6 @@ public record InstanceReport(
             int call,
             String conversion,
             String updates) {
-        /** Creates a node that leaves the updates of tables to their caches. */
-        public Node(
-                String name,
-                Kind kind,
-                int subTopology,
-                List<String> parents,
-                List<String> topics,
-                List<String> stores,
-                String method,
-                String line,
-                int call,
-                String conversion) {
-            this(name, kind, subTopology, parents, topics, stores, method, line, call, conversion, "");
-        }
-
         /** Returns true for a source or sink whose topic is only a detail of a call, as in a foreign-key join. */
         public boolean hasInnerTopic() {
             return call > 0 && topics.size() == 1;

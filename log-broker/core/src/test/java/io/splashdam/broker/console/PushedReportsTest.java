@@ -36,7 +36,8 @@ class PushedReportsTest {
                             "to",
                             "App.java:1",
                             1,
-                            "conversion")),
+                            "conversion",
+                            "updates")),
                     Map.of(
                             "out",
                             new Operator(
