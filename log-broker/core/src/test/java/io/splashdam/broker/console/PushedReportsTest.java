@@ -37,7 +37,7 @@ class PushedReportsTest {
                             "App.java:1",
                             1,
                             "conversion",
-                            "updates")),
+                            "")),
                     Map.of(
                             "out",
                             new Operator(
