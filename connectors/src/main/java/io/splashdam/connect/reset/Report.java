@@ -3,6 +3,7 @@ package io.splashdam.connect.reset;
 import io.splashdam.streams.engine.changes.StoreDefinition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Collects a {@link ResetReport}. Used by one thread. */
@@ -18,14 +19,14 @@ final class Report {
         notes.add(text);
     }
 
-    void noteUnsavedStores(String id, Manifest.Application saved) {
-        saved.definitions().forEach((store, text) -> {
+    void noteUnsavedStores(String id, Map<String, String> definitions, String command) {
+        definitions.forEach((store, text) -> {
             StoreDefinition definition = StoreDefinition.parse(text);
             String changelog = definition.get(StoreDefinition.CHANGELOG);
             if (Set.of(StoreDefinition.NONE, StoreDefinition.INPUT).contains(changelog)
                     && definition.get(StoreDefinition.GIVEN_UP).isEmpty()) {
                 note("store " + store + " of " + id
-                        + " has no changelog of its own, and is not saved; after a return, it "
+                        + " has no changelog of its own, and is not saved; after " + command + ", it "
                         + (changelog.equals(StoreDefinition.NONE)
                                 ? "is empty"
                                 : "has what compaction has left of its input"));

@@ -92,6 +92,7 @@ public final class Rescale {
                 continue;
             }
             plans.put(id, rescaling);
+            report.noteUnsavedStores(id, cluster.definitions(id), "the rescale");
             for (Rescaling.Move move : rescaling.moves()) {
                 report.step(
                         move.store().isEmpty() ? "repartition" : "move store",

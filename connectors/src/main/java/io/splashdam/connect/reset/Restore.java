@@ -3,8 +3,10 @@ package io.splashdam.connect.reset;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.PipelineException;
 import io.splashdam.connect.PipelineException.Reason;
+import io.splashdam.connect.runtime.Withdrawal;
 import io.splashdam.state.StateException;
 import io.splashdam.streams.engine.input.InputRows;
+import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LogClient.Commit;
 import io.splashdam.streams.engine.log.ResetMarker;
 import java.nio.file.Files;
@@ -19,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -163,7 +166,13 @@ final class Restore {
                         report.step("restore topic", topic, internal.records().records() + " records"));
         present.addAll(saved.topics().keySet());
         journal.deleted().put(stage.id(), present);
+        // The inputs of other versions of the program may be gone.
+        Predicate<Manifest.Offset> isNeeded = each -> stage.reads().contains(each.topic())
+                || present.contains(each.topic())
+                || Objects.requireNonNull(stage.application()).internalTopics() == null;
+        saved.offsets().removeIf(isNeeded.negate().and(each -> !isSameTopic(each.topic())));
         saved.offsets().stream()
+                .filter(isNeeded)
                 .filter(each -> !present.contains(each.topic()) && !changed.containsKey(each.topic()))
                 .collect(Collectors.groupingBy(
                         Manifest.Offset::topic,
@@ -176,7 +185,7 @@ final class Restore {
                             stage.id(),
                             topic + " from " + offsets + ", as at " + Instant.ofEpochSecond(manifest.timeMs() / 1000));
                 });
-        report.noteUnsavedStores(stage.id(), saved);
+        report.noteUnsavedStores(stage.id(), saved.definitions(), "a return");
         if (!stage.advice().isEmpty()) {
             report.note(
                     stage
@@ -230,6 +239,9 @@ final class Restore {
     private void change() {
         Map<String, List<Long>> copies = new HashMap<>();
         changed.forEach((topic, output) -> {
+            if (scope.unaffected().stream().anyMatch(sink -> sink.reads().contains(topic))) {
+                withdraw(topic, isSameTopic(topic) ? output.ends() : List.of());
+            }
             if (output.content() != null) {
                 new Corrections(copier, topic, output.content())
                         .write(output.ends(), isSameTopic(topic), manifest.timeMs());
@@ -264,5 +276,11 @@ final class Restore {
             }
             copier.install(id, saved, offsets);
         });
+    }
+
+    private void withdraw(String topic, List<Long> from) {
+        String id = request.pipelineId();
+        var entries = Withdrawal.entries(cluster.logClient().topicId(topic), from, cluster.ends(topic));
+        CompactedTopic.write(cluster.logClient(), id, ResetMarker.topicOf(id), entries, System.currentTimeMillis());
     }
 }

@@ -82,6 +82,11 @@ public final class Savepoint {
         manifest.applications().put(id, saved);
         Set<String> inputs = new TreeSet<>(stage.reads());
         inputs.removeAll(Objects.requireNonNull(stage.application()).globals());
+        // The state may be from an earlier version of the program, with other inputs.
+        cluster.topicsReadBy(id).stream()
+                .filter(topic ->
+                        !found.own().contains(topic) && !scope.writtenAgain().contains(topic))
+                .forEach(inputs::add);
         inputs.forEach(
                 topic -> manifest.topicIds().put(topic, cluster.logClient().topicId(topic)));
         report.step("save offsets", id, String.join(", ", inputs));
@@ -104,7 +109,7 @@ public final class Savepoint {
                 saved.topics().put(topic, new Manifest.Internal(cluster.describe(topic), records));
             }
         }
-        report.noteUnsavedStores(id, saved);
+        report.noteUnsavedStores(id, saved.definitions(), "a return");
     }
 
     private void saveOutput(String topic) {

@@ -65,6 +65,10 @@ final class SinkTask extends ConnectorTask {
     private @Nullable SinkProgress progress;
     private Map<String, String> topicIds = Map.of();
     private @Nullable OffsetRenewal renewal;
+
+    /** Is read with the first rejection. */
+    private @Nullable Withdrawal withdrawal;
+
     private long nextCheckMs;
     private long pendingBytes;
     private long firstPendingMs;
@@ -134,6 +138,7 @@ final class SinkTask extends ConnectorTask {
     @Override
     void open() throws IOException {
         clearPending();
+        withdrawal = null;
         String deadLetterTopic = settings.deadLetterTopic();
         if (deadLetterTopic != null) {
             logClient.createTopicIfAbsent(deadLetterTopic, 1, settings.deadLetterTopicConfig());
@@ -323,24 +328,23 @@ final class SinkTask extends ConnectorTask {
     }
 
     private void reject(RejectedRecords failure, OutputTransaction commit, List<SinkRecord> left) {
-        int before = left.size();
-        left.removeIf(record -> {
+        if (withdrawal == null) {
+            withdrawal = new Withdrawal(logClient, applicationId);
+        }
+        int count = 0;
+        for (SinkRecord record : left) {
             String reason = failure.reasons().get(record);
-            if (reason != null && !record.headers().contains(Withdrawal.HEADER)) {
+            if (reason != null && !withdrawal.includes(record)) {
                 deadLetters.reject(commit, record, reason);
+                count++;
             }
-            return reason != null;
-        });
-        int removed = before - left.size();
-        if (removed == 0) {
+        }
+        if (!left.removeIf(failure.reasons()::containsKey)) {
             throw new IllegalStateException("Expected " + name + " to reject records that it was given, but got "
                     + failure.reasons().size() + " others");
         }
         commit.commit();
-        rejected.add(removed
-                - failure.reasons().keySet().stream()
-                        .filter(record -> record.headers().contains(Withdrawal.HEADER))
-                        .count());
+        rejected.add(count);
     }
 
     private void clearPending() {

@@ -257,4 +257,39 @@ class RescaleIT extends SavedStateFixture {
         run(slow, "d", System.currentTimeMillis());
         assertThatThrownBy(() -> rescale(slow, 4)).hasMessageContaining("records that wait in store");
     }
+
+    @Test
+    void aTableStaysWithAProcessorThatMayLookUpOtherKeys() throws Exception {
+        PipelineBuilder definition = pipeline(builder -> builder.<String, String>table("in", Materialized.as("rows"))
+                .toStream()
+                .process(
+                        () -> new ContextualProcessor<String, String, String, String>() {
+                            @Override
+                            public void process(Record<String, String> record) {
+                                KeyValueStore<String, ?> rows = context().getStateStore("rows");
+                                context().forward(record.withValue(rows.get("k0") == null ? "missing" : "found"));
+                            }
+                        },
+                        "rows")
+                .to("out"));
+        run(definition, "a", 1);
+        String steps = rescale(definition, 4);
+        run(definition, "b", 2);
+        expect("out", "found");
+        assertThat(steps).contains("add --keyed-store rows");
+        assertThat(call(definition, pipeline -> pipeline.rescale(4, new ResetOptions().keyedStore("rows"))))
+                .contains("move store");
+    }
+
+    @Test
+    void theStepsSayThatAStoreWithoutAChangelogIsEmptied() throws Exception {
+        PipelineBuilder definition = pipeline(builder -> {
+            KStream<String, String> in = in(builder);
+            in.toTable(Materialized.<String, String, KeyValueStore<Bytes, byte[]>>as("local")
+                    .withLoggingDisabled());
+            concat(in.repartition());
+        });
+        run(definition, "a", 1);
+        assertThat(rescale(definition, 2)).containsPattern("store local .* is empty");
+    }
 }

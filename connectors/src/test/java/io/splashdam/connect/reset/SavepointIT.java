@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.connect.jdbc.Database;
+import io.splashdam.connect.jdbc.JdbcSink;
 import io.splashdam.connect.pipeline.Pipeline;
 import io.splashdam.connect.pipeline.PipelineBuilder;
 import io.splashdam.streams.KeyValue;
@@ -24,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -152,5 +155,57 @@ class SavepointIT extends SavedStateFixture {
                         .hasMessageContaining("is running");
             }
         }
+    }
+
+    @Test
+    void aSinkThatHasStoppedAtAWrongRecordContinues() throws Exception {
+        var table = JdbcSink.into(Database.at("jdbc:sqlite:" + temp.resolve("db")), "totals")
+                .creatingTable();
+        Function<String, PipelineBuilder> version = total -> pipeline(builder -> in(builder)
+                        .mapValues(value -> "{\"total\":" + total + "}")
+                        .to("out"))
+                .sink("out", table);
+        runToEnd(version.apply("1"));
+        call(version.apply("1"), this::save);
+        assertThatThrownBy(() -> runToEnd(version.apply("NaN!"))).hasMessageContaining("out-0 offset");
+        call(version.apply("1"), this::restore);
+        assertThat(runToEnd(version.apply("1"))).isEqualTo(2 * KEYS);
+        assertThatThrownBy(() -> runToEnd(version.apply("NaN!"))).hasMessageContaining("out-0 offset");
+    }
+
+    /** Returns the number of records that the sink has written. */
+    private long runToEnd(PipelineBuilder definition) throws InterruptedException {
+        write("a", 1);
+        try (Pipeline pipeline = definition.build(Embedded.on(broker))) {
+            pipeline.runToEnd();
+            return pipeline.status().get(0).records();
+        }
+    }
+
+    @Test
+    void theNextVersionCanTakeTheSavepointAlthoughItHasAnotherInput() throws Exception {
+        PipelineBuilder old = pipeline(builder -> concat(in(builder)));
+        run(old, "a", 1);
+        broker.client().createTopic("next", 1, Map.of());
+        call(pipeline(builder -> concat(builder.stream("next"))), this::save);
+        Embedded.on(broker).unwrap(LogClient.class).admin().deleteTopics(Set.of("next"));
+        call(old, this::restore);
+        run(old, "b", 2);
+        expect("out", "ab");
+    }
+
+    @Test
+    void theStoresOnAnotherMachineAreNotUsedAgain() throws Exception {
+        PipelineBuilder here = pipeline(builder -> concat(in(builder)));
+        PipelineBuilder there = pipeline(builder -> concat(in(builder))).set("state.dir", temp.resolve("there"));
+        Stream.of(here, there).forEach(each -> each.set("default.dsl.store", "rocksDB"));
+        run(there, "a", 1);
+        call(here, this::save);
+        run(there, "b", 2);
+        call(here, this::restore);
+        run(there, "c", 3);
+        call(here, pipeline -> pipeline.rescale(2));
+        run(there, "d", 4);
+        expect("out", "abcd");
     }
 }

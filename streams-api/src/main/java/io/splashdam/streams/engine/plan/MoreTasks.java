@@ -110,10 +110,11 @@ public final class MoreTasks {
                 .orElse("");
     }
 
+    /** A processor may use any key, also in the store of a table. */
     private static boolean isOfUser(KeyGroup group, StoreSpec store) {
         return !(store.type() instanceof StoreType.Companion)
                 && group.users(store)
-                        .allMatch(node -> node.operator().isCustom() || OperatorKind.TABLE_TRANSFORMER.is(node));
+                        .anyMatch(node -> node.operator().isCustom() || OperatorKind.TABLE_TRANSFORMER.is(node));
     }
 
     private void expectMultiple(StoreSpec store) {
