@@ -116,7 +116,7 @@ class CommittedTimesIT {
 
     /** The instances do not trust each other's times while both run. */
     @Test
-    void rollingChangeOfTheRoutesEndsItsWait(@TempDir Path second) throws Exception {
+    void rollingChangeOfTheLineageEndsItsWait(@TempDir Path second) throws Exception {
         Consumer<StreamsBuilder> before = builder -> finalResults(
                 delayed(builder.stream("in"), Duration.ofSeconds(2)).repartition());
         Consumer<StreamsBuilder> after =

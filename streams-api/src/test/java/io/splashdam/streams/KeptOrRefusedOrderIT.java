@@ -365,9 +365,9 @@ class KeptOrRefusedOrderIT {
                 new OrderPlan.Application("client", client.build().unwrap(ProcessorTopology.class), false),
                 new OrderPlan.Application("server", server.build().unwrap(ProcessorTopology.class), false));
 
-        assertThat(new OrderPlan("client", true, both).gaps()).hasSize(1);
-        assertThat(new OrderPlan("client", false, both).gaps()).isEmpty();
-        assertThat(new OrderPlan("server", true, both).gaps()).isEmpty();
+        assertThat(new OrderPlan("client", true, both).conflicts()).hasSize(1);
+        assertThat(new OrderPlan("client", false, both).conflicts()).isEmpty();
+        assertThat(new OrderPlan("server", true, both).conflicts()).isEmpty();
     }
 
     @Test

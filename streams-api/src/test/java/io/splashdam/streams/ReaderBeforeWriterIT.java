@@ -203,7 +203,7 @@ class ReaderBeforeWriterIT {
     }
 
     @Test
-    void runningReaderFollowsAChangeOfTheRoutes() throws Exception {
+    void runningReaderFollowsAChangeOfTheLineage() throws Exception {
         hold(this::direct, ORDERED);
         startAhead(reader("app"));
 

@@ -3,8 +3,8 @@ package io.splashdam.connect.reset;
 import io.splashdam.connect.PipelineException;
 import io.splashdam.connect.PipelineException.Reason;
 import io.splashdam.connect.plugin.PluginDefinition;
-import io.splashdam.streams.engine.changes.Outline;
 import io.splashdam.streams.engine.changes.StoreDefinition;
+import io.splashdam.streams.engine.changes.TopologySummary;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.ResetMarker;
 import java.nio.file.Path;
@@ -76,13 +76,13 @@ public record ResetStage(
     ResetStage withAnnouncedOutputs(Cluster cluster) {
         if (application == null
                 || application.internalTopics() != null
-                || !cluster.topics().contains(Outline.TOPIC)) {
+                || !cluster.topics().contains(TopologySummary.TOPIC)) {
             return this;
         }
-        var outline = new Outline(
-                id, StoreDefinition.parse(cluster.values(Outline.TOPIC).getOrDefault(id, "")));
+        var summary = new TopologySummary(
+                id, StoreDefinition.parse(cluster.values(TopologySummary.TOPIC).getOrDefault(id, "")));
         return new ResetStage(
-                kind, id, reads, outline.topics("outputs").collect(Collectors.toSet()), null, advice, application);
+                kind, id, reads, summary.topics("outputs").collect(Collectors.toSet()), null, advice, application);
     }
 
     boolean isWriterOf(String topic) {

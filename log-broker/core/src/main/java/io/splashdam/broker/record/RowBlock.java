@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * repartition topic (ADR 89). The broker does not look into blocks; applications and tools do.
  *
  * <pre>
- *   block  "splashdam-rows" kind:1 ( row* | writer ( stamp row )* )
- *   stamp  length bytes      the position and the time of the row, which only applications read
+ *   block  "splashdam-rows" kind:1 ( row* | writer ( timed-position row )* )
+ *   timed-position  length bytes      the position and the time of the row, which only applications read
  *   row    timestamp-delta  length key  length value  count ( length name  length value )*
  * </pre>
  *
@@ -35,7 +35,7 @@ public final class RowBlock {
     private final int end;
     private final Kind kind;
     private final long writer;
-    private int stampAt;
+    private int timedPositionAt;
     private int rows;
     private int freeHeaders = Integer.MAX_VALUE;
     private long timestampMs;
@@ -130,9 +130,9 @@ public final class RowBlock {
         return writer;
     }
 
-    /** Returns the position of the row's stamp in the array of the block. */
-    public int stampAt() {
-        return stampAt;
+    /** Returns the index of the row's timed position in the array of the block. */
+    public int timedPositionAt() {
+        return timedPositionAt;
     }
 
     /** Moves to the next row. Returns false if there is none. */
@@ -144,7 +144,7 @@ public final class RowBlock {
             throw new MalformedBatchException("Expected at most " + MAX_ROWS + " rows in a block, but found more");
         }
         if (kind.hasPositions()) {
-            stampAt = reader.skip(reader.readLength());
+            timedPositionAt = reader.skip(reader.readLength());
         }
         timestampMs += reader.readLong();
         keyLength = reader.readNullableLength();

@@ -2,8 +2,8 @@ package io.splashdam.streams.engine.app;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.changes.Neighbors;
-import io.splashdam.streams.engine.changes.Outline;
 import io.splashdam.streams.engine.changes.StoreDefinition;
+import io.splashdam.streams.engine.changes.TopologySummary;
 import io.splashdam.streams.engine.commit.EndOffsetCheck;
 import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LogAccessFailure;
@@ -30,13 +30,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Announces an application, and follows the announcements of all others (ADR 146). Partition 0 of the topic has the
- * outlines. Partition 1 has the times of their renewals, so that the end of partition 0 moves only when an application
+ * summaries. Partition 1 has the times of their renewals, so that the end of partition 0 moves only when an application
  * starts or changes. No failure of this topic stops the application.
  *
  * <p>Thread-safe. Stream threads call {@link #hasChanged}, so the lock is not held while an announcement is written.
  */
 final class Discovery {
-    static final String TOPIC = Outline.TOPIC;
+    static final String TOPIC = TopologySummary.TOPIC;
 
     private static final Logger log = LoggerFactory.getLogger(Discovery.class);
     private static final Map<String, String> SETTINGS = Map.of("cleanup.policy", "compact", "segment.bytes", "1048576");
@@ -52,8 +52,8 @@ final class Discovery {
     private final long[] offsets = new long[2];
     private final Set<String> warnings = ConcurrentHashMap.newKeySet();
     private volatile List<Application> members = List.of();
-    private Collection<Outline> declared = List.of();
-    private List<Outline> announced = List.of();
+    private Collection<TopologySummary> declared = List.of();
+    private List<TopologySummary> announced = List.of();
     private Neighbors found = Neighbors.NONE;
     private @Nullable Neighbors planned;
     private long nextReadMs;
@@ -66,7 +66,7 @@ final class Discovery {
     }
 
     /** @param pipeline begins with this application; empty if it takes no part */
-    synchronized Neighbors find(List<Application> pipeline, Collection<Outline> upstream) {
+    synchronized Neighbors find(List<Application> pipeline, Collection<TopologySummary> upstream) {
         members = pipeline;
         declared = upstream;
         if (members.isEmpty()) {
@@ -78,7 +78,7 @@ final class Discovery {
         Set<String> claimed = planned != null || logClient.hasOwnPartitioner()
                 ? found.claimed()
                 : Neighbors.claims(members.get(0), announced, this::hasRecords);
-        Map<Outline, Outline> present = new HashMap<>();
+        Map<TopologySummary, TopologySummary> present = new HashMap<>();
         found = Neighbors.find(members, declared, announced, claimed, each -> present.computeIfAbsent(each, this::now));
         return found();
     }
@@ -132,27 +132,27 @@ final class Discovery {
         }
     }
 
-    private Stream<Outline> parse(Map.Entry<String, String> entry) {
-        Outline outline = new Outline(entry.getKey(), StoreDefinition.parse(entry.getValue()));
-        return outline.recorded().get("version").equals("1") ? Stream.of(outline) : Stream.empty();
+    private Stream<TopologySummary> parse(Map.Entry<String, String> entry) {
+        TopologySummary summary = new TopologySummary(entry.getKey(), StoreDefinition.parse(entry.getValue()));
+        return summary.recorded().get("version").equals("1") ? Stream.of(summary) : Stream.empty();
     }
 
     /** Leaves out the topics that have been created again, and the inputs of an application that cannot be awaited. */
-    private Outline now(Outline other) {
-        Outline outline = other.without("outputs", any -> true);
+    private TopologySummary now(TopologySummary other) {
+        TopologySummary summary = other.without("outputs", any -> true);
         try {
             if (Collections.max(other.application().taskCounts().values()) > MAX_TASKS) {
                 throw new IllegalStateException("it has over " + MAX_TASKS + " tasks, and needs ordered.topics");
             }
-            outline = other.without("outputs", topic -> !isSameTopic(other, topic));
+            summary = other.without("outputs", topic -> !isSameTopic(other, topic));
             follow(1);
             if (isSilent(other.id())) {
-                return outline.unawaited();
+                return summary.unawaited();
             }
             // These two requests fail without the permissions that a wait needs.
             var unused = logClient.latestCommits(other.id());
             var unusedToo = other.withPartitions(logClient::partitionCount);
-            return outline;
+            return summary;
         } catch (RuntimeException e) {
             if (LogAccessFailure.isTimeout(e)) {
                 throw e;
@@ -161,11 +161,11 @@ final class Discovery {
             warn(
                     other.id(),
                     "application " + other.id() + " is not awaited: " + e.getMessage() + (isDenied(e) ? acl : ""));
-            return outline.unawaited();
+            return summary.unawaited();
         }
     }
 
-    private boolean isSameTopic(Outline other, String topic) {
+    private boolean isSameTopic(TopologySummary other, String topic) {
         String topicId = other.recorded().get("id." + topic);
         try {
             return topicId.isEmpty() || topicId.equals(logClient.topicId(topic));
@@ -186,7 +186,7 @@ final class Discovery {
         if (!isOn() || !mayWrite || tasks.partitions().isEmpty() || (!isNew && ageMs < RENEWAL_MS)) {
             return;
         }
-        Outline own = Outline.of(id, tasks);
+        TopologySummary own = TopologySummary.of(id, tasks);
         try (OutputTransaction writer = logClient.transaction(id, "definitions", ProcessingGuarantee.AT_LEAST_ONCE)) {
             Map<String, String> fields = new HashMap<>(own.recorded().fields());
             fields.put("version", "1");
@@ -216,7 +216,7 @@ final class Discovery {
         return offsets[0] > 0 && text.equals(entries.get(0).get(id));
     }
 
-    private synchronized boolean hasRemoteReaders(Outline own) {
+    private synchronized boolean hasRemoteReaders(TopologySummary own) {
         find(members, declared);
         return Neighbors.using(announced, "inputs", own.topics("outputs"), each -> each)
                 .filter(each -> members.stream().noneMatch(member -> member.id().equals(each.id())))

@@ -66,8 +66,8 @@ final class TopicWatch implements AutoCloseable {
     /** See {@link Planning#changesOfOthers}. */
     private volatile int checkedChanges;
 
-    /** The routes of the other applications in the present plan. */
-    private Set<Long> plannedRoutes = Set.of();
+    /** The lineage of the other applications in the present plan. */
+    private Set<Long> plannedLineage = Set.of();
 
     private Neighbors plannedNeighbors = Neighbors.NONE;
     private volatile boolean isRequested;
@@ -225,7 +225,7 @@ final class TopicWatch implements AutoCloseable {
                         .layout()
                         .entries()
                         .equals(plan.execution().layout().entries())
-                || !routes(input).equals(plannedRoutes)) {
+                || !lineage(input).equals(plannedLineage)) {
             Plan next = plan(input, plan.tasks());
             separate.record(next.tasks(), clock.millis());
             next.topology().repartitions().stream()
@@ -254,8 +254,8 @@ final class TopicWatch implements AutoCloseable {
         failure = null;
     }
 
-    private static Set<Long> routes(Planning.Input input) {
-        return input.others().stream().map(OrderPlan.Application::routes).collect(Collectors.toSet());
+    private static Set<Long> lineage(Planning.Input input) {
+        return input.others().stream().map(OrderPlan.Application::lineage).collect(Collectors.toSet());
     }
 
     private Plan plan(Planning.Input input, TaskPlan earlier) {
@@ -275,7 +275,7 @@ final class TopicWatch implements AutoCloseable {
                 .forEach((name, planned) ->
                         partitions.put(ExchangeMode.physical(config.applicationId(), name), planned));
         planning.adopt(execution);
-        plannedRoutes = routes(input);
+        plannedLineage = lineage(input);
         plannedNeighbors = input.neighbors();
         discovery.announce(tasks, true);
         return new Plan(

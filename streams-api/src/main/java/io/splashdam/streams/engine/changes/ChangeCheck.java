@@ -67,7 +67,7 @@ public final class ChangeCheck {
     private void compare(EarlierRuns earlier) {
         Set<String> topics = earlier.topics();
         Map<String, StoreDefinition> definitions = new TreeMap<>(earlier.entries());
-        definitions.keySet().removeAll(Set.of(StoreDefinitions.EXCHANGE, StoreDefinitions.OUTLINE));
+        definitions.keySet().removeAll(Set.of(StoreDefinitions.EXCHANGE, StoreDefinitions.SUMMARY));
         definitions.keySet().removeIf(key -> key.startsWith(StoreDefinitions.LAYOUT));
         recordedLayout = earlier.layout();
         Map<String, StoreDefinition> schemas = new TreeMap<>(definitions);

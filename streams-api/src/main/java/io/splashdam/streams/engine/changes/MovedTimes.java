@@ -6,8 +6,8 @@ import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.time.CommitMetadata;
 import io.splashdam.streams.engine.time.DownstreamTimes;
+import io.splashdam.streams.engine.time.Lineage;
 import io.splashdam.streams.engine.time.OperatorTimes;
-import io.splashdam.streams.engine.time.Routes;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -55,9 +55,9 @@ final class MovedTimes {
         for (int number = logClient.partitionCount(topic) - 1; number >= 0; number--) {
             TopicPartition partition = new TopicPartition(topic, number);
             CommitMetadata before = metadata(partition);
-            // The topic may have been unused since a run with the same routes, in which the store held other records.
-            if (isRepartition && Routes.of(before) != Routes.NONE) {
-                changed.put(partition, Routes.outdated(before));
+            // The topic may have been unused since a run with the same lineage, in which the store held other records.
+            if (isRepartition && Lineage.of(before) != Lineage.NONE) {
+                changed.put(partition, Lineage.outdated(before));
             }
             // A missing offset of an input must be left to auto.offset.reset.
             if (isRepartition || offsets.containsKey(partition)) {

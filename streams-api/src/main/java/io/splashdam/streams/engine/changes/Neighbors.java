@@ -22,7 +22,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The {@link Chain} of an application, in a form that can be compared with that of its last plan. Immutable. */
-public record Neighbors(List<Outline> writers, Set<String> outputs, Set<String> claimed, boolean hasWindowsBehind) {
+public record Neighbors(
+        List<TopologySummary> writers, Set<String> outputs, Set<String> claimed, boolean hasWindowsBehind) {
     public static final Neighbors NONE = new Neighbors(List.of(), Set.of(), Set.of(), false);
 
     /**
@@ -30,25 +31,25 @@ public record Neighbors(List<Outline> writers, Set<String> outputs, Set<String> 
      *
      * @param members the applications of its pipeline
      * @param declared those of {@code upstream.applications}, and the ones before them
-     * @param present returns an outline as it applies now, which is {@link Outline#unawaited} if it is silent
+     * @param present returns a summary as it applies now, which is {@link TopologySummary#unawaited} if it is silent
      */
     public static Neighbors find(
             List<Application> members,
-            Collection<Outline> declared,
-            Collection<Outline> announced,
+            Collection<TopologySummary> declared,
+            Collection<TopologySummary> announced,
             Set<String> claimed,
-            UnaryOperator<Outline> present) {
+            UnaryOperator<TopologySummary> present) {
         List<ProcessorTopology> own =
                 members.stream().map(Application::topology).toList();
-        List<Outline> others = announced.stream()
+        List<TopologySummary> others = announced.stream()
                 .filter(each -> members.stream().noneMatch(member -> member.id().equals(each.id())))
                 .toList();
         Set<String> outputs = own.stream().flatMap(Neighbors::outputs).collect(Collectors.toSet());
-        Function<Stream<String>, Stream<Outline>> readers = topics -> using(others, "inputs", topics, present);
-        Set<Outline> behind =
+        Function<Stream<String>, Stream<TopologySummary>> readers = topics -> using(others, "inputs", topics, present);
+        Set<TopologySummary> behind =
                 Reachable.from(readers.apply(outputs.stream()).toList(), each -> readers.apply(each.topics("outputs")));
         // On a cycle, waits and holds would never end.
-        Function<Stream<String>, Stream<Outline>> writers = topics -> using(others, "outputs", topics, present)
+        Function<Stream<String>, Stream<TopologySummary>> writers = topics -> using(others, "outputs", topics, present)
                 .filter(each -> declared.stream().noneMatch(known -> known.id().equals(each.id())))
                 .map(each -> behind.contains(each) ? each.unawaited().without("timed", any -> true) : each);
         Stream<String> inputs = Stream.concat(
@@ -63,16 +64,20 @@ public record Neighbors(List<Outline> writers, Set<String> outputs, Set<String> 
                                 .anyMatch(each -> !each.list("windows").isEmpty()));
     }
 
-    /** Applies {@code present} only to related outlines, because it may ask the log. */
-    public static Stream<Outline> using(
-            Collection<Outline> all, String side, Stream<String> topics, UnaryOperator<Outline> present) {
+    /** Applies {@code present} only to related summaries, because it may ask the log. */
+    public static Stream<TopologySummary> using(
+            Collection<TopologySummary> all,
+            String side,
+            Stream<String> topics,
+            UnaryOperator<TopologySummary> present) {
         Set<String> wanted = topics.collect(Collectors.toSet());
-        Predicate<Outline> uses = each -> each.topics(side).anyMatch(wanted::contains);
+        Predicate<TopologySummary> uses = each -> each.topics(side).anyMatch(wanted::contains);
         return all.stream().filter(uses).map(present).filter(uses);
     }
 
     /** Returns the outputs that an application can claim. Other producers' records without a header would hide holds. */
-    public static Set<String> claims(Application own, Collection<Outline> announced, Predicate<String> hasRecords) {
+    public static Set<String> claims(
+            Application own, Collection<TopologySummary> announced, Predicate<String> hasRecords) {
         Set<String> byOwn = new HashSet<>();
         Set<String> byOthers = new HashSet<>();
         announced.forEach(each -> (each.id().equals(own.id()) ? byOwn : byOthers).addAll(each.list("claimed")));
@@ -118,6 +123,7 @@ public record Neighbors(List<Outline> writers, Set<String> outputs, Set<String> 
     }
 
     public Chain chain() {
-        return new Chain(writers.stream().map(Outline::application).toList(), outputs, claimed, hasWindowsBehind);
+        return new Chain(
+                writers.stream().map(TopologySummary::application).toList(), outputs, claimed, hasWindowsBehind);
     }
 }

@@ -283,7 +283,7 @@ public final class Rescaling {
         // The unread rows continue the order of the processed ones.
         Long heldMs = own.emittedMs().get(PartitionClock.HELD);
         return (heldMs == null ? times : times.with(PartitionClock.HELD, heldMs))
-                .withOrder(new MergeState(MergeState.promisedBy(own).frontier(), Map.of(), new TreeMap<>()).encode());
+                .withOrder(new MergeState(MergeState.promisedBy(own).lowerBound(), Map.of(), new TreeMap<>()).encode());
     }
 
     /** A subscription names the task of its left row. Returns null for other values, or if the left table keeps its tasks. */

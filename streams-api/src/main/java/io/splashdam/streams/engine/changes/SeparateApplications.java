@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * Lets applications that are started separately keep one order, like those of a pipeline. A writer with
- * {@code ordered.topics} records its {@link Outline}, and a reader with {@code upstream.applications} reads it. Both
+ * {@code ordered.topics} records its {@link TopologySummary}, and a reader with {@code upstream.applications} reads it. Both
  * settings apply to the whole pipeline of the application that has them.
  *
  * <p>Used by one thread at a time.
@@ -29,19 +29,19 @@ public final class SeparateApplications {
     private final LogClient logClient;
     private StoreDefinition recorded;
     private List<String> orderedTopics = List.of();
-    private Map<String, Outline> upstream = Map.of();
+    private Map<String, TopologySummary> upstream = Map.of();
 
-    /** The outlines of the last plan. */
-    private Map<String, Outline> planned = Map.of();
+    /** The summaries of the last plan. */
+    private Map<String, TopologySummary> planned = Map.of();
 
     public SeparateApplications(AppSettings settings, LogClient logClient, EarlierRuns earlier) {
         this.settings = settings;
         this.logClient = logClient;
-        this.recorded = earlier.entry(StoreDefinitions.OUTLINE);
+        this.recorded = earlier.entry(StoreDefinitions.SUMMARY);
     }
 
     /**
-     * Checks both settings, and reads the outlines of the upstream applications and of those before them.
+     * Checks both settings, and reads the summaries of the upstream applications and of those before them.
      *
      * @param pipeline the applications that are started together and keep the order; empty if this one does not keep it
      * @throws StartFailure if a setting is wrong
@@ -64,10 +64,10 @@ public final class SeparateApplications {
             }
         }
         List<String> members = pipeline.keySet().stream().map(Application::id).toList();
-        Map<String, Outline> found = new HashMap<>();
+        Map<String, TopologySummary> found = new HashMap<>();
         for (String id : entries(pipeline.values(), UPSTREAM)) {
             collect(id, UPSTREAM + " names " + id, members, found);
-            Outline writer = found.get(id);
+            TopologySummary writer = found.get(id);
             if (writer != null
                     && topologies.stream()
                             .flatMap(each -> each.sourceTopics().stream())
@@ -91,31 +91,31 @@ public final class SeparateApplications {
                         .anyMatch(sink -> sink.topic().equals(topic));
     }
 
-    private void collect(String id, String reason, List<String> members, Map<String, Outline> found) {
+    private void collect(String id, String reason, List<String> members, Map<String, TopologySummary> found) {
         if (!members.contains(id) && !found.containsKey(id)) {
-            Outline outline = outline(id, reason);
-            found.put(id, outline);
-            outline.upstream()
+            TopologySummary summary = summary(id, reason);
+            found.put(id, summary);
+            summary.upstream()
                     .forEach(before -> collect(before, reason + ", which waits for " + before, members, found));
         }
     }
 
-    private Outline outline(String id, String reason) {
+    private TopologySummary summary(String id, String reason) {
         String topic = StoreDefinitions.topic(id);
         try {
             StoreDefinition text = logClient.partitionCount(topic) < 0
                     ? null
-                    : StoreDefinitions.read(logClient, id).get(StoreDefinitions.OUTLINE);
-            // A reset deletes the outline until the next run.
-            Outline outline = text != null ? new Outline(id, text) : upstream.get(id);
-            if (outline == null) {
+                    : StoreDefinitions.read(logClient, id).get(StoreDefinitions.SUMMARY);
+            // A reset deletes the summary until the next run.
+            TopologySummary summary = text != null ? new TopologySummary(id, text) : upstream.get(id);
+            if (summary == null) {
                 throw new StartFailure(reason + ", but " + id + " has not run with " + ORDERED
                         + " and processing.order=time,"
                         + " or has been reset; start it with these settings first, or remove it from " + UPSTREAM);
             }
             // Without the permission for the group, records would wait for ever.
             var unused = logClient.latestCommits(id);
-            return outline.withPartitions(logClient::partitionCount);
+            return summary.withPartitions(logClient::partitionCount);
         } catch (LogAccessFailure e) {
             if (LogAccessFailure.isTimeout(e)) {
                 throw e;
@@ -128,11 +128,11 @@ public final class SeparateApplications {
         }
     }
 
-    public Collection<Outline> upstream() {
+    public Collection<TopologySummary> upstream() {
         return upstream.values();
     }
 
-    /** Returns true if {@link #read} has found other outlines than those of the last plan. */
+    /** Returns true if {@link #read} has found other summaries than those of the last plan. */
     public boolean hasChanged() {
         return !upstream.equals(planned);
     }
@@ -141,7 +141,7 @@ public final class SeparateApplications {
     public List<Application> with(Map<Application, AppSettings> pipeline) {
         return Stream.concat(
                         withReaders(pipeline).stream(),
-                        upstream.values().stream().map(Outline::application))
+                        upstream.values().stream().map(TopologySummary::application))
                 .toList();
     }
 
@@ -150,19 +150,19 @@ public final class SeparateApplications {
         List<Application> all = new ArrayList<>(pipeline.keySet());
         List<String> topics = entries(pipeline.values(), ORDERED);
         if (!topics.isEmpty()) {
-            all.add(Outline.readerOf(topics));
+            all.add(TopologySummary.readerOf(topics));
         }
         return all;
     }
 
-    /** Records the outline of this application, or deletes it if no topic is ordered. Called before a plan is used. */
+    /** Records the summary of this application, or deletes it if no topic is ordered. Called before a plan is used. */
     public void record(TaskPlan tasks, long nowMs) {
         String id = settings.applicationId();
         StoreDefinition own = orderedTopics.isEmpty()
                 ? StoreDefinition.UNKNOWN
-                : Outline.of(id, tasks).recorded();
+                : TopologySummary.of(id, tasks).recorded();
         if (!own.fields().equals(recorded.fields())) {
-            StoreDefinitions.write(logClient, id, Map.of(StoreDefinitions.OUTLINE, own), nowMs);
+            StoreDefinitions.write(logClient, id, Map.of(StoreDefinitions.SUMMARY, own), nowMs);
             recorded = own;
         }
         planned = upstream;

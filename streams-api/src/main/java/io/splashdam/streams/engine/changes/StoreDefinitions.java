@@ -18,8 +18,8 @@ public final class StoreDefinitions {
     /** Begins the keys of the entries with the decisions of the planner. */
     public static final String LAYOUT = "@layout/";
 
-    /** The key of the {@link Outline} of an application with {@code ordered.topics}. */
-    public static final String OUTLINE = "@outline";
+    /** The key of the {@link TopologySummary} of an application with {@code ordered.topics}. */
+    public static final String SUMMARY = "@outline";
 
     /** Begins the keys of the entries that contain the schemas of stores. */
     public static final String SCHEMA = "@schema-";

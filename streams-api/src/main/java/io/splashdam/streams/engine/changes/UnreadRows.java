@@ -9,7 +9,7 @@ import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.time.Position;
 import io.splashdam.streams.engine.time.PositionHeader;
-import io.splashdam.streams.engine.time.Stamp;
+import io.splashdam.streams.engine.time.TimedPosition;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -28,27 +28,27 @@ record UnreadRows(Map<Integer, InputRows> commits, RowReceiver next) implements 
     public void accept(int partition, long offset, Row record) {
         InputRows read = Objects.requireNonNull(commits.get(partition));
         Field value = record.value();
-        Stamp stamp = new Stamp(new Position());
+        TimedPosition timedPosition = new TimedPosition(new Position());
         RowBlock block = record.key().isNull() && !value.isNull()
                 ? RowBlock.of(value.bytes(), value.at(), value.length())
                 : null;
         if (block == null) {
             if (Origin.offsetOfRow(offset, 0)
-                    >= read.nextRow(PositionHeader.read(record.headers(), partition, stamp))) {
+                    >= read.nextRow(PositionHeader.read(record.headers(), partition, timedPosition))) {
                 next.accept(partition, offset, record);
             }
             return;
         }
         long firstRow = read.nextRow(block.writer());
         Row row = Row.reusable();
-        stamp.clear();
+        timedPosition.clear();
         for (int index = 0; block.nextRow(); index++) {
             List<Header> headers = block.headers().stream()
                     .<Header>map(each -> new RecordHeader(each.key(), each.value()))
                     .toList();
             if (block.kind().hasPositions()) {
-                stamp.read(ByteBuffer.wrap(value.bytes()).position(block.stampAt()));
-                headers = PositionHeader.add(headers, block.writer(), stamp, new ByteSink(64));
+                timedPosition.read(ByteBuffer.wrap(value.bytes()).position(block.timedPositionAt()));
+                headers = PositionHeader.add(headers, block.writer(), timedPosition, new ByteSink(64));
             }
             if (Origin.offsetOfRow(offset, index) >= firstRow) {
                 row.key().wrapBytes(value.bytes(), block.keyAt(), block.keyLength());

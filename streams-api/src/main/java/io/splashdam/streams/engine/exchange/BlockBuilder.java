@@ -6,7 +6,7 @@ import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.serde.StandardCodecs;
 import io.splashdam.streams.engine.time.Position;
-import io.splashdam.streams.engine.time.Stamp;
+import io.splashdam.streams.engine.time.TimedPosition;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.apache.kafka.common.header.Header;
@@ -20,11 +20,11 @@ final class BlockBuilder {
     private final ByteSink bytes = new ByteSink(0);
     private final int prefixBytes;
 
-    /** The stamp of the next row, which its task changes. Null if rows have none. */
-    private final @Nullable Stamp stamp;
+    /** The timed position of the next row, which its task changes. Null if rows have none. */
+    private final @Nullable TimedPosition timedPosition;
 
-    private final Stamp lastStamp = new Stamp(new Position());
-    private final ByteSink stampBytes = new ByteSink(32);
+    private final TimedPosition lastTimedPosition = new TimedPosition(new Position());
+    private final ByteSink timedPositionBytes = new ByteSink(32);
     private long lastTimestampMs;
     private int rows;
 
@@ -32,24 +32,24 @@ final class BlockBuilder {
         this(hasValues ? RowBlock.Kind.ROWS : RowBlock.Kind.ROWS_WITHOUT_VALUES, 0, null);
     }
 
-    BlockBuilder(boolean hasValues, long writer, Stamp stamp) {
-        this(hasValues ? RowBlock.Kind.ORDERED_ROWS : RowBlock.Kind.ORDERED_ROWS_WITHOUT_VALUES, writer, stamp);
+    BlockBuilder(boolean hasValues, long writer, TimedPosition timedPosition) {
+        this(hasValues ? RowBlock.Kind.ORDERED_ROWS : RowBlock.Kind.ORDERED_ROWS_WITHOUT_VALUES, writer, timedPosition);
     }
 
-    private BlockBuilder(RowBlock.Kind kind, long writer, @Nullable Stamp stamp) {
+    private BlockBuilder(RowBlock.Kind kind, long writer, @Nullable TimedPosition timedPosition) {
         byte[] prefix = kind.prefix();
         bytes.write(prefix, 0, prefix.length);
-        if (stamp != null) {
+        if (timedPosition != null) {
             bytes.writeVarlong(writer);
         }
         this.prefixBytes = bytes.size();
-        this.stamp = stamp;
+        this.timedPosition = timedPosition;
     }
 
     /** Returns a size that a row does not exceed in a block. */
     long maxBytesOf(Row serialized) {
         long size = MAX_NUMBER_BYTES
-                + (stamp == null ? 0L : MAX_LENGTH_BYTES + stamp.maxBytes())
+                + (timedPosition == null ? 0L : MAX_LENGTH_BYTES + timedPosition.maxBytes())
                 + 3L * MAX_LENGTH_BYTES
                 + serialized.key().length()
                 + serialized.value().length();
@@ -62,11 +62,11 @@ final class BlockBuilder {
     }
 
     BlockBuilder add(Row serialized) {
-        if (stamp != null) {
-            stampBytes.clear();
-            stamp.write(lastStamp, stampBytes);
-            bytes.writeVarlong(stampBytes.size());
-            bytes.write(stampBytes.array(), 0, stampBytes.size());
+        if (timedPosition != null) {
+            timedPositionBytes.clear();
+            timedPosition.write(lastTimedPosition, timedPositionBytes);
+            bytes.writeVarlong(timedPositionBytes.size());
+            bytes.write(timedPositionBytes.array(), 0, timedPositionBytes.size());
         }
         bytes.writeVarlong(serialized.timestampMs() - lastTimestampMs);
         lastTimestampMs = serialized.timestampMs();
@@ -103,7 +103,7 @@ final class BlockBuilder {
 
     void clear() {
         bytes.truncate(prefixBytes);
-        lastStamp.clear();
+        lastTimedPosition.clear();
         lastTimestampMs = 0;
         rows = 0;
     }

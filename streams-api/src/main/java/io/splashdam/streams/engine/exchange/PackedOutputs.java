@@ -2,7 +2,7 @@ package io.splashdam.streams.engine.exchange;
 
 import io.splashdam.streams.engine.task.Outputs;
 import io.splashdam.streams.engine.time.PositionHeader;
-import io.splashdam.streams.engine.time.Stamp;
+import io.splashdam.streams.engine.time.TimedPosition;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -42,12 +42,13 @@ public final class PackedOutputs implements Outputs {
     }
 
     @Override
-    public Outputs.TopicOutput topic(String topic, long writer, Stamp stamp) {
+    public Outputs.TopicOutput topic(String topic, long writer, TimedPosition timedPosition) {
         if (isIntercepted) {
-            return new UnpackedTopic(outputs.topic(topic), writer, stamp);
+            return new UnpackedTopic(outputs.topic(topic), writer, timedPosition);
         }
         boolean withValues = hasValues.getOrDefault(topic, true);
-        PackedTopic packed = new PackedTopic(outputs.topic(topic), () -> new BlockBuilder(withValues, writer, stamp));
+        PackedTopic packed =
+                new PackedTopic(outputs.topic(topic), () -> new BlockBuilder(withValues, writer, timedPosition));
         ofWriters.put(new Writer(topic, writer), packed);
         return packed;
     }

@@ -4,7 +4,7 @@ import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.task.Outputs;
 import io.splashdam.streams.engine.time.PositionHeader;
-import io.splashdam.streams.engine.time.Stamp;
+import io.splashdam.streams.engine.time.TimedPosition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
 final class UnpackedTopic implements Outputs.TopicOutput {
     private final Outputs.TopicOutput topic;
     private final long writer;
-    private final @Nullable Stamp stamp;
+    private final @Nullable TimedPosition timedPosition;
     private final ByteSink buffer = new ByteSink(0);
 
-    /** @param stamp is read for each row; null if rows have no positions */
-    UnpackedTopic(Outputs.TopicOutput topic, long writer, @Nullable Stamp stamp) {
+    /** @param timedPosition is read for each row; null if rows have no positions */
+    UnpackedTopic(Outputs.TopicOutput topic, long writer, @Nullable TimedPosition timedPosition) {
         this.topic = topic;
         this.writer = writer;
-        this.stamp = stamp;
+        this.timedPosition = timedPosition;
     }
 
     @Override
@@ -36,20 +36,22 @@ final class UnpackedTopic implements Outputs.TopicOutput {
 
     @Override
     public @Nullable RuntimeException refusal(Row serialized) {
-        return topic.refusal(stamped(serialized));
+        return topic.refusal(positioned(serialized));
     }
 
     @Override
     public void append(int partition, Row serialized) {
-        topic.append(partition, stamped(serialized));
+        topic.append(partition, positioned(serialized));
     }
 
     @Override
     public void append(int partition, Row serialized, RefusalHandler handler) {
-        topic.append(partition, stamped(serialized), handler);
+        topic.append(partition, positioned(serialized), handler);
     }
 
-    private Row stamped(Row row) {
-        return stamp == null ? row : row.withHeaders(PositionHeader.add(row.headers(), writer, stamp, buffer));
+    private Row positioned(Row row) {
+        return timedPosition == null
+                ? row
+                : row.withHeaders(PositionHeader.add(row.headers(), writer, timedPosition, buffer));
     }
 }

@@ -115,13 +115,13 @@ public final class ConnectedTasks {
     /** See {@link GroupClock#follow}. */
     void follow(InputContext context, long finishedRound) {
         needsRound =
-                clock != null && clock.follow(context.nowMs(), finishedRound, context.nextRound(), this::frontierMs);
+                clock != null && clock.follow(context.nowMs(), finishedRound, context.nextRound(), this::lowerBoundMs);
     }
 
-    private long frontierMs(long round) {
+    private long lowerBoundMs(long round) {
         return queues.stream()
                 .flatMap(queue -> queue.lanes().stream())
-                .map(lane -> lane.hasNext() && !lane.isTentative() ? lane.position() : lane.frontier(round))
+                .map(lane -> lane.hasNext() && !lane.isTentative() ? lane.position() : lane.lowerBound(round))
                 .mapToLong(position -> position.timeMs())
                 .reduce(Long.MAX_VALUE, Math::min);
     }
@@ -267,7 +267,7 @@ public final class ConnectedTasks {
             return null;
         }
         Lane lane = isWaiting ? merge.next() : merge.first();
-        Lane earlier = lane == null ? null : lane.queue().unstampedBefore(lane);
+        Lane earlier = lane == null ? null : lane.queue().unpositionedBefore(lane);
         if (earlier == null) {
             return lane;
         }

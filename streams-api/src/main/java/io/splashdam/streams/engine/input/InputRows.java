@@ -51,7 +51,7 @@ public final class InputRows {
         entries.keySet().removeIf(TopicStamps::isStamp);
         entries.computeIfPresent(RecordQueue.NEXT_ROW, (name, row) -> rowInCopy.applyAsLong(firstRow));
         CommitMetadata moved = metadata.withEntries(entries)
-                .withOrder(new MergeState(state.frontier(), state.times(), writers).encode());
+                .withOrder(new MergeState(state.lowerBound(), state.times(), writers).encode());
         return new Commit(offsetInCopy.applyAsLong(Origin.blockOfRow(firstRow)), moved.encode());
     }
 }

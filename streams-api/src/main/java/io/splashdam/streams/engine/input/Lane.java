@@ -12,7 +12,7 @@ import io.splashdam.streams.engine.time.PartitionClock;
 import io.splashdam.streams.engine.time.Position;
 import io.splashdam.streams.engine.time.PositionHeader;
 import io.splashdam.streams.engine.time.PositionRule;
-import io.splashdam.streams.engine.time.Stamp;
+import io.splashdam.streams.engine.time.TimedPosition;
 import io.splashdam.streams.engine.time.WriterClock;
 import io.splashdam.streams.engine.time.WriterHeader;
 import java.util.ArrayDeque;
@@ -36,7 +36,7 @@ final class Lane implements Merge.Input {
     /** True if records are read only when they are processed, because their positions do not depend on that. */
     private final boolean sharesInput;
 
-    private final boolean needsStamps;
+    private final boolean needsTimedPositions;
     private final boolean isStray;
     private final boolean mayHaveInitialRows;
 
@@ -73,7 +73,7 @@ final class Lane implements Merge.Input {
     /** The position of the record that has been read, or of the last one. */
     private final Position position = new Position();
 
-    private final Stamp stamp = new Stamp(position);
+    private final TimedPosition timedPosition = new TimedPosition(position);
 
     /** The logical time of the processed records. */
     private long logicalTimeMs = TaskProgress.NONE;
@@ -100,8 +100,8 @@ final class Lane implements Merge.Input {
         /** Reads a record and returns its timestamp. */
         long read(int index);
 
-        /** Reads the stamp that its writer has given a record. Returns false if it has none. */
-        default boolean readStamp(int index, Stamp into) {
+        /** Reads the timed position that its writer has given a record. Returns false if it has none. */
+        default boolean readTimedPosition(int index, TimedPosition into) {
             int partition = batch().partition().partition();
             return PositionHeader.read(batch().records().headers(index), partition, into) != PositionHeader.NO_WRITER;
         }
@@ -143,7 +143,7 @@ final class Lane implements Merge.Input {
         this.input = input;
         this.rule = rule;
         this.sharesInput = rule instanceof PositionRule.OfWriter;
-        this.needsStamps = rule.needsStamps();
+        this.needsTimedPositions = rule.needsTimedPositions();
         this.packed = packed;
         this.isStray = queue.order().isStray(writer);
         this.mayHaveInitialRows =
@@ -164,7 +164,7 @@ final class Lane implements Merge.Input {
 
     /** Makes other lanes wait for the promises of the writer. */
     void awaitPromises(PartitionClock partition) {
-        clock = partition.addWriter(stamp);
+        clock = partition.addWriter(timedPosition);
     }
 
     /** Requires {@link #needsPromises}. */
@@ -176,7 +176,7 @@ final class Lane implements Merge.Input {
         return clock != null;
     }
 
-    /** Returns true if the {@link #frontier} changes only when records or promises arrive. */
+    /** Returns true if the {@link #lowerBound} changes only when records or promises arrive. */
     boolean dependsOnlyOnLog() {
         return clock != null && worker == null && !queue.isIdling();
     }
@@ -285,13 +285,15 @@ final class Lane implements Merge.Input {
                 && Outliers.isConfirmed(
                         position.timeMs(), nextTimestampMs, queue.context().nowMs());
         long previousMs = confirmsLast ? position.timeMs() : logicalTimeMs;
-        if (needsStamps && !part.readStamp(index, stamp) && writer != PositionHeader.NO_WRITER) {
+        if (needsTimedPositions
+                && !part.readTimedPosition(index, timedPosition)
+                && writer != PositionHeader.NO_WRITER) {
             throw new IllegalStateException("Expected a position at offset "
                     + part.batch().offset(index) + " of " + queue.partition() + ", but found none");
         }
         boolean isInitial =
                 mayHaveInitialRows && part.batch().records().headers(index).contains(WriterHeader.INITIAL_ROW);
-        rule.locate(nextRow, isInitial ? 0 : nextTimestampMs, previousMs, stamp);
+        rule.locate(nextRow, isInitial ? 0 : nextTimestampMs, previousMs, timedPosition);
         isTentative = isAheadOf(logicalTimeMs) && queue.isOrdered();
         if (isTentative) {
             lookAhead();
@@ -346,11 +348,12 @@ final class Lane implements Merge.Input {
 
     /** Looks at up to {@code count} records of a part. Returns how many more are needed. */
     private int compareWith(Part part, int from, int count) {
-        Stamp later = new Stamp(new Position());
+        TimedPosition later = new TimedPosition(new Position());
         int left = count;
         for (int i = from; i < part.to() && left > 0; i++) {
-            long timeMs =
-                    sharesInput && part.readStamp(i, later) ? later.position().timeMs() : part.read(i);
+            long timeMs = sharesInput && part.readTimedPosition(i, later)
+                    ? later.position().timeMs()
+                    : part.read(i);
             if (timeMs >= 0 && isAheadOf(timeMs)) {
                 position.setTime(Math.max(logicalTimeMs, timeMs));
             }
@@ -424,18 +427,18 @@ final class Lane implements Merge.Input {
     }
 
     @Override
-    public Position frontier(long ofRound) {
-        Position promised = promisedFrontier(ofRound);
+    public Position lowerBound(long ofRound) {
+        Position promised = promisedLowerBound(ofRound);
         return isOvertaken() && !queue.hasSkipped(this) ? Position.LAST : promised;
     }
 
-    private Position promisedFrontier(long ofRound) {
+    private Position promisedLowerBound(long ofRound) {
         updateClockIfEmpty();
         boolean expectsMore = isTentative() ? worker != null && worker.hasMore() : !isEmpty() || queue.isIdling();
         Position promised = expectsMore
                 ? Position.FIRST
                 : clock != null
-                        ? clock.promiseAt(addedOffset).frontier(ofRound)
+                        ? clock.promiseAt(addedOffset).lowerBound(ofRound)
                         : queue.hasNoMore(this) ? Position.LAST : Position.FIRST;
         // Records without a position that have been skipped must not be overtaken either.
         boolean isBound = rule.isMonotonic() && (!isStray || !queue.isSplit());
@@ -466,7 +469,7 @@ final class Lane implements Merge.Input {
 
     /** Ends {@link #overtake} if the writer has caught up. Returns true in that case. */
     boolean rejoin() {
-        overtakenRound = promisedFrontier(overtakenRound).compareTo(Position.LAST) == 0 ? 0 : overtakenRound;
+        overtakenRound = promisedLowerBound(overtakenRound).compareTo(Position.LAST) == 0 ? 0 : overtakenRound;
         return !isOvertaken();
     }
 

@@ -5,7 +5,7 @@ import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.time.Position;
 import io.splashdam.streams.engine.time.PositionHeader;
-import io.splashdam.streams.engine.time.Stamp;
+import io.splashdam.streams.engine.time.TimedPosition;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -31,7 +31,7 @@ final class Lanes {
 
     private final boolean isPacked;
 
-    private final Stamp ignored = new Stamp(new Position());
+    private final TimedPosition ignored = new TimedPosition(new Position());
 
     /** The offset at which the source continues. */
     private long cursor;

@@ -7,7 +7,7 @@ import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.task.TaskInput;
-import io.splashdam.streams.engine.time.Stamp;
+import io.splashdam.streams.engine.time.TimedPosition;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -30,14 +30,14 @@ final class PackedInput implements Lane.Part {
     private int firstRow;
     private long skippedRow;
 
-    /** False if the only row was an ordinary record, which has its stamp in a header. */
+    /** False if the only row was an ordinary record, which has its timed position in a header. */
     private boolean isBlock;
 
-    // The stamps are decoded one after the other, when their rows are next.
-    private ByteBuffer stamps = ByteBuffer.allocate(0);
-    private int[] stampsAt = new int[1];
-    private int decodedStamps;
-    private @Nullable Stamp decodedInto;
+    // The timed positions are decoded one after the other, when their rows are next.
+    private ByteBuffer timedPositions = ByteBuffer.allocate(0);
+    private int[] timedPositionsAt = new int[1];
+    private int decodedTimedPositions;
+    private @Nullable TimedPosition decodedInto;
 
     PackedInput(TaskInput input) {
         this.input = input;
@@ -121,20 +121,20 @@ final class PackedInput implements Lane.Part {
                     + ", but the topology now reads values; let the earlier topology process them first");
         } else {
             into.borrow(records.values().bytes());
-            stamps = ByteBuffer.wrap(records.values().bytes());
-            decodedStamps = 0;
+            timedPositions = ByteBuffer.wrap(records.values().bytes());
+            decodedTimedPositions = 0;
             while (block.nextRow()) {
-                addStamp(block, into.count());
+                addTimedPosition(block, into.count());
                 addRow(block, into);
             }
         }
     }
 
-    private void addStamp(RowBlock block, int row) {
-        if (row == stampsAt.length) {
-            stampsAt = Arrays.copyOf(stampsAt, 2 * row);
+    private void addTimedPosition(RowBlock block, int row) {
+        if (row == timedPositionsAt.length) {
+            timedPositionsAt = Arrays.copyOf(timedPositionsAt, 2 * row);
         }
-        stampsAt[row] = block.stampAt();
+        timedPositionsAt[row] = block.timedPositionAt();
     }
 
     private static void addRow(RowBlock block, RecordBatch into) {
@@ -169,17 +169,17 @@ final class PackedInput implements Lane.Part {
     }
 
     @Override
-    public boolean readStamp(int index, Stamp into) {
+    public boolean readTimedPosition(int index, TimedPosition into) {
         if (!isBlock) {
-            return Lane.Part.super.readStamp(index, into);
+            return Lane.Part.super.readTimedPosition(index, into);
         }
-        if (decodedStamps == 0 || !into.equals(decodedInto)) {
-            decodedStamps = 0;
+        if (decodedTimedPositions == 0 || !into.equals(decodedInto)) {
+            decodedTimedPositions = 0;
             decodedInto = into;
             into.clear();
         }
-        while (decodedStamps <= index) {
-            into.read(stamps.position(stampsAt[decodedStamps++]));
+        while (decodedTimedPositions <= index) {
+            into.read(timedPositions.position(timedPositionsAt[decodedTimedPositions++]));
         }
         return true;
     }

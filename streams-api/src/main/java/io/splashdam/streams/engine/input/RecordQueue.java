@@ -57,7 +57,7 @@ public final class RecordQueue {
     private boolean isSplit;
 
     /** The lane of {@link PositionHeader#NO_WRITER}, once it exists. */
-    private @Nullable Lane unstamped;
+    private @Nullable Lane unpositioned;
 
     private CommitMetadata committed = CommitMetadata.NONE;
 
@@ -126,7 +126,7 @@ public final class RecordQueue {
         Lane lane = new Lane(this, writer, input, rule, packed);
         lane.startAt(new MergeState.Progress(
                 Math.max(firstRow, Origin.offsetOfRow(lanes.seenOffset(), 0)), TaskProgress.NONE));
-        unstamped = writer == PositionHeader.NO_WRITER ? lane : unstamped;
+        unpositioned = writer == PositionHeader.NO_WRITER ? lane : unpositioned;
         if (order.isStray(writer)) {
             strays.add(lane);
         }
@@ -159,7 +159,7 @@ public final class RecordQueue {
      * is not overtaken, because it may be an older value of the same key, from before the topic was ordered.
      */
     @Nullable
-    Lane unstampedBefore(Lane lane) {
+    Lane unpositionedBefore(Lane lane) {
         Lane first = lane;
         for (int i = 0; isSplit && i < strays.size(); i++) {
             Lane other = strays.get(i);
@@ -219,8 +219,8 @@ public final class RecordQueue {
         isSplit |= lanes.all().size() > 1 || writers.values().stream().anyMatch(each -> each.nextRow() > firstRow);
         var others = new MergeState.Progress(firstRow, isSplit ? TaskProgress.NONE : clock.partitionTimeMs());
         lanes.all().forEach(lane -> lane.startAt(writers.getOrDefault(lane.writer(), others)));
-        if (unstamped != null) {
-            unstamped.outliers().resume(committed);
+        if (unpositioned != null) {
+            unpositioned.outliers().resume(committed);
         }
         context.lags().advance(partition(), offset, InputLags.UNKNOWN_TIME);
     }
@@ -228,7 +228,7 @@ public final class RecordQueue {
     public CommitMetadata commitMetadata(long offset) {
         CommitMetadata metadata = clock.addEntries(task.commitMetadata(clock.partitionTimeMs()));
         metadata = endMark > 0 ? metadata.with(EndMarks.ENTRY, endMark) : metadata;
-        metadata = unstamped == null ? metadata : unstamped.outliers().addEntry(metadata);
+        metadata = unpositioned == null ? metadata : unpositioned.outliers().addEntry(metadata);
         metadata = task.isTentative() ? metadata.with(MergeState.TENTATIVE, 1) : metadata;
         long baseRow = Origin.offsetOfRow(offset, 0);
         boolean isInBlock = Origin.blockOfRow(reportedRow) == offset && reportedRow > baseRow;
@@ -246,11 +246,11 @@ public final class RecordQueue {
             }
         }
         metadata = isInBlock || !writers.isEmpty() ? metadata.with(NEXT_ROW, baseRow) : metadata;
-        // Connected tasks may have been independent in the last plan, so the frontier of another one can be too far
+        // Connected tasks may have been independent in the last plan, so the lower bound of another one can be too far
         // ahead.
-        Position frontier =
-                task.isAtResumed() ? MergeState.decode(committed.order()).frontier() : task.frontier();
-        return metadata.withOrder(new MergeState(frontier, clock.outputTimes(), writers).encode());
+        Position lowerBound =
+                task.isAtResumed() ? MergeState.decode(committed.order()).lowerBound() : task.lowerBound();
+        return metadata.withOrder(new MergeState(lowerBound, clock.outputTimes(), writers).encode());
     }
 
     /** Returns the offset to commit. */
@@ -368,7 +368,7 @@ public final class RecordQueue {
      */
     boolean readFor(List<Lane> awaitedByTask) {
         if (!isSplit || isDrained) {
-            return unstamped != null && unstamped.isTentative();
+            return unpositioned != null && unpositioned.isTentative();
         }
         List<Lane> awaited =
                 awaitedByTask.stream().filter(lane -> lane.queue().equals(this)).toList();

@@ -8,12 +8,12 @@ import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.task.CallMarks;
 import io.splashdam.streams.engine.time.Chain;
 import io.splashdam.streams.engine.time.CommitMetadata;
-import io.splashdam.streams.engine.time.Frontier;
+import io.splashdam.streams.engine.time.Lineage;
 import io.splashdam.streams.engine.time.MergeState;
 import io.splashdam.streams.engine.time.PipelineGraph.Part;
 import io.splashdam.streams.engine.time.PostponedSteps;
 import io.splashdam.streams.engine.time.Promise;
-import io.splashdam.streams.engine.time.Routes;
+import io.splashdam.streams.engine.time.PromiseQueue;
 import io.splashdam.streams.engine.time.UpstreamProgress;
 import io.splashdam.streams.engine.time.UpstreamProgress.Committed;
 import io.splashdam.streams.engine.time.UpstreamProgress.Input;
@@ -34,7 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the log how far the writers of a thread's inputs are, while records wait for them; see {@link Frontier}. A round
+ * Asks the log how far the writers of a thread's inputs are, while records wait for them; see {@link PromiseQueue}. A round
  * reads the committed offsets of all upstream tasks, and then the ends of their topics.
  *
  * <p>Owned by the stream thread, which never waits for a round. One round at a time runs on another thread, and owns the
@@ -200,7 +200,7 @@ final class WriterProgress {
                                 commit.offset(),
                                 metadata.partitionTimeMs(),
                                 MergeState.promisedBy(metadata),
-                                Routes.of(metadata),
+                                Lineage.of(metadata),
                                 (calls != null
                                                 && (calls.isOrdered()
                                                         || plan.order().isFound(id)))
@@ -239,7 +239,7 @@ final class WriterProgress {
                 input, new Stall(commit.offset(), nowMs), (old, now) -> old.offset == now.offset ? old : now);
         return nowMs - stall.sinceMs < Chain.MAX_WAIT_MS
                 ? commit
-                : new Committed(end, commit.partitionTimeMs(), commit.state(), commit.routes(), false);
+                : new Committed(end, commit.partitionTimeMs(), commit.state(), commit.lineage(), false);
     }
 
     private Map<TopicPartition, Long> readEnds(Set<TopicPartition> own, Set<String> upstreamTopics) {
@@ -272,7 +272,7 @@ final class WriterProgress {
                 beginningOffsets.computeIfAbsent(partition, logClient::beginningOffset),
                 WatermarkInput.NONE,
                 MergeState.NONE,
-                Routes.NONE,
+                Lineage.NONE,
                 false);
     }
 }

@@ -82,7 +82,7 @@ public final class WaitingRecords {
     public final class Place {
         private final String id;
         private final int layout;
-        private final Sequencer.@Nullable Gate gate;
+        private final Sequencer.@Nullable Barrier barrier;
         private final WaitingFormat format;
         private final boolean isStorable;
         private final Consumer<Row> receiver;
@@ -91,13 +91,13 @@ public final class WaitingRecords {
         private Place(
                 String id,
                 int layout,
-                Sequencer.@Nullable Gate gate,
+                Sequencer.@Nullable Barrier barrier,
                 WaitingFormat format,
                 boolean isStorable,
                 Consumer<Row> receiver) {
             this.id = id;
             this.layout = layout;
-            this.gate = gate;
+            this.barrier = barrier;
             this.format = format;
             this.isStorable = isStorable;
             this.receiver = receiver;
@@ -105,14 +105,14 @@ public final class WaitingRecords {
 
         /** Returns true if records leave this place in the order of the sequencer. */
         public boolean isOrdered() {
-            return gate != null;
+            return barrier != null;
         }
 
         /** Adds a row that stays valid. */
         public Entry add(Row row) {
-            Entry entry = new Entry(this, row, gate == null ? null : gate.reserve(restoredQueue));
+            Entry entry = new Entry(this, row, barrier == null ? null : barrier.reserve(restoredQueue));
             entries.add(entry);
-            entriesInQueues += gate == null ? 0 : 1;
+            entriesInQueues += barrier == null ? 0 : 1;
             return entry;
         }
 
@@ -210,18 +210,18 @@ public final class WaitingRecords {
      *
      * @param id is the same in each run
      * @param layout differs between topologies in which the id may mean different places
-     * @param gate null if the records need no order
+     * @param barrier null if the records need no order
      * @param isStorable false if commits wait for all records at this place
      * @param receiver gets the rows that an earlier run has stored
      */
     public Place place(
             String id,
             int layout,
-            Sequencer.@Nullable Gate gate,
+            Sequencer.@Nullable Barrier barrier,
             WaitingFormat format,
             boolean isStorable,
             Consumer<Row> receiver) {
-        Place place = new Place(id, layout, gate, format, isStorable, receiver);
+        Place place = new Place(id, layout, barrier, format, isStorable, receiver);
         places.put(id, place);
         return place;
     }
@@ -247,7 +247,7 @@ public final class WaitingRecords {
             String id = TIME + "before stage " + stage.number() + task;
             Consumer<Row> enqueue = next ->
                     Objects.requireNonNull(places.get(id)).add(next).complete(() -> stage.advance(next.timestampMs()));
-            place(id, layout, stage.gate(), format, isStorable, enqueue);
+            place(id, layout, stage.barrier(), format, isStorable, enqueue);
             stage.setQueue(timeMs -> enqueue.accept(row.apply(timeMs)));
         }
     }

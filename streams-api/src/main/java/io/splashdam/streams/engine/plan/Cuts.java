@@ -86,7 +86,7 @@ final class Cuts {
                         .noneMatch(sink -> sink.partitioner() instanceof RowPartitioner && !ForwardJoins.isOwn(sink))
                 && (!draft.isInherited()
                         || !Planner.order(draft, draft.likelyExchange(), List.of())
-                                .gaps()
+                                .conflicts()
                                 .isEmpty());
     }
 

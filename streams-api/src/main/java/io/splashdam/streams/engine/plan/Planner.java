@@ -50,7 +50,7 @@ public final class Planner {
         ToIntFunction<String> partitionCount = draft.catalog().partitionCount();
         ExchangeMode exchange = chooseExchange(draft, others);
         OrderPlan chained = order(draft, exchange, others, chain);
-        OrderPlan order = chained.gaps().isEmpty() ? chained : order(draft, exchange, others);
+        OrderPlan order = chained.conflicts().isEmpty() ? chained : order(draft, exchange, others);
         TaskPlan tasks = TaskPlan.ofApplication(semantics.applicationId(), draft.topology(), partitionCount, exchange)
                 .withOrder(order, partitionCount);
         ExecutionPlan plan = new ExecutionPlan(
@@ -88,7 +88,8 @@ public final class Planner {
                     + " or set processing.order=arrival");
         }
         if (last != null
-                && (!semantics.isByTime() || order(draft, last, others).gaps().isEmpty())) {
+                && (!semantics.isByTime()
+                        || order(draft, last, others).conflicts().isEmpty())) {
             return last;
         }
         // If neither keeps it, the refusal of the local exchange names a topic that the user can replace.

@@ -116,11 +116,11 @@ final class Validation {
     }
 
     private static void checkOrder(ExecutionPlan plan) {
-        SortedSet<String> gaps = plan.tasks().order().gaps();
-        if (!gaps.isEmpty()) {
+        SortedSet<String> conflicts = plan.tasks().order().conflicts();
+        if (!conflicts.isEmpty()) {
             throw new StartFailure(
                     "The results of application " + plan.semantics().applicationId()
-                            + " would depend on which task is faster, because " + gaps.first()
+                            + " would depend on which task is faster, because " + conflicts.first()
                             + ". To accept such results, as Kafka Streams does, set processing.order=arrival");
         }
     }

@@ -232,8 +232,8 @@ final class TaskExecutor {
             Position end = logClient.committedMetadata(config.applicationId(), inputs).values().stream()
                     .map(text -> MergeState.decodeOfTask(
                                     CommitMetadata.decode(text).order())
-                            .frontier())
-                    .reduce(task.frontier(), Position::max)
+                            .lowerBound())
+                    .reduce(task.lowerBound(), Position::max)
                     .successor();
             task.begin(end, task.isTentative());
             renewOffsets();

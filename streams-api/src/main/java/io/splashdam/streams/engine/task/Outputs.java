@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.task;
 
-import io.splashdam.streams.engine.time.Stamp;
+import io.splashdam.streams.engine.time.TimedPosition;
 
 /** Writes the records of sinks and changelogs to the log. Used by the task's thread. */
 public interface Outputs {
@@ -14,9 +14,9 @@ public interface Outputs {
     /**
      * Returns the output of one task for a repartition topic whose rows have positions.
      *
-     * @param stamp is read for each row
+     * @param timedPosition is read for each row
      */
-    default TopicOutput topic(String topic, long writer, Stamp stamp) {
+    default TopicOutput topic(String topic, long writer, TimedPosition timedPosition) {
         throw new IllegalStateException("Expected an exchange with positions for " + topic + ", but found none");
     }
 

@@ -122,7 +122,7 @@ public final class Task implements TimedTask, AutoCloseable {
         return stores;
     }
 
-    /** Returns true if the {@link #frontier} is still the greatest one that connected tasks have committed earlier. */
+    /** Returns true if the {@link #lowerBound} is still the greatest one that connected tasks have committed earlier. */
     public boolean isAtResumed() {
         return order.sequencer().isAtResumed();
     }
@@ -215,8 +215,8 @@ public final class Task implements TimedTask, AutoCloseable {
     }
 
     /** Returns a position that no later result precedes. Called after the task has been flushed. */
-    public Position frontier() {
-        return order.sequencer().frontier();
+    public Position lowerBound() {
+        return order.sequencer().lowerBound();
     }
 
     /** Returns the work that has to precede the next source record. */
@@ -378,7 +378,7 @@ public final class Task implements TimedTask, AutoCloseable {
 
     /** Returns true if the task has operators that may hold records during asynchronous calls. */
     public boolean hasDeferringOperators() {
-        return !deferring.isEmpty() || order.sequencer().hasGates();
+        return !deferring.isEmpty() || order.sequencer().hasBarriers();
     }
 
     /**

@@ -309,15 +309,15 @@ public final class TaskBuilder {
         Output.Edge waiting =
                 context.places == null ? null : context.places.ofEdge(parent, child, context.output(parent));
         // The stateless nodes before a merged sink have one parent each, so they never wait for calls.
-        Output.Edge gated = merging != null ? merging : waiting;
+        Output.Edge withBarrier = merging != null ? merging : waiting;
         if (ids == null) {
-            return gated;
+            return withBarrier;
         }
-        return gated == null ? ids::apply : row -> gated.pass(ids.apply(row));
+        return withBarrier == null ? ids::apply : row -> withBarrier.pass(ids.apply(row));
     }
 
-    private Sequencer.@Nullable Gate gate(int from, int to) {
-        return from < to ? environment.order().sequencer().gate(from, to) : null;
+    private Sequencer.@Nullable Barrier barrier(int from, int to) {
+        return from < to ? environment.order().sequencer().barrier(from, to) : null;
     }
 
     private TaskInput sourceLike(String known, String topic) {
@@ -349,7 +349,7 @@ public final class TaskBuilder {
                 processors.add(new TaskInput.Processor(
                         own.name(),
                         taskProgress.clock().of(own.name()),
-                        environment.order().sequencer().gate(stages.of(source.name()), stages.of(own.name()))));
+                        environment.order().sequencer().barrier(stages.of(source.name()), stages.of(own.name()))));
             }
         }
         TaskInput input = new TaskInput(
@@ -360,7 +360,7 @@ public final class TaskBuilder {
                 policy,
                 meter,
                 processors,
-                node -> gate(stages.of(source.name()), stages.of(node)));
+                node -> barrier(stages.of(source.name()), stages.of(node)));
         if (topology.isInserted(topic)) {
             input.takeOrigins(position::onCarried);
         }
@@ -495,7 +495,7 @@ public final class TaskBuilder {
                                 .topic(
                                         inLog,
                                         order.part(part.id()).writer(partition),
-                                        environment.order().sequencer().stamp()))
+                                        environment.order().sequencer().timedPosition()))
                 : environment.outputs().topic(inLog);
     }
 }

@@ -94,8 +94,8 @@ public final class TaskInput {
     /** Empty if all processors have the stream time of the task. */
     private final List<Processor> processors;
 
-    /** Returns the gate between this source and a node, or null if no asynchronous call lies between them. */
-    private final Function<String, Sequencer.@Nullable Gate> gateTo;
+    /** Returns the barrier between this source and a node, or null if no asynchronous call lies between them. */
+    private final Function<String, Sequencer.@Nullable Barrier> barrierTo;
 
     /** Null unless the records reach an asynchronous call. */
     private @Nullable String topicId;
@@ -120,7 +120,7 @@ public final class TaskInput {
     private ObjLongConsumer<TopicPartition> onCarried = (partition, offset) -> {};
 
     /** A processor whose stream time waits for asynchronous calls or held records. */
-    record Processor(String node, EventClock clock, Sequencer.Gate gate) {}
+    record Processor(String node, EventClock clock, Sequencer.Barrier barrier) {}
 
     TaskInput(
             SourceNode node,
@@ -130,10 +130,10 @@ public final class TaskInput {
             FailurePolicy policy,
             TaskMeter taskMeter,
             List<Processor> processors,
-            Function<String, Sequencer.@Nullable Gate> gateTo) {
+            Function<String, Sequencer.@Nullable Barrier> barrierTo) {
         this.clock = source.clock();
         this.processors = processors;
-        this.gateTo = gateTo;
+        this.barrierTo = barrierTo;
         this.taskMeter = taskMeter;
         this.hotKey = taskMeter.hotKey();
         this.meter = taskMeter.of(node.name());
@@ -406,7 +406,7 @@ public final class TaskInput {
             punctuations.runByStreamTime(progress.streamTimeMs());
         } else {
             processors.forEach(each ->
-                    each.gate.run(() -> punctuations.runByStreamTime(each.node, progress.streamTimeMs(each.node))));
+                    each.barrier.run(() -> punctuations.runByStreamTime(each.node, progress.streamTimeMs(each.node))));
         }
     }
 
@@ -415,11 +415,11 @@ public final class TaskInput {
         List<Punctuations.Expiration> all = punctuations.expirations();
         for (int i = 0; i < all.size() * all.size(); i++) {
             Punctuations.Expiration next = all.get(i % all.size());
-            Sequencer.Gate gate = gateTo.apply(next.operator());
-            if (gate == null) {
+            Sequencer.Barrier barrier = barrierTo.apply(next.operator());
+            if (barrier == null) {
                 next.action().run();
             } else {
-                gate.run(next.action());
+                barrier.run(next.action());
             }
         }
     }
@@ -462,7 +462,7 @@ public final class TaskInput {
     private void advanceProcessors(long timestampMs) {
         for (Processor each : processors) {
             progress.setStreamTime(each.node, progress.streamTimeMs(each.node));
-            each.gate.run(() ->
+            each.barrier.run(() ->
                     progress.setStreamTime(each.node, each.clock.after(progress.streamTimeMs(each.node), timestampMs)));
         }
     }

@@ -227,11 +227,11 @@ final class TopicSink implements Operator {
         }
         sequencer.nextChild(stage).addDepth(addedDepth);
         if (writerInHeader == PositionHeader.NO_WRITER) {
-            sequencer.stamp().setTimes(clock.watermarkMs(), clock.heldMs());
+            sequencer.timedPosition().setTimes(clock.watermarkMs(), clock.heldMs());
         } else {
             // The reader of a user's topic has its own watermarks, if any.
-            sequencer.stamp().setTimes(WatermarkInput.NONE, clock.heldMs());
-            out.setHeaders(PositionHeader.add(out.headers(), writerInHeader, sequencer.stamp(), header));
+            sequencer.timedPosition().setTimes(WatermarkInput.NONE, clock.heldMs());
+            out.setHeaders(PositionHeader.add(out.headers(), writerInHeader, sequencer.timedPosition(), header));
         }
     }
 

@@ -61,16 +61,16 @@ final class WaitingPlaces {
 
     /** Implements {@link OperatorContext#callPlace}. */
     Place ofCall(ProcessorNode node, @Nullable Serde<?> keys, @Nullable Serde<?> values, Consumer<Row> receiver) {
-        Sequencer.Gate gate = gate(stages.of(node.name()), stages.behind(node.name()));
+        Sequencer.Barrier barrier = barrier(stages.of(node.name()), stages.behind(node.name()));
         return environment
                 .order()
                 .waiting()
                 .place(
                         node.name() + " in task " + task,
                         layoutOfCalls,
-                        gate,
+                        barrier,
                         format(node.parents().get(0), node, keys, values),
-                        isStorable(gate),
+                        isStorable(barrier),
                         receiver);
     }
 
@@ -79,34 +79,34 @@ final class WaitingPlaces {
      * The edge still gets the records that a run with another order has stored.
      */
     Output.@Nullable Edge ofEdge(String parent, TopologyNode child, Output output) {
-        Sequencer.Gate gate = gate(stages.behind(parent), stages.of(child.name()));
-        GatedEdge edge = new GatedEdge(gate, row -> output.process(row, child.name()));
+        Sequencer.Barrier barrier = barrier(stages.behind(parent), stages.of(child.name()));
+        BarrierEdge edge = new BarrierEdge(barrier, row -> output.process(row, child.name()));
         edge.place = environment
                 .order()
                 .waiting()
                 .place(
                         parent + " to " + child.name() + " in task " + task,
                         layoutOfEdges,
-                        gate,
+                        barrier,
                         format(parent, child, null, null),
-                        isStorable(gate) && !isRestoredFromInput(child),
+                        isStorable(barrier) && !isRestoredFromInput(child),
                         edge::hold);
-        return gate == null ? null : edge;
+        return barrier == null ? null : edge;
     }
 
-    private static final class GatedEdge implements Output.Edge {
-        private final Sequencer.@Nullable Gate gate;
+    private static final class BarrierEdge implements Output.Edge {
+        private final Sequencer.@Nullable Barrier barrier;
         private final Consumer<Row> child;
         private @Nullable Place place;
 
-        GatedEdge(Sequencer.@Nullable Gate gate, Consumer<Row> child) {
-            this.gate = gate;
+        BarrierEdge(Sequencer.@Nullable Barrier barrier, Consumer<Row> child) {
+            this.barrier = barrier;
             this.child = child;
         }
 
         @Override
         public @Nullable Row pass(Row row) {
-            if (gate == null || gate.isOpen()) {
+            if (barrier == null || barrier.isOpen()) {
                 return row;
             }
             hold(row.copy());
@@ -118,13 +118,13 @@ final class WaitingPlaces {
         }
     }
 
-    private Sequencer.@Nullable Gate gate(int from, int to) {
-        return from < to ? environment.order().sequencer().gate(from, to) : null;
+    private Sequencer.@Nullable Barrier barrier(int from, int to) {
+        return from < to ? environment.order().sequencer().barrier(from, to) : null;
     }
 
     /** The deletions of expired rows enter the queues during the flush. */
-    private boolean isStorable(Sequencer.@Nullable Gate gate) {
-        return !environment.commitsEachRecord() && (gate == null || !hasExpiry);
+    private boolean isStorable(Sequencer.@Nullable Barrier barrier) {
+        return !environment.commitsEachRecord() && (barrier == null || !hasExpiry);
     }
 
     /** Such a table would be restored with the rows that still wait. */

@@ -32,7 +32,7 @@ public final class GroupClock {
     private final List<TimedTask> upstreamFirst;
     private final List<PartitionClock> inputs;
     private final boolean mayWait;
-    private final boolean stampsReleases;
+    private final boolean positionsReleases;
     private final boolean usesWatermarks;
     private final long leastBoundMs;
 
@@ -90,7 +90,7 @@ public final class GroupClock {
                 .mapToLong(task -> task.clock().boundMs())
                 .min()
                 .orElse(0);
-        this.stampsReleases = !outputs.isEmpty()
+        this.positionsReleases = !outputs.isEmpty()
                 && upstreamFirst.stream().anyMatch(task -> task.clock().releasesAwaited());
     }
 
@@ -183,12 +183,12 @@ public final class GroupClock {
      * Applies the times that other tasks have committed; see {@link PendingTime}. Returns true if an idle operator
      * needs a further round.
      */
-    public boolean follow(long nowMs, long finishedRound, long nextRound, LongUnaryOperator frontierMs) {
-        inputs.forEach(input -> input.follow(finishedRound, frontierMs));
+    public boolean follow(long nowMs, long finishedRound, long nextRound, LongUnaryOperator lowerBoundMs) {
+        inputs.forEach(input -> input.follow(finishedRound, lowerBoundMs));
         boolean needsRound = false;
         for (TimedTask task : upstreamFirst) {
             for (IdleOperator operator : task.clock().idleOperators()) {
-                needsRound |= operator.advance(nowMs, nextRound, frontierMs);
+                needsRound |= operator.advance(nowMs, nextRound, lowerBoundMs);
             }
         }
         return needsRound;
@@ -210,13 +210,13 @@ public final class GroupClock {
     }
 
     /**
-     * A record that was held since the last advance may be released in this one. Its stamp must already have that hold,
+     * A record that was held since the last advance may be released in this one. Its timed position must already have that hold,
      * because the reader of a user's topic does not get the watermark. In a cycle, the hold must have returned before
      * the watermark passes it.
      */
     private boolean advance(long upToMs) {
         skippedAdvances = 0;
-        boolean areHoldsFirst = stampsReleases || (usesWatermarks && passes > 1);
+        boolean areHoldsFirst = positionsReleases || (usesWatermarks && passes > 1);
         boolean hasForwarded = areHoldsFirst && upToMs >= 0 && advanceTasks(WatermarkInput.NONE);
         hasForwarded |= advanceTasks(upToMs);
         isPostponed = false;

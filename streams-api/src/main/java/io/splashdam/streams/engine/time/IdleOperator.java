@@ -58,7 +58,7 @@ public final class IdleOperator {
     }
 
     /** Returns true if the time still waits for the inputs; see {@link PendingTime}. */
-    boolean advance(long nowMs, long nextRound, LongUnaryOperator frontierMs) {
+    boolean advance(long nowMs, long nextRound, LongUnaryOperator lowerBoundMs) {
         List<EventClock> slowest = slowest();
         long count = clock.received;
         for (EventClock each : slowest) {
@@ -78,7 +78,7 @@ public final class IdleOperator {
             dueMs = samples.remove().timeMs;
         }
         time.offer(dueMs, nextRound);
-        time.advance(frontierMs);
+        time.advance(lowerBoundMs);
         followers.forEach(each -> each.followedMs = Math.max(each.followedMs, time.reachedMs()));
         return time.isPending();
     }

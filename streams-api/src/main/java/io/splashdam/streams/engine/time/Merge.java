@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * later record, or has promised that it will get no earlier one.
  *
  * <pre>
- *   a  5 7 9                  ─► 5 (a)  6 (b)  7 (a)     9 (a) waits until the frontier of b has reached 9
- *   b  6      frontier 8      ─┘
+ *   a  5 7 9                  ─► 5 (a)  6 (b)  7 (a)     9 (a) waits until the lower bound of b has reached 9
+ *   b  6      lower bound 8   ─┘
  * </pre>
  *
  * <p>Pure. Owned by the stream thread.
@@ -31,7 +31,7 @@ public final class Merge<I extends Merge.Input> {
     /** The inputs that have a record, but may have to be awaited like empty ones. */
     private final Set<I> tentative = new LinkedHashSet<>();
 
-    /** The lowest frontier of the awaited inputs, for records that arrived up to {@link #limitRound}. */
+    /** The least lower bound of the awaited inputs, for records that arrived up to {@link #limitRound}. */
     private @Nullable Position limit;
 
     private long limitRound;
@@ -47,14 +47,14 @@ public final class Merge<I extends Merge.Input> {
         /** Returns true if further records of the input may still move that record to an earlier position. */
         boolean isTentative();
 
-        /** Returns the first {@linkplain Frontier round} that began after that record was in the log. */
+        /** Returns the first {@linkplain PromiseQueue round} that began after that record was in the log. */
         long round();
 
         /**
          * Called while the input has no record, or a tentative one. Returns the position up to which records need
          * not wait for it, if they have this {@link #round} or an earlier one.
          */
-        Position frontier(long round);
+        Position lowerBound(long round);
     }
 
     private record Entry<I extends Input>(I input, Position position, int rank) implements Comparable<Entry<I>> {
@@ -129,11 +129,11 @@ public final class Merge<I extends Merge.Input> {
         }
         Position lowest = Position.LAST;
         for (Entry<I> each : empty) {
-            lowest = Position.min(lowest, each.input.frontier(first.round()));
+            lowest = Position.min(lowest, each.input.lowerBound(first.round()));
         }
         tentative.removeIf(input -> !input.isTentative());
         for (I each : tentative) {
-            lowest = Position.min(lowest, each.frontier(first.round()));
+            lowest = Position.min(lowest, each.lowerBound(first.round()));
         }
         limit = lowest;
         limitRound = first.round();
@@ -147,7 +147,7 @@ public final class Merge<I extends Merge.Input> {
             return List.of();
         }
         return Stream.concat(empty.stream().map(Entry::input), tentative.stream())
-                .filter(input -> first.position().compareTo(input.frontier(first.round())) > 0)
+                .filter(input -> first.position().compareTo(input.lowerBound(first.round())) > 0)
                 .toList();
     }
 }

@@ -13,17 +13,17 @@ import java.util.TreeMap;
  * the writers is stored as differences, because the metadata of an offset is small.
  *
  * <pre>
- *   count frontier*  count ( topic watermark idle held )*  ( writer next-row logical-time )*
+ *   count lower-bound*  count ( topic watermark idle held )*  ( writer next-row logical-time )*
  * </pre>
  *
- * @param frontier no later result of the task precedes this position
+ * @param lowerBound no later result of the task precedes this position
  * @param times the times of the task's outputs, by {@link WriterTime#key}
  * @param writers the progress of those writers of the partition that the offset does not describe
  */
-public record MergeState(Position frontier, Map<Long, WriterTime> times, SortedMap<Long, Progress> writers) {
+public record MergeState(Position lowerBound, Map<Long, WriterTime> times, SortedMap<Long, Progress> writers) {
     public static final MergeState NONE = decode(ByteBuffer.allocate(0));
 
-    /** The entry in the metadata for a frontier that promises nothing, because it may be that of an outlier (ADR 134). */
+    /** The entry in the metadata for a lower bound that promises nothing, because it may be that of an outlier (ADR 134). */
     public static final String TENTATIVE = CommitMetadata.OF_INPUT + "tentative";
 
     /** Is added to the topic of a second entry, which has the passed time in place of the hold. 0.1.0 ignores it. */
@@ -34,18 +34,18 @@ public record MergeState(Position frontier, Map<Long, WriterTime> times, SortedM
 
     /** Returns no bytes if there is nothing to keep. */
     public ByteBuffer encode() {
-        if (frontier.length() == 0 && times.isEmpty() && writers.isEmpty()) {
+        if (lowerBound.length() == 0 && times.isEmpty() && writers.isEmpty()) {
             return ByteBuffer.allocate(0);
         }
         ByteSink bytes = new ByteSink(64);
-        bytes.writeVarlong(frontier.length());
-        for (int i = 0; i < frontier.length(); i++) {
-            bytes.writeVarlong(frontier.number(i));
+        bytes.writeVarlong(lowerBound.length());
+        for (int i = 0; i < lowerBound.length(); i++) {
+            bytes.writeVarlong(lowerBound.number(i));
         }
         bytes.writeVarlong(times.size()
                 + times.values().stream().filter(time -> time.passedMs() >= 0).count());
         times.forEach((topic, time) -> {
-            write(bytes, topic, time, Stamp.encodeHeld(time.heldMs()));
+            write(bytes, topic, time, TimedPosition.encodeHeld(time.heldMs()));
             if (time.passedMs() >= 0) {
                 write(bytes, topic + PASSED, time, time.passedMs());
             }
@@ -98,18 +98,19 @@ public record MergeState(Position frontier, Map<Long, WriterTime> times, SortedM
     }
 
     private static MergeState readOfTask(ByteBuffer bytes) {
-        Position frontier = new Position();
+        Position lowerBound = new Position();
         for (long left = bytes.hasRemaining() ? read(bytes) : 0; left > 0; left--) {
-            frontier.append(read(bytes));
+            lowerBound.append(read(bytes));
         }
         Map<Long, WriterTime> times = new TreeMap<>();
         for (long left = bytes.hasRemaining() ? read(bytes) : 0; left > 0; left--) {
             long key = read(bytes);
             WriterTime time = key > Integer.MAX_VALUE
                     ? new WriterTime(read(bytes), read(bytes) != 0, HeldTimes.NOTHING, read(bytes))
-                    : new WriterTime(read(bytes), read(bytes) != 0, Stamp.decodeHeld(read(bytes)), WatermarkInput.NONE);
+                    : new WriterTime(
+                            read(bytes), read(bytes) != 0, TimedPosition.decodeHeld(read(bytes)), WatermarkInput.NONE);
             times.merge(key > Integer.MAX_VALUE ? key - PASSED : key, time, WriterTime::and);
         }
-        return new MergeState(frontier, times, new TreeMap<>());
+        return new MergeState(lowerBound, times, new TreeMap<>());
     }
 }

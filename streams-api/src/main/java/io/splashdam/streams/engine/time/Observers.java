@@ -218,7 +218,7 @@ final class Observers {
     }
 
     private boolean maySetTimestamps(Node node) {
-        return node.part.application().isOutline()
+        return node.part.application().isSummary()
                 || (nodes.get(node) instanceof SourceNode source && source.timestampExtractor() != null)
                 || (nodes.get(node) instanceof ProcessorNode processor
                         && processor.operator().isCustom());
@@ -339,7 +339,7 @@ final class Observers {
     private boolean movesKeys(Node node) {
         Application application = node.part.application();
         if (nodes.get(node) instanceof SinkNode sink) {
-            return application.isOutline() || application.topology().isRepartition(sink.topic());
+            return application.isSummary() || application.topology().isRepartition(sink.topic());
         }
         return is(node, OperatorKind.PROCESSOR) || changesKeys(node);
     }

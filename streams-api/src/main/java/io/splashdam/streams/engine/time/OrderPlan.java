@@ -48,32 +48,32 @@ public final class OrderPlan {
     private final Map<Integer, Depths> depths = new HashMap<>();
     private final Set<Integer> readingResults = new HashSet<>();
     private final Map<Integer, Set<String>> returning = new HashMap<>();
-    private final SortedSet<String> gaps = new TreeSet<>();
+    private final SortedSet<String> conflicts = new TreeSet<>();
     private final SortedSet<String> warnings = new TreeSet<>();
 
     /**
      * An application of the pipeline. Its sources have the topics of their patterns, and the default extractor.
      *
      * @param isLocal true if it has {@code exchange=local}
-     * @param routes see {@link Routes}
+     * @param lineage see {@link Lineage}
      * @param taskCounts by sub-topology; empty if they follow from the topology
-     * @param marked the outputs of an outline that have a {@link WriterHeader} instead of positions
+     * @param marked the outputs of a summary that have a {@link WriterHeader} instead of positions
      * @param claimed those of them that it has claimed
      */
     public record Application(
             String id,
             ProcessorTopology topology,
             boolean isLocal,
-            long routes,
+            long lineage,
             Map<Integer, Integer> taskCounts,
             Set<String> marked,
             Set<String> claimed) {
         public Application(String id, ProcessorTopology topology, boolean isLocal) {
-            this(id, topology, isLocal, Routes.hash(topology, isLocal), Map.of(), Set.of(), Set.of());
+            this(id, topology, isLocal, Lineage.hash(topology, isLocal), Map.of(), Set.of(), Set.of());
         }
 
         /** Returns true if the application is started separately, so that its operators are unknown. */
-        boolean isOutline() {
+        boolean isSummary() {
             return !taskCounts.isEmpty();
         }
 
@@ -159,7 +159,7 @@ public final class OrderPlan {
     private void checkOrder(Part reader, SourceNode source, String topic) {
         String inLog = reader.application().logTopic(topic);
         if (graph.leadsBack(inLog, reader)) {
-            gaps.add("the records of " + topic
+            conflicts.add("the records of " + topic
                     + " lead back to their tasks. Start a single instance with exchange=local, and then remove the setting,"
                     + " so that further instances stand by");
         } else if (awaitedWriters.containsKey(topic)) {
@@ -168,15 +168,15 @@ public final class OrderPlan {
             warnings.add("topic " + topic + " closes a loop, so its records are new input. Their place among other"
                     + " records depends on when they arrive");
         } else if (!needsPositions(reader, source, topic)) {
-            gaps.add("topic " + topic + " is also the changelog of a table. Set topology.optimization=none");
+            conflicts.add("topic " + topic + " is also the changelog of a table. Set topology.optimization=none");
         } else if (graph.writersBefore(inLog, reader).isEmpty()) {
-            gaps.add("topic " + topic
+            conflicts.add("topic " + topic
                     + " leads back to the tasks that it comes from. Use the stream or table itself instead"
                     + " of reading the topic, or repartition() the other input of the join or merge");
         } else {
             boolean hasCycle = parts.values().stream()
                     .anyMatch(part -> !findReturning(part).isEmpty());
-            gaps.add("topic " + topic
+            conflicts.add("topic " + topic
                     + " connects tasks that exchange records in memory. Use repartition() instead of reading the topic"
                     + (hasCycle ? "" : ", or set exchange=packed"));
         }
@@ -297,16 +297,16 @@ public final class OrderPlan {
     /** Returns true if a part of any application commits a {@link WriterTime} for each topic that it writes with positions. */
     public boolean commitsTimes(Part part) {
         // A separately started application need not know all applications before it.
-        return part.application().isOutline()
+        return part.application().isSummary()
                 ? limitsTime(part)
                 : graph.upstream(part).stream().anyMatch(this::limitsTime);
     }
 
-    /** Returns the hash that the tasks commit, or {@link Routes#NONE} if none of them has times to commit. */
-    long routes() {
+    /** Returns the hash that the tasks commit, or {@link Lineage#NONE} if none of them has times to commit. */
+    long lineage() {
         return timed.isEmpty()
-                ? Routes.NONE
-                : part(timed.iterator().next()).application().routes();
+                ? Lineage.NONE
+                : part(timed.iterator().next()).application().lineage();
     }
 
     /** Returns true if a part has watermarks, or a node whose records later operators wait for. */
@@ -344,8 +344,8 @@ public final class OrderPlan {
     }
 
     /** Returns the places at which an operator needs the order but cannot get it, each with a remedy. */
-    public SortedSet<String> gaps() {
-        return Collections.unmodifiableSortedSet(gaps);
+    public SortedSet<String> conflicts() {
+        return Collections.unmodifiableSortedSet(conflicts);
     }
 
     /** Returns what the user should know about a plan that can run. */
@@ -572,11 +572,11 @@ public final class OrderPlan {
     }
 
     /**
-     * Returns true if the plan has no gaps, and orders all results by depth. Queued records cannot wait for further
+     * Returns true if the plan has no conflicts, and orders all results by depth. Queued records cannot wait for further
      * results of their source record that are still in the log, because a commit cannot store them.
      */
     public boolean isExact() {
-        return gaps.isEmpty()
+        return conflicts.isEmpty()
                 && depths.entrySet().stream()
                         .allMatch(each -> each.getValue().isEven() || !readsResults(each.getKey()));
     }

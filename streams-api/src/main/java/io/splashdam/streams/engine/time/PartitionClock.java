@@ -44,10 +44,10 @@ public final class PartitionClock {
     /** The times of the task's outputs that the offset is committed with; see {@link GroupClock}. */
     private Map<Long, WriterTime> outputTimes = Map.of();
 
-    /** The {@link Routes} for which {@link #outputTimes} were found. */
-    private long committedRoutes = Routes.NONE;
+    /** The {@link Lineage} for which {@link #outputTimes} were found. */
+    private long committedLineage = Lineage.NONE;
 
-    private long plannedRoutes = Routes.NONE;
+    private long plannedLineage = Lineage.NONE;
 
     /** Tells the time of the thread that reads the partition. */
     public interface WallClock {
@@ -78,14 +78,14 @@ public final class PartitionClock {
         this.watermark = watermarks == null ? null : new PartitionWatermark(watermarks, wallClock.nowMs());
     }
 
-    /** Adds a writer whose records are read into a stamp. */
-    public WriterClock addWriter(Stamp record) {
+    /** Adds a writer whose records are read into a timed position. */
+    public WriterClock addWriter(TimedPosition record) {
         return writers.add(record);
     }
 
     /** Makes a task follow this partition. Watermarks come from a source or pass a repartition topic, and holds pass all topics. */
     public void connect(TaskClock task, String source, OrderPlan plan) {
-        plannedRoutes = plan.routes();
+        plannedLineage = plan.lineage();
         if (watermark != null) {
             task.addInput(watermark);
             watermark.setOwnTopic(hasWriters());
@@ -121,7 +121,7 @@ public final class PartitionClock {
     public void resume(CommitMetadata metadata) {
         partitionTimeMs = metadata.partitionTimeMs();
         outputTimes = MergeState.decodeOfTask(metadata.order()).times();
-        committedRoutes = Routes.of(metadata);
+        committedLineage = Lineage.of(metadata);
         if (watermark != null) {
             watermark.onRead(partitionTimeMs, wallClock.nowMs());
         }
@@ -135,7 +135,7 @@ public final class PartitionClock {
     /** Adds what {@link #resume} needs besides {@link #partitionTimeMs} and {@link #outputTimes}. */
     public CommitMetadata addEntries(CommitMetadata metadata) {
         CommitMetadata all = committedHeldMs == HeldTimes.NOTHING ? metadata : metadata.with(HELD, committedHeldMs);
-        all = committedRoutes == Routes.NONE ? all : all.with(Routes.ENTRY, committedRoutes);
+        all = committedLineage == Lineage.NONE ? all : all.with(Lineage.ENTRY, committedLineage);
         return hasWriters() && order.extractsTimestamps()
                 ? all.with(WRITTEN, extractedHold.writtenMs()).with(SAFE, extractedHold.safeMs())
                 : all;
@@ -167,12 +167,12 @@ public final class PartitionClock {
     }
 
     /** Advances with the writers, which may have no records for this partition. They know no extracted times. */
-    void follow(long finishedRound, LongUnaryOperator frontierMs) {
+    void follow(long finishedRound, LongUnaryOperator lowerBoundMs) {
         if (!hasWriters() || order.extractsTimestamps()) {
             return;
         }
         passed.offer(writers.passedMs(), finishedRound);
-        passed.advance(frontierMs);
+        passed.advance(lowerBoundMs);
         if (watermark != null && isEmpty() && writers.watermarkMs() != Long.MAX_VALUE) {
             watermark.follow(writers.watermarkMs() - order.watermarkBoundMs());
         }
@@ -194,18 +194,18 @@ public final class PartitionClock {
         return outputTimes;
     }
 
-    /** Returns true if the committed times are those of other outputs or routes. Outputs are given by {@link WriterTime#key}. */
+    /** Returns true if the committed times are those of other outputs or lineage. Outputs are given by {@link WriterTime#key}. */
     public boolean isOutdated(Set<Long> outputs) {
         // Without outputs, a missing hash needs no commit. The partition may not even have an offset.
-        boolean needsRoutes = committedRoutes != Routes.NONE || !outputs.isEmpty();
-        return !outputTimes.keySet().equals(outputs) || (needsRoutes && committedRoutes != plannedRoutes);
+        boolean needsLineage = committedLineage != Lineage.NONE || !outputs.isEmpty();
+        return !outputTimes.keySet().equals(outputs) || (needsLineage && committedLineage != plannedLineage);
     }
 
     /** Notes the present times of the outputs for a commit. Returns true if the offset has to be committed with them. */
     public boolean commitTimes(Map<Long, WriterTime> times) {
         boolean hasChanged = !outputTimes.equals(times) || isOutdated(times.keySet());
         outputTimes = times;
-        committedRoutes = plannedRoutes;
+        committedLineage = plannedLineage;
         return hasChanged;
     }
 

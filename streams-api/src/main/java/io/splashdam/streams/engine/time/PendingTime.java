@@ -16,7 +16,7 @@ final class PendingTime {
     /**
      * Sets the next time, unless one is pending. Under load, a task never has the promises of the latest round.
      *
-     * @param ofRound a {@linkplain Frontier round} that has read the ends of the inputs after the time was committed
+     * @param ofRound a {@linkplain PromiseQueue round} that has read the ends of the inputs after the time was committed
      */
     void offer(long timeMs, long ofRound) {
         if (!isPending()) {
@@ -25,10 +25,10 @@ final class PendingTime {
         }
     }
 
-    /** @param frontierMs returns the logical time up to which the task has processed the records of a round */
-    void advance(LongUnaryOperator frontierMs) {
+    /** @param lowerBoundMs returns the logical time up to which the task has processed the records of a round */
+    void advance(LongUnaryOperator lowerBoundMs) {
         if (isPending()) {
-            reachedMs = Math.max(reachedMs, Math.min(targetMs, frontierMs.applyAsLong(round)));
+            reachedMs = Math.max(reachedMs, Math.min(targetMs, lowerBoundMs.applyAsLong(round)));
         }
     }
 

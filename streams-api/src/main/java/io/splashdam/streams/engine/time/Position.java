@@ -99,7 +99,7 @@ public final class Position implements Comparable<Position> {
         return set(parent).addDepth(0).append(index);
     }
 
-    /** Changes the depth. A position that is too short to have one, such as a frontier, is filled with zeros. */
+    /** Changes the depth. A position that is too short to have one, such as a lower bound, is filled with zeros. */
     public Position addDepth(int steps) {
         if (length <= SOURCE_RECORD_LENGTH) {
             setLength(SOURCE_RECORD_LENGTH + 1);

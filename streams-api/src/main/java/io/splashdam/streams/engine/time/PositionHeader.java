@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Writes and reads the last header of a record in a topic of the user that a later part of the pipeline reads.
  *
  * <pre>
- *   splashdam.position   version:1  writer  stamp      a zig-zag varint, and a {@link Stamp}
+ *   splashdam.position   version:1  writer  timed-position      a zig-zag varint, and a {@link TimedPosition}
  * </pre>
  */
 public final class PositionHeader {
@@ -27,11 +27,11 @@ public final class PositionHeader {
     private PositionHeader() {}
 
     /** Returns the headers with that of a position. */
-    public static List<Header> add(List<Header> headers, long writer, Stamp stamp, ByteSink buffer) {
+    public static List<Header> add(List<Header> headers, long writer, TimedPosition timedPosition, ByteSink buffer) {
         buffer.clear();
         buffer.writeByte(VERSION);
         buffer.writeVarlong(writer);
-        stamp.write(new Stamp(new Position()), buffer);
+        timedPosition.write(new TimedPosition(new Position()), buffer);
         Header added = new RecordHeader(KEY, Arrays.copyOf(buffer.array(), buffer.size()));
         if (headers.isEmpty()) {
             return List.of(added);
@@ -51,8 +51,8 @@ public final class PositionHeader {
                 : headers.stream().filter(header -> !isOwn(header)).toList();
     }
 
-    /** Reads the stamp of a record, and returns its writer. Returns {@link #NO_WRITER} if it has no valid header. */
-    public static long read(List<Header> headers, int partition, Stamp into) {
+    /** Reads the timed position of a record, and returns its writer. Returns {@link #NO_WRITER} if it has no valid header. */
+    public static long read(List<Header> headers, int partition, TimedPosition into) {
         into.setTimes(WatermarkInput.NONE, HeldTimes.NOTHING);
         Header header = find(headers);
         byte[] value = header == null ? null : header.value();

@@ -9,12 +9,12 @@ public sealed interface PositionRule {
      *
      * @param row the number of the record in its partition
      * @param logicalTimeMs that of the previous record
-     * @param into has the stamp of the record if the rule {@link #needsStamps}
+     * @param into has the timed position of the record if the rule {@link #needsTimedPositions}
      */
-    void locate(long row, long timestampMs, long logicalTimeMs, Stamp into);
+    void locate(long row, long timestampMs, long logicalTimeMs, TimedPosition into);
 
-    /** Returns true if the stamps that the writer has given its records have to be read. */
-    boolean needsStamps();
+    /** Returns true if the timed positions that the writer has given its records have to be read. */
+    boolean needsTimedPositions();
 
     /** Returns true if a record is expected not to precede the one before it. */
     default boolean isMonotonic() {
@@ -24,12 +24,12 @@ public sealed interface PositionRule {
     /** Orders records as Kafka Streams does: by the timestamps of the next records of the partitions. */
     record ByTimestamp() implements PositionRule {
         @Override
-        public void locate(long row, long timestampMs, long logicalTimeMs, Stamp into) {
+        public void locate(long row, long timestampMs, long logicalTimeMs, TimedPosition into) {
             into.position().clear().append(timestampMs);
         }
 
         @Override
-        public boolean needsStamps() {
+        public boolean needsTimedPositions() {
             return false;
         }
 
@@ -45,13 +45,13 @@ public sealed interface PositionRule {
      * @param source see {@link Position#source}
      * @param application the first step of the path
      * @param level see {@link OrderPlan#level}
-     * @param needsStamps true if the records have stamps, whose times apply
+     * @param needsTimedPositions true if the records have timed positions, whose times apply
      * @param isFuture returns true for a timestamp that must not advance the time
      */
-    record OfSource(long source, int application, int level, boolean needsStamps, LongPredicate isFuture)
+    record OfSource(long source, int application, int level, boolean needsTimedPositions, LongPredicate isFuture)
             implements PositionRule {
         @Override
-        public void locate(long row, long timestampMs, long logicalTimeMs, Stamp into) {
+        public void locate(long row, long timestampMs, long logicalTimeMs, TimedPosition into) {
             long timeMs = timestampMs > logicalTimeMs && !isFuture.test(timestampMs) ? timestampMs : logicalTimeMs;
             into.position().set(timeMs, source, row).append(application).addDepth(-level);
         }
@@ -65,12 +65,12 @@ public sealed interface PositionRule {
      */
     record OfWriter(int application, int level) implements PositionRule {
         @Override
-        public boolean needsStamps() {
+        public boolean needsTimedPositions() {
             return true;
         }
 
         @Override
-        public void locate(long row, long timestampMs, long logicalTimeMs, Stamp into) {
+        public void locate(long row, long timestampMs, long logicalTimeMs, TimedPosition into) {
             if (application >= 0) {
                 into.position().append(application).addDepth(-level);
             }

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.time;
 
 /**
- * Says which records need not wait for a writer; see {@link Frontier}.
+ * Says which records need not wait for a writer; see {@link PromiseQueue}.
  *
  * @param position records of {@code round} and earlier rounds need not wait up to this position
  * @param completedRound records of this round and earlier ones need not wait at all, because the writer has processed
@@ -36,7 +36,7 @@ public record Promise(long round, Position position, long completedRound, Writer
     }
 
     /** Returns the position up to which the records of a round need not wait. */
-    public Position frontier(long ofRound) {
+    public Position lowerBound(long ofRound) {
         return ofRound <= completedRound ? Position.LAST : ofRound <= round ? position : Position.FIRST;
     }
 }

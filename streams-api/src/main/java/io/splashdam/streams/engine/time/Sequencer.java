@@ -29,7 +29,7 @@ public final class Sequencer {
     private final Position current = new Position();
     private final Position child = new Position();
     private final Position resumed = new Position();
-    private final Stamp stamp = new Stamp(child);
+    private final TimedPosition timedPosition = new TimedPosition(child);
     private final PostponedSteps postponedSteps = new PostponedSteps();
     private long children;
     private boolean isTentative;
@@ -106,11 +106,11 @@ public final class Sequencer {
     }
 
     /** Leads from one stage to a later one. */
-    public final class Gate {
+    public final class Barrier {
         private final int from;
         private final int to;
 
-        private Gate(int from, int to) {
+        private Barrier(int from, int to) {
             this.from = from;
             this.to = to;
         }
@@ -125,7 +125,7 @@ public final class Sequencer {
             return reserve(from);
         }
 
-        /** Reserves a place in the queue of this gate that is closest to the one with this index. */
+        /** Reserves a place in the queue of this barrier that is closest to the one with this index. */
         public Ticket reserve(int queue) {
             Ticket ticket = newTicket(nextChild(from).copy(), to);
             waitingFromLastEpoch += ticket.epoch < epoch ? 1 : 0;
@@ -183,12 +183,12 @@ public final class Sequencer {
         }
     }
 
-    /** Returns a gate. It is always open unless {@code to} is the later stage. */
-    public Gate gate(int from, int to) {
+    /** Returns a barrier. It is always open unless {@code to} is the later stage. */
+    public Barrier barrier(int from, int to) {
         while (queues.size() < to) {
             queues.add(new ArrayDeque<>());
         }
-        return new Gate(from, to);
+        return new Barrier(from, to);
     }
 
     private Ticket newTicket(Position position, int stage) {
@@ -208,11 +208,11 @@ public final class Sequencer {
         return ++lastNumber;
     }
 
-    /** Continues from a committed {@link #frontier}, so that held records re-enter behind the records before them. */
+    /** Continues from a committed {@link #lowerBound}, so that held records re-enter behind the records before them. */
     public void resume(CommitMetadata committed) {
-        Position frontier = MergeState.decode(committed.order()).frontier();
-        isTentative = frontier.compareTo(current) > 0 ? MergeState.isTentative(committed) : isTentative;
-        current.set(Position.max(current, frontier));
+        Position lowerBound = MergeState.decode(committed.order()).lowerBound();
+        isTentative = lowerBound.compareTo(current) > 0 ? MergeState.isTentative(committed) : isTentative;
+        current.set(Position.max(current, lowerBound));
         resumed.set(current);
         // The last record of the earlier run may have had results, which punctuations have to follow.
         children = Math.max(children, current.length() > 0 ? 1 : 0);
@@ -252,7 +252,7 @@ public final class Sequencer {
         }
     }
 
-    /** Returns true if the last record may be an outlier, so that later results can precede the {@link #frontier}. */
+    /** Returns true if the last record may be an outlier, so that later results can precede the {@link #lowerBound}. */
     public boolean isTentative() {
         return isTentative;
     }
@@ -274,7 +274,7 @@ public final class Sequencer {
     }
 
     /**
-     * Advances {@link #stamp} to the next record that a node of a stage forwards, and returns its position. A record
+     * Advances {@link #timedPosition} to the next record that a node of a stage forwards, and returns its position. A record
      * that the node has held follows all that have reached the stage, and precedes those that still wait before it.
      */
     public Position nextChild(int stage) {
@@ -285,13 +285,13 @@ public final class Sequencer {
         return cause == null ? child.setChild(current, children++) : child.setChild(cause.position, cause.children++);
     }
 
-    /** Returns the stamp with the position of the last derived record. It is always the same object. */
-    public Stamp stamp() {
-        return stamp;
+    /** Returns the timed position of the last derived record. It is always the same object. */
+    public TimedPosition timedPosition() {
+        return timedPosition;
     }
 
     /** Returns a position that is not after any later result, including those of the records that wait. */
-    public Position frontier() {
+    public Position lowerBound() {
         Position least = current;
         for (Deque<Ticket> queue : queues) {
             least = queue.isEmpty() ? least : Position.min(least, queue.getFirst().position);
@@ -373,7 +373,7 @@ public final class Sequencer {
     }
 
     private void deliverExchanged() {
-        // Later stages come first, so that no record passes a gate while an earlier one is due behind that gate.
+        // Later stages come first, so that no record passes a barrier while an earlier one is due behind that barrier.
         for (int stage = exchanges.size() - 1; exchanged > 0 && stage >= 0; stage--) {
             Ticket first = exchanges.get(stage).peek();
             if (first != null && isDue(first)) {
@@ -416,7 +416,7 @@ public final class Sequencer {
     }
 
     /** Returns true if records may have to wait. */
-    public boolean hasGates() {
+    public boolean hasBarriers() {
         return !queues.isEmpty();
     }
 

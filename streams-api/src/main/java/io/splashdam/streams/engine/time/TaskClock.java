@@ -87,25 +87,25 @@ public final class TaskClock {
 
     /** The nodes that have the same calls before them. */
     public static final class Stage {
-        final Sequencer.Gate gate;
+        final Sequencer.Barrier barrier;
         final int number;
         long watermarkMs = WatermarkInput.NONE;
 
-        /** Lets a watermark wait at the gate. */
+        /** Lets a watermark wait at the barrier. */
         LongConsumer queue;
 
-        Stage(Sequencer.Gate gate, int number) {
-            this.gate = gate;
+        Stage(Sequencer.Barrier barrier, int number) {
+            this.barrier = barrier;
             this.number = number;
-            this.queue = nextMs -> gate.reserve().complete(() -> advance(nextMs));
+            this.queue = nextMs -> barrier.reserve().complete(() -> advance(nextMs));
         }
 
         public int number() {
             return number;
         }
 
-        public Sequencer.Gate gate() {
-            return gate;
+        public Sequencer.Barrier barrier() {
+            return barrier;
         }
 
         /** The nodes follow with the next {@link TaskClock#advance}, which is called after each release. */
@@ -160,7 +160,7 @@ public final class TaskClock {
                 clock.observeEachWatermark();
             }
             Stage stage = byNumber.computeIfAbsent(
-                    plan.stages(part.id()).of(clock.node), number -> new Stage(sequencer.gate(0, number), number));
+                    plan.stages(part.id()).of(clock.node), number -> new Stage(sequencer.barrier(0, number), number));
             upstreamFirst.add(new Step(
                     clock,
                     stage,
@@ -358,7 +358,7 @@ public final class TaskClock {
         boolean hasForwarded = false;
         for (int i = 0; i < stages.size(); i++) {
             Stage stage = stages.get(i);
-            if (stage.gate.isOpen()) {
+            if (stage.barrier.isOpen()) {
                 stage.advance(nextMs);
                 hasForwarded |= advanceNodes(receiver);
             } else {

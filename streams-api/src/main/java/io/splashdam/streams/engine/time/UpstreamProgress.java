@@ -13,7 +13,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Derives the frontiers of writers from what they have committed. A writer sends no messages for that, and one that has
+ * Derives the promises of writers from what they have committed. A writer sends no messages for that, and one that has
  * nothing to do need not run, except to commit its times after a change (ADR 126).
  *
  * <p>A task promises the position of the last record that it has committed. If it has committed all records of its
@@ -32,10 +32,10 @@ public final class UpstreamProgress {
     private final Map<Part, Integer> taskCounts;
 
     /** For each input of an upstream task, what its writers have promised. */
-    private final Map<Input, Frontier> frontiers = new HashMap<>();
+    private final Map<Input, PromiseQueue> promiseQueues = new HashMap<>();
 
     /** The same for each task that relays watermarks, by {@link Part#writer}. They apply from a watermark on. */
-    private final Map<Long, Frontier> relayed = new HashMap<>();
+    private final Map<Long, PromiseQueue> relayed = new HashMap<>();
 
     private final Map<Part, List<Task>> tasks = new HashMap<>();
     private Round round = new Round(0, Map.of(), Map.of());
@@ -46,10 +46,10 @@ public final class UpstreamProgress {
     /**
      * A committed offset and its metadata.
      *
-     * @param routes see {@link Routes#of}
+     * @param lineage see {@link Lineage#of}
      * @param isUnfinished true if records before the offset wait for asynchronous calls that need order, or have left steps
      */
-    public record Committed(long offset, long partitionTimeMs, MergeState state, long routes, boolean isUnfinished) {}
+    public record Committed(long offset, long partitionTimeMs, MergeState state, long lineage, boolean isUnfinished) {}
 
     /**
      * What the log has answered. The ends must have been read after the commits, so that they include all results of
@@ -108,7 +108,8 @@ public final class UpstreamProgress {
     /** Returns true if the commits of a part do not fit its present plan. Its tasks may hold records that these commits omit. */
     private boolean isOutdated(Part part) {
         OrderPlan.Application application = part.application();
-        return inputsOf(part).stream().anyMatch(input -> Routes.differ(committed(input).routes, application.routes()))
+        return inputsOf(part).stream()
+                        .anyMatch(input -> Lineage.differ(committed(input).lineage, application.lineage()))
                 || part.outputs().stream()
                         .anyMatch(topic -> plan.isOrderedForOthers(application, topic) && lacksTime(part, topic));
     }
@@ -215,7 +216,7 @@ public final class UpstreamProgress {
 
     private Committed committed(Input input) {
         return round.commits.getOrDefault(
-                input, new Committed(0, WatermarkInput.NONE, MergeState.NONE, Routes.NONE, false));
+                input, new Committed(0, WatermarkInput.NONE, MergeState.NONE, Lineage.NONE, false));
     }
 
     private List<Task> tasksOf(Part part) {
@@ -250,7 +251,7 @@ public final class UpstreamProgress {
             Promise unread = ofInput(input, commit.isUnfinished ? -1 : commit.offset, each.getValue());
             promise = promise.and(unread);
             heldMs.put(each.getKey(), unread.time().heldMs());
-            position = Position.max(position, commit.state.frontier());
+            position = Position.max(position, commit.state.lowerBound());
             commit.state.times().forEach((topic, time) -> times.merge(topic, time, WriterTime::and));
         }
         if (isRelay) {
@@ -286,25 +287,25 @@ public final class UpstreamProgress {
         long dueMs = Math.min(
                 inputsMs.build().min().orElse(WatermarkInput.NONE),
                 common.position().timeMs() - boundMs);
-        Frontier frontier = relayed.computeIfAbsent(part.writer(number), any -> new Frontier());
-        frontier.add(dueMs, common);
-        Promise reached = frontier.at(committedMs);
+        PromiseQueue promiseQueue = relayed.computeIfAbsent(part.writer(number), any -> new PromiseQueue());
+        promiseQueue.add(dueMs, common);
+        Promise reached = promiseQueue.at(committedMs);
         Position covered = new Position().append(committedMs + boundMs).append(Long.MAX_VALUE);
         return new Promise(
                 round.number,
-                Position.max(covered, reached.frontier(round.number)),
+                Position.max(covered, reached.lowerBound(round.number)),
                 reached.completedRound(),
                 WriterTime.UNKNOWN);
     }
 
     /** Returns what is known about the records of a partition from its committed offset on. */
     private Promise ofInput(Input input, long offset, Promise ofWriters) {
-        Frontier frontier = frontiers.computeIfAbsent(input, any -> new Frontier());
-        frontier.add(round.ends.getOrDefault(input.partition, 0L), ofWriters);
-        Promise reached = frontier.at(offset);
+        PromiseQueue promiseQueue = promiseQueues.computeIfAbsent(input, any -> new PromiseQueue());
+        promiseQueue.add(round.ends.getOrDefault(input.partition, 0L), ofWriters);
+        Promise reached = promiseQueue.at(offset);
         return new Promise(
                 round.number,
-                reached.frontier(round.number),
+                reached.lowerBound(round.number),
                 reached.completedRound(),
                 reached.time().and(ofWriters.time()));
     }

@@ -9,8 +9,8 @@ import java.util.function.LongUnaryOperator;
  * <p>Pure. Owned by the stream thread.
  */
 public final class WriterClock implements WatermarkInput {
-    private final Frontier promises = new Frontier();
-    private final Stamp record;
+    private final PromiseQueue promises = new PromiseQueue();
+    private final TimedPosition record;
     private final long boundMs;
     private final LongUnaryOperator earlierHold;
     private final Runnable onChange;
@@ -31,19 +31,19 @@ public final class WriterClock implements WatermarkInput {
     private long heldMs = NONE;
 
     /** @param earlierHold see {@link WriterClocks#earlierHoldMs} */
-    WriterClock(Stamp record, long boundMs, LongUnaryOperator earlierHold, Runnable onChange) {
+    WriterClock(TimedPosition record, long boundMs, LongUnaryOperator earlierHold, Runnable onChange) {
         this.earlierHold = earlierHold;
         this.record = record;
         this.boundMs = boundMs;
         this.onChange = onChange;
     }
 
-    /** See {@link Frontier#add}. */
+    /** See {@link PromiseQueue#add}. */
     public void add(long endOffset, Promise next) {
         promises.add(endOffset, next);
     }
 
-    /** Called when a record has been read into the stamp. */
+    /** Called when a record has been read into the timed position. */
     public void onRecord(long ofRound) {
         round = ofRound;
         isBehindEarlierRun = false;
@@ -69,7 +69,7 @@ public final class WriterClock implements WatermarkInput {
             onChange.run();
         }
         // A promise may have been made before the last record was written.
-        boolean isNewer = promise.frontier(round).compareTo(record.position()) >= 0;
+        boolean isNewer = promise.lowerBound(round).compareTo(record.position()) >= 0;
         long promisedHeldMs = isNewer ? promised.heldMs() : Math.min(promised.heldMs(), record.heldMs());
         set(
                 Math.max(record.watermarkMs(), promised.watermarkMs()),

@@ -26,8 +26,8 @@ final class WriterClocks implements WatermarkInput {
         this.boundMs = boundMs;
     }
 
-    /** Adds a writer whose records are read into a stamp. */
-    WriterClock add(Stamp record) {
+    /** Adds a writer whose records are read into a timed position. */
+    WriterClock add(TimedPosition record) {
         WriterClock writer = new WriterClock(record, boundMs, this::earlierHoldMs, () -> hasChanged = true);
         writers.add(writer);
         watermark.add(writer);

@@ -59,7 +59,7 @@ public final class WriterHeader {
     }
 
     /** Returns the writer. It does not depend on any plan, because commits keep the progress of each writer. */
-    static long read(ByteBuffer bytes, int partition, Stamp into) {
+    static long read(ByteBuffer bytes, int partition, TimedPosition into) {
         long application = Varlongs.read(bytes);
         long part = Varlongs.read(bytes);
         long task = Varlongs.read(bytes);

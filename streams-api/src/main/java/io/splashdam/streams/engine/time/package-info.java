@@ -4,7 +4,7 @@
  * <pre>
  *   OrderPlan: where order is needed      Position: the place of a record
  *   lanes ─► Merge ─► operators ─► Sequencer, behind asynchronous calls ─► sinks, which write positions
- *              ▲ Frontier ◄─ UpstreamProgress ◄─ what the writers have committed
+ *              ▲ PromiseQueue ◄─ UpstreamProgress ◄─ what the writers have committed
  *   PartitionClock ─► GroupClock ─► TaskClock ─► the EventClock of each operator     watermarks and holds
  * </pre>
  *

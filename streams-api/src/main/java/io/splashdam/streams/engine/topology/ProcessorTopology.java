@@ -38,7 +38,7 @@ public final class ProcessorTopology {
     }
 
     /** Returns a topology that cannot run, and only has sub-topologies and the names of its repartition topics. */
-    public static ProcessorTopology outline(List<SubTopology> parts, List<String> repartitions) {
+    public static ProcessorTopology summary(List<SubTopology> parts, List<String> repartitions) {
         Map<String, Repartition> byTopic = repartitions.stream()
                 .collect(Collectors.toMap(topic -> topic, topic -> new Repartition(topic, 0, false)));
         return new ProcessorTopology(new TopologyGraph(

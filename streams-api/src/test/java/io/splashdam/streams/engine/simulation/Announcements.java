@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.simulation;
 
 import io.splashdam.streams.engine.changes.Neighbors;
-import io.splashdam.streams.engine.changes.Outline;
+import io.splashdam.streams.engine.changes.TopologySummary;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.time.OrderPlan.Application;
 import java.util.HashSet;
@@ -21,18 +21,18 @@ final class Announcements {
     /** The application that is retired when it has processed its input, which then grows. Empty if there is none. */
     String retiring = "";
 
-    private final Map<String, Outline> outlines = new TreeMap<>();
+    private final Map<String, TopologySummary> summaries = new TreeMap<>();
 
     Neighbors neighborsOf(Application own) {
-        Set<String> claims = Neighbors.claims(own, outlines.values(), topic -> false);
-        return Neighbors.find(List.of(own), List.of(), outlines.values(), claims, each -> each);
+        Set<String> claims = Neighbors.claims(own, summaries.values(), topic -> false);
+        return Neighbors.find(List.of(own), List.of(), summaries.values(), claims, each -> each);
     }
 
     void announce(String id, TaskPlan plan) {
-        outlines.put(id, Outline.of(id, plan));
+        summaries.put(id, TopologySummary.of(id, plan));
     }
 
     void silence(String id) {
-        outlines.put(id, outlines.get(id).unawaited());
+        summaries.put(id, summaries.get(id).unawaited());
     }
 }

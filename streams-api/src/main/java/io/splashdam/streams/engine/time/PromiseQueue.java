@@ -12,7 +12,7 @@ import java.util.Deque;
  *
  * <p>Pure. Owned by the stream thread.
  */
-public final class Frontier {
+public final class PromiseQueue {
     private static final int MAX_PENDING = 16;
 
     private final Deque<Pending> pending = new ArrayDeque<>();

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 
 /**
  * What a record takes to the next task: its position, and the time of its writer, which holds for this record and all
- * later ones. A block stores the differences to the previous stamp, and a header those to a new one.
+ * later ones. A block stores the differences to the previous timed position, and a header those to a new one.
  *
  * <pre>
  *   changed  watermark?  oldest-held?  length?  number-of-position*      zig-zag varints; changed has a bit for each
@@ -13,20 +13,20 @@ import java.nio.ByteBuffer;
  *
  * <p>Mutable, and owned by one thread.
  */
-public final class Stamp {
+public final class TimedPosition {
     private static final int WATERMARK = 1;
     private static final int HELD = 2;
     private static final int LENGTH = 4;
 
-    /** Protects against damaged stamps. A position has two numbers for each topic that its record has passed. */
+    /** Protects against damaged timed positions. A position has two numbers for each topic that its record has passed. */
     private static final int MAX_LENGTH = 1 << 16;
 
     private final Position position;
     private long watermarkMs = WatermarkInput.NONE;
     private long heldMs = HeldTimes.NOTHING;
 
-    /** @param position is changed together with the stamp */
-    public Stamp(Position position) {
+    /** @param position is changed together with the timed position */
+    public TimedPosition(Position position) {
         this.position = position;
     }
 
@@ -44,7 +44,7 @@ public final class Stamp {
         heldMs = ofHeldMs;
     }
 
-    /** Makes this stamp equal to a new one. */
+    /** Makes this timed position equal to a new one. */
     public void clear() {
         setTimes(WatermarkInput.NONE, HeldTimes.NOTHING);
         position.clear();
@@ -55,8 +55,8 @@ public final class Stamp {
         return 10 * (4 + position.length());
     }
 
-    /** Writes the differences to another stamp, which becomes equal to this one. */
-    public void write(Stamp previous, ByteSink into) {
+    /** Writes the differences to another timed position, which becomes equal to this one. */
+    public void write(TimedPosition previous, ByteSink into) {
         Position before = previous.position;
         long changed = (watermarkMs != previous.watermarkMs ? WATERMARK : 0)
                 | (heldMs != previous.heldMs ? HELD : 0)

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-class RoutesTest {
+class LineageTest {
     /** With another hash, the instances of two releases would wait for each other during an upgrade. */
     @Test
     void hashIsThatOfTheFirstRelease() {
@@ -24,13 +24,13 @@ class RoutesTest {
                 .to("out");
         ProcessorTopology topology = builder.build().unwrap(ProcessorTopology.class);
 
-        String routes = "in.* watermarks>moved-repartition,moved-repartition>out,waiting-store>out";
-        assertThat(Routes.hash(topology, false)).isEqualTo(Integer.toUnsignedLong(routes.hashCode()));
-        assertThat(Routes.hash(topology, true)).isEqualTo(Integer.toUnsignedLong((routes + " local").hashCode()));
+        String lineage = "in.* watermarks>moved-repartition,moved-repartition>out,waiting-store>out";
+        assertThat(Lineage.hash(topology, false)).isEqualTo(Integer.toUnsignedLong(lineage.hashCode()));
+        assertThat(Lineage.hash(topology, true)).isEqualTo(Integer.toUnsignedLong((lineage + " local").hashCode()));
     }
 
     @Test
     void commitWithoutAHashFitsEachPlan() {
-        assertThat(Routes.differ(Routes.of(CommitMetadata.NONE), 7)).isFalse();
+        assertThat(Lineage.differ(Lineage.of(CommitMetadata.NONE), 7)).isFalse();
     }
 }

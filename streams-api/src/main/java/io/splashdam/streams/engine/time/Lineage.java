@@ -10,10 +10,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Hashes the routes of an application: for each topic that it writes, the sources and the stores of held records before that
- * topic. A committed {@link WriterTime} covers only the records on these routes, so it is committed with the hash (ADR 126).
+ * Hashes the lineage of an application: for each topic that it writes, the sources and the stores of held records before that
+ * topic. A committed {@link WriterTime} covers only the records on this lineage, so it is committed with the hash (ADR 126).
  */
-public final class Routes {
+public final class Lineage {
     /** The entry in the metadata of an offset. */
     static final String ENTRY = CommitMetadata.OF_INPUT + "routes";
 
@@ -23,12 +23,12 @@ public final class Routes {
     /** Differs from each hash. */
     private static final long OUTDATED = -2;
 
-    private Routes() {}
+    private Lineage() {}
 
     /** Returns the hash, which is part of the format. It does not depend on generated names of nodes, or on the topics of patterns. */
     static long hash(ProcessorTopology topology, boolean isLocal) {
         Upstream upstream = new Upstream(topology);
-        String routes = topology.subTopologies().stream()
+        String lineage = topology.subTopologies().stream()
                 .flatMap(part -> part.sinks().stream())
                 .filter(sink -> sink.topicExtractor() == null)
                 .flatMap(sink -> upstream.inTask(List.of(sink))
@@ -38,7 +38,7 @@ public final class Routes {
                 .sorted()
                 .collect(Collectors.joining(","));
         boolean isInMemory = isLocal && !topology.repartitions().isEmpty();
-        return Integer.toUnsignedLong((routes + (isInMemory ? " local" : "")).hashCode());
+        return Integer.toUnsignedLong((lineage + (isInMemory ? " local" : "")).hashCode());
     }
 
     private static Stream<String> origins(ProcessorTopology topology, TopologyNode node) {

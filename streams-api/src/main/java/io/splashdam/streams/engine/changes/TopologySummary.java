@@ -2,9 +2,9 @@ package io.splashdam.streams.engine.changes;
 
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.TaskPlan;
+import io.splashdam.streams.engine.time.Lineage;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.time.OrderPlan.Application;
-import io.splashdam.streams.engine.time.Routes;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.OperatorSpec;
 import io.splashdam.streams.engine.topology.ProcessorNode;
@@ -34,14 +34,14 @@ import java.util.stream.Stream;
  *   marked=by-city      claimed=by-city           windows=false
  * </pre>
  */
-public record Outline(String id, StoreDefinition recorded) {
-    /** Partition 0 of this topic has the announced outlines, by the ids of their applications. */
+public record TopologySummary(String id, StoreDefinition recorded) {
+    /** Partition 0 of this topic has the announced summaries, by the ids of their applications. */
     public static final String TOPIC = "__splashdam_applications";
 
     private static final SourceTimestampExtractor EXTRACTOR = new SourceTimestampExtractor() {};
 
     /** Describes the application that has a plan. Outputs that do not name their writers are left out. */
-    public static Outline of(String id, TaskPlan tasks) {
+    public static TopologySummary of(String id, TaskPlan tasks) {
         OrderPlan order = tasks.order();
         Map<String, String> fields = new HashMap<>();
         List<String> marked = new ArrayList<>();
@@ -59,7 +59,7 @@ public record Outline(String id, StoreDefinition recorded) {
             fields.put(number + ".outputs", text(outputs));
             fields.put(number + ".tasks", count.toString());
             fields.put("local", String.valueOf(order.part(number).application().isLocal()));
-            fields.put("routes", String.valueOf(order.part(number).application().routes()));
+            fields.put("routes", String.valueOf(order.part(number).application().lineage()));
             fields.put(
                     number + ".timed", String.valueOf(order.isTimed(number) && order.commitsTimes(order.part(number))));
             for (SinkNode sink : part.sinks()) {
@@ -84,7 +84,7 @@ public record Outline(String id, StoreDefinition recorded) {
         fields.put("upstream", text(writers.filter(writer -> !writer.equals(id) && !order.isFound(writer))));
         fields.put("repartitions", text(tasks.repartitionPartitionCounts().keySet().stream()));
         fields.put("sub-topologies", text(tasks.partitions().keySet().stream().map(String::valueOf)));
-        return new Outline(id, new StoreDefinition(fields));
+        return new TopologySummary(id, new StoreDefinition(fields));
     }
 
     private static String text(Stream<String> names) {
@@ -115,22 +115,22 @@ public record Outline(String id, StoreDefinition recorded) {
     }
 
     /** Returns a copy without some entries in a field of each sub-topology. */
-    public Outline without(String field, Predicate<String> isRemoved) {
+    public TopologySummary without(String field, Predicate<String> isRemoved) {
         StoreDefinition rest = recorded;
         for (String part : list("sub-topologies")) {
             String key = part + "." + field;
             rest = rest.with(key, text(list(key).stream().filter(isRemoved.negate())));
         }
-        return new Outline(id, rest);
+        return new TopologySummary(id, rest);
     }
 
     /** Returns a copy without inputs. Readers merge the records that it has written, but expect no further ones. */
-    public Outline unawaited() {
+    public TopologySummary unawaited() {
         return without("inputs", any -> true);
     }
 
     /** Returns a copy with a task for each partition of the inputs, which may have grown since the application has run. */
-    public Outline withPartitions(ToIntFunction<String> partitionCount) {
+    public TopologySummary withPartitions(ToIntFunction<String> partitionCount) {
         StoreDefinition grown = recorded;
         for (String part : list("sub-topologies")) {
             int tasks = list(part + ".inputs").stream()
@@ -139,7 +139,7 @@ public record Outline(String id, StoreDefinition recorded) {
                     .reduce(Integer.parseInt(recorded.get(part + ".tasks")), Math::max);
             grown = grown.with(part + ".tasks", String.valueOf(tasks));
         }
-        return new Outline(id, grown);
+        return new TopologySummary(id, grown);
     }
 
     /** Returns the application with a topology in which each source of a sub-topology leads to each sink. */
@@ -164,9 +164,9 @@ public record Outline(String id, StoreDefinition recorded) {
         }
         return new Application(
                 id,
-                ProcessorTopology.outline(parts, list("repartitions")),
+                ProcessorTopology.summary(parts, list("repartitions")),
                 Boolean.parseBoolean(recorded.get("local")),
-                recorded.get("routes").isEmpty() ? Routes.NONE : Long.parseLong(recorded.get("routes")),
+                recorded.get("routes").isEmpty() ? Lineage.NONE : Long.parseLong(recorded.get("routes")),
                 taskCounts,
                 Set.copyOf(list("marked")),
                 Set.copyOf(list("claimed")));
@@ -184,6 +184,6 @@ public record Outline(String id, StoreDefinition recorded) {
                 new SourceNode("source", topics, null, null, null),
                 new ProcessorNode("observer", List.of("source"), observer, List.of()));
         return new Application(
-                "", ProcessorTopology.outline(List.of(new SubTopology(0, nodes, List.of())), List.of()), false);
+                "", ProcessorTopology.summary(List.of(new SubTopology(0, nodes, List.of())), List.of()), false);
     }
 }
