@@ -2,11 +2,14 @@ package io.splashdam.app.backup;
 
 import io.splashdam.app.stopped.StoredLog;
 import io.splashdam.broker.backup.remote.BackedUpTopic;
+import io.splashdam.connect.runtime.SourceOffsets;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.KafkaFailures;
 import io.splashdam.shell.Words;
+import io.splashdam.streams.engine.kafka.KafkaCluster;
+import io.splashdam.streams.engine.log.LogClient;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -124,6 +127,19 @@ final class TopicRestore implements AutoCloseable {
             }
         }
         configure(source.topic().configs());
+        // In a compacted topic, a source that starts again replaces the old rows, and adds the changes since the
+        // backup.
+        if (!source.topic().configs().getOrDefault("cleanup.policy", "").contains("compact")) {
+            keepOffsetsOfSources();
+        }
+    }
+
+    private void keepOffsetsOfSources() {
+        Map<String, Object> config =
+                connect.clientConfig(Map.of("fetch.max.wait.ms", 10, "enable.metrics.push", false));
+        try (LogClient log = KafkaCluster.at(connect.bootstrap(), config)) {
+            SourceOffsets.keepFor(log, name, System.currentTimeMillis());
+        }
     }
 
     /** Returns false if the topic exists. */

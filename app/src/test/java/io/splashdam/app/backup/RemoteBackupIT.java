@@ -9,6 +9,8 @@ import io.splashdam.broker.backup.DurableFiles;
 import io.splashdam.broker.backup.Progress;
 import io.splashdam.broker.backup.remote.Brokers;
 import io.splashdam.broker.backup.remote.RemoteBackup;
+import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.pipeline.Pipeline;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.TimeoutOption;
 import io.splashdam.streams.KafkaStreams;
@@ -22,6 +24,7 @@ import io.splashdam.streams.kstream.Produced;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -179,6 +182,26 @@ class RemoteBackupIT {
 
         assertThat(read(source, "t")).containsExactly("b", "c", "d");
         assertThat(Broker.of(source).image().topic("t").configs()).isEqualTo(Map.of("retention.ms", "123456789"));
+    }
+
+    @Test
+    void sourceOfARestoredTopicDoesNotRepeatItsRecords() throws Exception {
+        copyLines("1\n2\n");
+        succeed("backup -b @ ~/1");
+        succeed("topics -b @ --delete --topic lines");
+
+        succeed("restore -b @ --topic lines ~/1");
+        copyLines("3\n");
+
+        assertThat(read(source, "lines")).containsExactly("1", "2", "3");
+    }
+
+    private void copyLines(String added) throws Exception {
+        Path file = Files.writeString(at("lines.txt"), added, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        try (var pipeline =
+                Pipeline.builder("copy").source("lines", FileTail.of(file)).build(Embedded.on(source))) {
+            pipeline.runToEnd();
+        }
     }
 
     @Test

@@ -226,13 +226,14 @@ final class Restore {
             report.step("keep", stage, "it continues at its position");
         }
         for (String topic : topics) {
-            boolean isCorrected = Objects.requireNonNull(changed.get(topic)).content() != null;
+            Manifest.Output output = Objects.requireNonNull(changed.get(topic));
+            boolean isCorrected = output.content() != null;
             report.step(
                     "write again",
                     stage,
                     topic + (isCorrected ? " with its corrections" : "")
-                            + "; rows with the same key are replaced, and other records since the savepoint stay in its target"
-                            + (isCorrected ? " unless it can delete them" : ""));
+                            + "; a table with a key replaces its rows, but files and other targets keep the undone records"
+                            + (isSameTopic(topic) ? ", from the offsets " + output.ends() : ""));
         }
     }
 

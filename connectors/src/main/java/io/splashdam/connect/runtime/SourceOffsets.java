@@ -8,6 +8,7 @@ import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.task.Outputs;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,12 +26,13 @@ import org.slf4j.LoggerFactory;
  * <pre>
  *   key: connector TAB source partition      value: the offset, in the format of the source; null if it was deleted
  *   key: connector TAB TAB                   value: the id of the topic that has received the records
+ *   key: TAB id of a topic                   value: the name of this topic, which has been restored from a backup
  * </pre>
  *
  * A task reads the offsets after it has opened its transaction, which fences earlier instances. It writes them in the
  * same transaction as the records. Used by one thread.
  */
-final class SourceOffsets {
+public final class SourceOffsets {
     private static final Logger log = LoggerFactory.getLogger(SourceOffsets.class);
     private static final long CHECK_INTERVAL_NS = 20_000_000;
     private static final Map<String, String> TOPIC_CONFIG = Map.of("cleanup.policy", "compact");
@@ -41,6 +43,7 @@ final class SourceOffsets {
     private final String topic;
     private final String prefix;
     private final Map<String, @Nullable String> changed = new LinkedHashMap<>();
+    private final Set<String> restoredIds = new HashSet<>();
     private @Nullable String newTargetId;
 
     SourceOffsets(String applicationId, String connector) {
@@ -56,6 +59,21 @@ final class SourceOffsets {
         logClient.createTopicIfAbsent(topicOf(applicationId), 1, TOPIC_CONFIG);
     }
 
+    /** Lets the sources of all pipelines keep their offsets for a topic that has a new id, but its old records. */
+    public static void keepFor(LogClient logClient, String restored, long nowMs) {
+        Map<String, String> entry = Map.of("\t" + logClient.topicId(restored), restored);
+        String suffix = KnownPartitions.CONNECTOR_TOPIC_SUFFIX;
+        for (String topic : logClient.topics()) {
+            // The topic of a worker of Kafka Connect can have the same suffix.
+            if (topic.endsWith(suffix)
+                    && CompactedTopic.read(logClient, topic).keySet().stream()
+                            .anyMatch(key -> key.endsWith("\t" + TARGET))) {
+                CompactedTopic.write(
+                        logClient, topic.substring(0, topic.length() - suffix.length()), topic, entry, nowMs);
+            }
+        }
+    }
+
     /**
      * Returns those of the offsets that apply to the topic with this id. If it is not the topic that has received the
      * records, all offsets are deleted with the next commit.
@@ -69,7 +87,7 @@ final class SourceOffsets {
             throw new RetriableFailure("the brokers do not report the id of topic " + target, null);
         }
         newTargetId = topicId.isEmpty() || topicId.equals(storedId) ? null : topicId;
-        if (storedId == null || storedId.equals(topicId)) {
+        if (storedId == null || storedId.equals(topicId) || restoredIds.contains(topicId)) {
             return valid;
         }
         log.warn(
@@ -89,6 +107,8 @@ final class SourceOffsets {
         CompactedTopic.read(logClient, topic).forEach((key, offset) -> {
             if (key.startsWith(prefix)) {
                 offsets.put(key.substring(prefix.length()), offset);
+            } else if (key.startsWith("\t")) {
+                restoredIds.add(key.substring(1));
             }
         });
         return offsets;
