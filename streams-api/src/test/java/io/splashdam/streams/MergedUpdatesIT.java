@@ -7,10 +7,12 @@ import io.splashdam.broker.console.InstanceReport;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.engine.app.InstanceReporter;
 import io.splashdam.streams.engine.app.Lifecycle;
+import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.kstream.Watermarks;
 import io.splashdam.streams.serde.JsonSerde;
 import io.splashdam.streams.state.KeyValueStore;
 import java.nio.file.Path;
@@ -64,6 +66,27 @@ class MergedUpdatesIT {
         assertThat(rig.lines.values("out"))
                 .map(json -> json.replace("\"", ""))
                 .containsExactly("{start:10,count:2}", "{start:0,count:3}", "{start:10,count:4}", "{start:0,count:6}");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"EMBEDDED", "MEMBER"})
+    void windowsThatAWatermarkExpiresBeforeTheCommitKeepTheirLastUpdates(Mode mode) {
+        List.of(1, 2, 3, 1_000_001, 1_000_002, 4, 2_000_001).forEach(timeMs -> write("x", timeMs));
+
+        runInOneCommit(
+                mode,
+                builder -> builder.stream(
+                                "in",
+                                Consumed.with(Serdes.String(), Serdes.String()).withWatermarks(Watermarks.ascending()))
+                        .peek((key, value) -> seen.incrementAndGet())
+                        .groupByKey()
+                        .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(10)))
+                        .count()
+                        .toStream()
+                        .mapValues((window, count) -> window.window().start() + "=" + count)
+                        .to("out"));
+
+        assertThat(rig.lines.values("out")).containsExactly("0=3", "1000000=2", "2000000=1");
     }
 
     @Test

@@ -307,8 +307,11 @@ final class TaskContext {
         @Override
         public boolean isCaching() {
             return environment.isCaching()
-                    // Event time would overtake changes that are held back until the commit.
-                    && !taskProgress.usesWatermarks();
+                    && (!taskProgress.usesWatermarks()
+                            || (!commitsEachRecord()
+                                    && order.updates(part.id())
+                                            .filter(updates -> updates.mayCacheWithWatermarks(node))
+                                            .isPresent()));
         }
 
         @Override

@@ -92,12 +92,33 @@ public final class TableUpdates {
                 .findFirst();
     }
 
+    /** Returns true for an aggregation whose updates only go to output topics, so that no watermark can overtake them. */
+    public boolean mayCacheWithWatermarks(TopologyNode node) {
+        return node instanceof ProcessorNode table
+                && table.operator().kind().isAggregation()
+                && onlyWritesOutputs(node);
+    }
+
+    private boolean onlyWritesOutputs(TopologyNode node) {
+        if (node instanceof SinkNode sink) {
+            return !plan.hasPositions(sink.topic())
+                    && !part.application().topology().isRepartition(sink.topic());
+        }
+        return part.subTopology().childrenOf(node.name()).stream()
+                .allMatch(child -> !plan.needsOrder(part.subTopology(), child.name())
+                        && (!(child instanceof ProcessorNode next)
+                                || next.stores().isEmpty())
+                        && onlyWritesOutputs(child));
+    }
+
     /** Says why a node makes a table forward each update. Returns an empty text for all other nodes. */
     public String describe(TopologyNode node) {
         if (plan.watermarkBoundMs(part.subTopology().id()) >= 0) {
             return cachedStore(part, node)
-                    .filter(store -> !part.subTopology().childrenOf(node.name()).isEmpty())
-                    .map(store -> "forwards each update of store " + store + ", because it has watermarks")
+                    .filter(store ->
+                            !part.subTopology().childrenOf(node.name()).isEmpty() && !mayCacheWithWatermarks(node))
+                    .map(store ->
+                            "forwards each update of store " + store + ", because watermarks must not overtake them")
                     .orElse("");
         }
         boolean hasReaders = node instanceof SinkNode sink

@@ -92,7 +92,8 @@ final class WindowedTable {
         }
         // Expired sessions would be merged until the next restart. Expired windows only help a lagging stream of a
         // cogroup.
-        boolean isExact = store.time().hasClock() && store.spec().shape().kind() == StoreShape.Kind.SESSION;
+        boolean isExact = progress.usesWatermarks()
+                || (store.time().hasClock() && store.spec().shape().kind() == StoreShape.Kind.SESSION);
         this.mayKeepExpired = changes.requirements().hasCache(context) && spec.isCached() && !isExact;
         if (!isOnClose) {
             keepExpired();
