@@ -46,6 +46,7 @@ final class DescribedNodes {
                     "",
                     "",
                     0,
+                    "",
                     ""));
         }
     }
