@@ -2,7 +2,7 @@ package io.splashdam.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.samples.guide.Examples;
+import io.splashdam.app.guide.Examples;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

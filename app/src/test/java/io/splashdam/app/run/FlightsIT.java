@@ -49,7 +49,7 @@ class FlightsIT {
     @Test
     void failedConnectorStopsTheCommandWithOneLine() throws Exception {
         copySamples();
-        Process process = start("--set", "sink.table.table=none");
+        Process process = start("--set", "sink.table.table=none", "--set", "sink.table.auto.create=false");
         try {
             assertThat(process.waitFor(60, TimeUnit.SECONDS)).as(output()).isTrue();
         } finally {

@@ -1,4 +1,4 @@
-package io.splashdam.samples.guide;
+package io.splashdam.app.guide;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package io.splashdam.samples.guide;
+package io.splashdam.app.guide;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,4 +1,4 @@
-package io.splashdam.samples.guide;
+package io.splashdam.app.guide;
 
 import java.io.File;
 import java.io.IOException;

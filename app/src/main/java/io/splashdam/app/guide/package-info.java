@@ -3,6 +3,6 @@
  * them. Everything runs on the main thread.
  */
 @NullMarked
-package io.splashdam.samples.guide;
+package io.splashdam.app.guide;
 
 import org.jspecify.annotations.NullMarked;
