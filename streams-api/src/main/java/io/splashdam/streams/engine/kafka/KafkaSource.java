@@ -45,6 +45,7 @@ import org.slf4j.LoggerFactory;
 class KafkaSource implements RecordSource {
     private static final Logger log = LoggerFactory.getLogger(KafkaSource.class);
     private static final long OTHER_MEMBERS_PAUSE_NS = 2_000_000_000;
+    private static final long MAX_POSTPONED_MS = 100;
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
     // The consumer has no group to leave.
     private static final Duration CLOSE_TIMEOUT = Duration.ZERO;
@@ -80,6 +81,7 @@ class KafkaSource implements RecordSource {
     private final ConsumerRole role;
     private final boolean isIntercepted;
     private OutOfRangePolicy outOfRange;
+    private long fetchedMs;
     private volatile @Nullable Consumer<Object, Object> consumer;
 
     /** The records of one partition that a poll returned. */
@@ -137,11 +139,22 @@ class KafkaSource implements RecordSource {
     @Override
     public @Nullable SourceBatch poll(long timeoutMs) {
         SourceBatch batch = next();
-        if (batch == null) {
+        if (batch == null && (timeoutMs > 0 || !postponesFetch())) {
+            fetchedMs = clock.millis();
             fetch(timeoutMs);
             batch = next();
         }
         return batch;
+    }
+
+    /**
+     * Returns true if all partitions with a backlog are paused, and may soon be resumed. A fetch for the others would wait in the
+     * broker for {@code fetch.max.wait.ms}, and the consumer sends no second one meanwhile (workload {@code variation-hot-key}).
+     */
+    private boolean postponesFetch() {
+        return Math.abs(clock.millis() - fetchedMs) < MAX_POSTPONED_MS
+                && hasBacklog()
+                && behind.stream().allMatch(this::isPaused);
     }
 
     @Override

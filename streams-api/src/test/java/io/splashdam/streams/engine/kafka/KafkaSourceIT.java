@@ -13,9 +13,11 @@ import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.LogTruncationException;
@@ -51,6 +53,36 @@ class KafkaSourceIT {
                 assertThat(source.isAtEnd(IN)).isFalse();
             } finally {
                 cluster.close();
+            }
+        }
+    }
+
+    /** A fetch for the empty partition alone would block the consumer for ten minutes. */
+    @Test
+    void aShortPauseOfTheOnlyBacklogSendsNoFetch() {
+        try (Splashdam splashdam = Splashdam.inMemory()) {
+            splashdam.client().createTopicIfAbsent("in", 2, Map.of());
+            int records = 50;
+            IntStream.range(0, records).forEach(i -> append(splashdam));
+            String bootstrap = splashdam.listen(0);
+            var settings =
+                    ClientSettings.of(bootstrap, Map.of("fetch.max.wait.ms", 600_000, "max.partition.fetch.bytes", 1));
+            try (KafkaCluster cluster = KafkaCluster.at(bootstrap, Map.of());
+                    var source = new KafkaSource(
+                            cluster,
+                            settings,
+                            ConsumerRole.MAIN,
+                            ProcessingGuarantee.EXACTLY_ONCE,
+                            InstantSource.fixed(Instant.EPOCH))) {
+                source.assign(IN, 0);
+                source.assign(new TopicPartition("in", 1), 0);
+                await().pollInSameThread().pollInterval(Duration.ofMillis(1)).until(() -> {
+                    source.pause(Set.of());
+                    var batch = source.poll(5_000);
+                    source.pause(Set.of(IN));
+                    IntStream.range(0, 100).forEach(i -> source.poll(0));
+                    return batch != null && batch.nextOffset() == records;
+                });
             }
         }
     }
