@@ -46,12 +46,13 @@ public final class KeyOffsets {
     }
 
     /**
-     * Creates a map that uses at most {@code bytes} of memory and has space for at most about {@code keys} keys. It has
+     * Creates a map that uses at most {@code bytes} of memory and is not much larger than {@code keys} keys need. It has
      * space for at least one key.
      */
     public static KeyOffsets within(long bytes, long keys) {
         long affordable = Math.max(2, bytes / SLOT_BYTES);
-        long needed = Math.max(2, keys * 100 / LOAD_PERCENT + 2);
+        // The search for an absent key visits 50 entries at a load of 90 %, and 5 at two thirds.
+        long needed = keys + keys / 2 + 2;
         return new KeyOffsets((int) Math.min(MAX_SLOTS, Math.min(affordable, needed)));
     }
 

@@ -162,7 +162,7 @@ public final class RowBlock {
                     "Expected at most " + freeHeaders + " further headers, but found " + count);
         }
         freeHeaders -= count;
-        List<RecordHeader> read = new ArrayList<>();
+        List<RecordHeader> read = new ArrayList<>(1);
         while (read.size() < count) {
             int nameLength = reader.readLength();
             String name = new String(bytes, reader.skip(nameLength), nameLength, StandardCharsets.UTF_8);

@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.List;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
@@ -142,9 +143,12 @@ final class PackedInput implements Lane.Part {
         into.values().addSlice(block.valueAt(), block.valueLength());
         into.endRow(block.timestampMs(), 0);
         if (!block.headers().isEmpty()) {
-            into.setLastHeaders(block.headers().stream()
-                    .<Header>map(header -> new RecordHeader(header.key(), header.value()))
-                    .toList());
+            Header[] headers = new Header[block.headers().size()];
+            for (int i = 0; i < headers.length; i++) {
+                var header = block.headers().get(i);
+                headers[i] = new RecordHeader(header.key(), header.value());
+            }
+            into.setLastHeaders(List.of(headers));
         }
     }
 

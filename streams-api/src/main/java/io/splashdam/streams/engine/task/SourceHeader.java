@@ -31,7 +31,10 @@ final class SourceHeader {
     private static final String VALUE = NAME + ".value";
     private static final int TOPIC_AT = Long.BYTES + Integer.BYTES;
 
-    private final Map<ByteBuffer, TopicPartition> partitions = new HashMap<>();
+    /** The last source of each partition number, and the header that has named it. */
+    private final Map<Integer, Source> sources = new HashMap<>();
+
+    private record Source(TopicPartition partition, ByteBuffer bytes) {}
 
     /** Returns the headers with a last one for the origin, if there is one. */
     static List<Header> add(List<Header> headers, @Nullable Origin origin) {
@@ -73,7 +76,7 @@ final class SourceHeader {
         }
         ByteBuffer value = ByteBuffer.wrap(headers.get(last).value());
         long offset = value.getLong();
-        origin.carry(partitions.computeIfAbsent(value, SourceHeader::partition), offset);
+        origin.carry(partition(value), offset);
         row.setHeaders(
                 last == headers.size() - 1
                         ? (last == 0 ? List.of() : headers.subList(0, last))
@@ -95,8 +98,14 @@ final class SourceHeader {
         }
     }
 
-    private static TopicPartition partition(ByteBuffer value) {
-        String topic = new String(value.array(), TOPIC_AT, value.limit() - TOPIC_AT, UTF_8);
-        return new TopicPartition(topic, value.getInt(Long.BYTES));
+    private TopicPartition partition(ByteBuffer value) {
+        int number = value.getInt(Long.BYTES);
+        Source source = sources.get(number);
+        if (source == null || !source.bytes.equals(value)) {
+            String topic = new String(value.array(), TOPIC_AT, value.limit() - TOPIC_AT, UTF_8);
+            source = new Source(new TopicPartition(topic, number), value);
+            sources.put(number, source);
+        }
+        return source.partition;
     }
 }
