@@ -3,8 +3,13 @@ package io.splashdam.connect.pipeline;
 import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.connect.runtime.ConnectorHold;
 import io.splashdam.connect.runtime.ConnectorState;
+import io.splashdam.connect.topic.TopicSource;
 import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.SubTopology;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,22 +32,47 @@ final class StreamLoad {
     StreamLoad(PipelineParts parts, List<KafkaStreams> apps, ConnectRunner connectors, boolean isEnding) {
         this.connectors = connectors;
         this.isEnding = isEnding;
-        List<String> withEventTime = parts.applications().stream()
-                .flatMap(app -> app.topology().subTopologies().stream()
-                        .flatMap(part -> part.sources().stream().filter(node -> !part.isReadAsTable(node)))
-                        .filter(node -> node.timestampExtractor() != null
-                                || app.config().originals().containsKey("default.timestamp.extractor")))
-                .flatMap(node -> node.topics().stream())
-                .toList();
-        List<ConnectorDefinition> found = parts.connectors().stream()
-                .filter(each -> each.isSource() && withEventTime.contains(each.topic()))
-                .toList();
-        this.sources = found.size() > 1 ? found : List.of();
+        this.sources = sources(parts);
         if (!sources.isEmpty()) {
             log.info("The applications wait while {} copy their existing data", sources);
             apps.forEach(KafkaStreams::pause);
             sources.forEach(source -> connectors.unwrap(ConnectorHold.class).release(source.name(), false));
         }
+    }
+
+    /** Returns the sources whose records can have old timestamps, if other such records could overtake them. */
+    static List<ConnectorDefinition> sources(PipelineParts parts) {
+        Set<String> read = new HashSet<>();
+        Set<String> timed = new HashSet<>();
+        Set<String> timedStreams = new HashSet<>();
+        for (var app : parts.applications()) {
+            boolean hasExtractor = app.config().originals().containsKey("default.timestamp.extractor");
+            for (SubTopology part : app.topology().subTopologies()) {
+                for (SourceNode node : part.sources()) {
+                    List<String> topics = node.topics().stream()
+                            .filter(topic -> !app.topology().isRepartition(topic))
+                            .toList();
+                    read.addAll(topics);
+                    if (hasExtractor || node.timestampExtractor() != null) {
+                        timed.addAll(topics);
+                        timedStreams.addAll(part.isReadAsTable(node) ? List.of() : topics);
+                    }
+                }
+            }
+        }
+        List<ConnectorDefinition> found = parts.connectors().stream()
+                .filter(each -> each.isSource() && (isCopy(each) ? read : timed).contains(each.topic()))
+                .toList();
+        boolean hasState = parts.applications().stream()
+                .anyMatch(app -> !app.topology().storeNames().isEmpty());
+        boolean canBeOvertaken = (hasState && found.stream().anyMatch(StreamLoad::isCopy))
+                || (!timedStreams.isEmpty() && (found.size() > 1 || (hasState && timed.size() > 1)));
+        return canBeOvertaken ? found : List.of();
+    }
+
+    /** The copy of a topic keeps the timestamps, and its partitions advance at different speeds. It may never be idle. */
+    private static boolean isCopy(ConnectorDefinition source) {
+        return source.source() instanceof TopicSource;
     }
 
     /** Returns true when the pipeline can be {@linkplain PipelineInstance#release released}. */
@@ -57,6 +87,7 @@ final class StreamLoad {
                 && (state != ConnectorState.RUNNING || !hold.isLoading(source.name()));
         return state == ConnectorState.EXHAUSTED
                 || state == ConnectorState.STANDBY
+                || (isCopy(source) && !hold.isLoading(source.name()))
                 || (!isEnding && (isOverdue || hold.hasBeenIdle(source.name())));
     }
 }

@@ -47,6 +47,9 @@ final class TableLoad {
     /** The tables with their own event times. They must not be read ahead of the streams that they join. */
     private final Set<String> timed = new HashSet<>();
 
+    /** True if the applications stay paused for a {@link StreamLoad}. */
+    private final boolean awaitsStreams;
+
     private boolean isCopied;
     private long lowestLag = Long.MAX_VALUE;
     private long progressNs;
@@ -55,7 +58,9 @@ final class TableLoad {
         this.apps = apps;
         this.connectors = connectors;
         this.isEnding = isEnding;
-        parts.applications().forEach(each -> addTables(each.topology()));
+        parts.applications()
+                .forEach(each -> addTables(
+                        each.topology(), each.config().originals().containsKey("default.timestamp.extractor")));
         parts.plugins().stream()
                 .filter(each -> each.isSource() && each.topics().stream().anyMatch(joinedWithStreams::contains))
                 .forEach(each -> log.warn(
@@ -63,6 +68,7 @@ final class TableLoad {
                         each));
         boolean copiesAll = isEnding
                 && parts.connectors().stream().anyMatch(each -> each.isSource() && timed.contains(each.topic()));
+        this.awaitsStreams = !timed.isEmpty() && !StreamLoad.sources(parts).isEmpty();
         // The copy of a live topic may never find its input idle.
         this.sources = parts.connectors().stream()
                 .filter(each -> each.isSource() && (copiesAll || tables.contains(each.topic())))
@@ -78,13 +84,13 @@ final class TableLoad {
         }
         sources.forEach(source ->
                 connectors.unwrap(ConnectorHold.class).release(source.name(), tables.contains(source.topic())));
-        if (copiesAll) {
+        if (copiesAll || awaitsStreams) {
             tables.retainAll(globals);
         }
     }
 
     /** Adds the global tables, and the tables that share their tasks with a stream. */
-    private void addTables(ProcessorTopology topology) {
+    private void addTables(ProcessorTopology topology, boolean hasExtractor) {
         topology.globals().forEach(part -> globals.addAll(part.sources().get(0).topics()));
         tables.addAll(globals);
         joinedWithStreams.addAll(globals);
@@ -97,7 +103,7 @@ final class TableLoad {
             if (ofTables.size() < part.sources().size()) {
                 ofTables.forEach(source -> tables.addAll(source.topics()));
                 ofTables.stream()
-                        .filter(source -> source.timestampExtractor() != null)
+                        .filter(source -> hasExtractor || source.timestampExtractor() != null)
                         .forEach(source -> timed.addAll(source.topics()));
             }
         }
@@ -111,7 +117,7 @@ final class TableLoad {
         if (!isCopied && !checkSources()) {
             return false;
         }
-        if (lag(globals) == 0) {
+        if (lag(globals) == 0 && !awaitsStreams) {
             resumeApplications();
         }
         long lag = lag(tables);

@@ -48,6 +48,9 @@ final class TopicSourceReader implements Source {
     private final Map<String, @Nullable String> changes = new HashMap<>();
 
     private final List<Consumer<SourceOutput>> unreported = new ArrayList<>();
+    /** The ends that the partitions had at first, until they are reached. */
+    private final Map<TopicPartition, Long> backlogEnds = new HashMap<>();
+
     private int partitions;
     private long nextCheckMs;
 
@@ -85,6 +88,10 @@ final class TopicSourceReader implements Source {
             long beginning = logClient.beginningOffset(partition);
             long start = offset == null ? beginning : startOffset(partition, parse(partition, offset), beginning);
             source.assign(partition, start);
+            long end = logClient.endOffset(partition);
+            if (start < end) {
+                backlogEnds.put(partition, end);
+            }
             // A quiet partition needs an offset too, so that a later run notices deleted records.
             changes.put(partition.toString(), Long.toString(start));
         }
@@ -146,6 +153,9 @@ final class TopicSourceReader implements Source {
                             () -> partition + " offset " + offset);
                 }
                 output.setOffset(partition, Long.toString(batch.nextOffset()));
+                if (batch.nextOffset() >= backlogEnds.getOrDefault(batch.partition(), 0L)) {
+                    backlogEnds.remove(batch.partition());
+                }
                 left -= batch.bytes();
                 batch = left > 0 ? source.poll(0) : null;
             }
@@ -154,6 +164,11 @@ final class TopicSourceReader implements Source {
         } catch (LogAccessFailure e) {
             throw toRetriable(e);
         }
+    }
+
+    @Override
+    public boolean hasBacklog() {
+        return !backlogEnds.isEmpty();
     }
 
     private void checkTopic() throws IOException {

@@ -2,12 +2,15 @@ package io.splashdam.connect.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.DirectoryWatch;
 import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.format.CsvLines;
+import io.splashdam.connect.topic.TopicSource;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.JoinWindows;
 import java.io.IOException;
@@ -16,7 +19,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.function.Consumer;
+import org.apache.kafka.common.serialization.Serdes;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -76,6 +81,79 @@ class StreamLoadIT {
                         .to("matches"));
     }
 
+    @Test
+    void serviceGivesOldEventsTheRowsOfTheirTime() throws Exception {
+        String lines = "id,at\ntea,2020-01-01T00:00:00Z\ntea,2020-01-02T00:00:00Z\n";
+        var file = FileTail.of(Files.writeString(directory.resolve("events.csv"), lines))
+                .as(CsvLines.of("id"));
+        var events = Consumed.of(Event.class).withEventTime(Event::at);
+
+        expectMatches(
+                2,
+                Pipeline.builder("books")
+                        .source("prices", file)
+                        .source("orders", file)
+                        .application(
+                                "match",
+                                builder -> builder.withTypes(Event.class).stream("orders", events)
+                                        .join(
+                                                builder.table("prices", events),
+                                                (order, price) -> order.equals(price) ? order : null)
+                                        .filter((id, order) -> order != null)
+                                        .to("matches")));
+    }
+
+    @Test
+    void existingTopicDoesNotCloseTheWindowsOfAFile() throws Exception {
+        Path orders = Files.writeString(directory.resolve("orders.csv"), "id,at,note\n");
+        append(orders, 0, 1);
+        try (var log = Splashdam.open(directory.resolve("data"))) {
+            write(log, "refunds", 100);
+        }
+
+        expectMatches(
+                ORDERS / 100,
+                Pipeline.builder("books")
+                        .source("orders", FileTail.of(orders).as(CsvLines.of("id")))
+                        .application("match", StreamLoadIT::match));
+    }
+
+    @Test
+    void copiesOfTopicsDoNotCloseTheWindowsOfEachOther() throws Exception {
+        try (var other = Splashdam.open(directory.resolve("other"))) {
+            write(other, "orders", 1);
+            write(other, "refunds", 100);
+
+            expectMatches(
+                    ORDERS / 100,
+                    Pipeline.builder("books")
+                            .source("orders", new TopicSource(() -> Embedded.on(other), "orders"))
+                            .source("refunds", new TopicSource(() -> Embedded.on(other), "refunds"))
+                            .application("match", builder -> match(builder, Consumed.of(Event.class))));
+        }
+    }
+
+    private static void write(Splashdam log, String topic, int step) {
+        Broker.of(log).client().createTopic(topic, 1, Map.of("retention.ms", "-1"));
+        try (var writer = TopicWriter.of(log, topic, Serdes.String(), Serdes.String())) {
+            for (int id = 0; id < ORDERS; id += step) {
+                String event = "{\"at\":\"" + Instant.ofEpochSecond(id) + "\"}" + " ".repeat(1_000);
+                var unused = writer.write(String.valueOf(id), event, id * 1_000L);
+            }
+        }
+    }
+
+    private void expectMatches(int count, PipelineBuilder definition) throws Exception {
+        try (var log = Splashdam.open(directory.resolve("data"));
+                var pipeline = definition.build(Embedded.on(log))) {
+            pipeline.start();
+            assertThat(pipeline.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
+
+            assertThat(pipeline.app().droppedRecords()).isEmpty();
+            assertThat(pipeline.summary().application("match").written()).isEqualTo(count);
+        }
+    }
+
     private void expectAllMatchesWithDirectory(long settleMs, Consumer<StreamsBuilder> topology) throws Exception {
         Path inbox = Files.createDirectory(directory.resolve("inbox"));
         Path refunds = Files.writeString(directory.resolve("refunds.csv"), "id,at,note\n");
@@ -97,7 +175,10 @@ class StreamLoadIT {
     }
 
     private static void match(StreamsBuilder builder) {
-        var events = Consumed.of(Event.class).withEventTime(Event::at);
+        match(builder, Consumed.of(Event.class).withEventTime(Event::at));
+    }
+
+    private static void match(StreamsBuilder builder, Consumed<String, Event> events) {
         var window = JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofSeconds(5));
         builder.withTypes(Event.class).stream("orders", events)
                 .join(builder.stream("refunds", events), (order, refund) -> refund, window)
