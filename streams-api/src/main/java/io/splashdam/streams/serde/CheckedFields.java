@@ -9,10 +9,12 @@ import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.deser.BeanDeserializer;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerBase;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.util.NameTransformer;
 import java.io.IOException;
@@ -20,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +48,7 @@ final class CheckedFields extends DelegatingDeserializer {
             List<Field> all,
             Map<String, Integer> indexes,
             boolean expectsUnknown,
+            Map<SettableBeanProperty, AnnotatedMember> optionals,
             @Nullable RecordReader shortcut) {}
 
     private CheckedFields(JsonDeserializer<?> plain, BeanDescription bean, boolean isOriginal) {
@@ -92,7 +96,13 @@ final class CheckedFields extends DelegatingDeserializer {
         if (shortcut != null && first == JsonToken.START_OBJECT && context.getAttribute(RecordReader.ALLOWED) != null) {
             return shortcut.read(in, context);
         }
-        return super.deserialize(new CheckingParser(in, known, context), context);
+        Object read = super.deserialize(new CheckingParser(in, known, context), context);
+        for (var optional : known.optionals().entrySet()) {
+            if (optional.getValue().getValue(read) == null) {
+                optional.getKey().set(read, Optional.empty());
+            }
+        }
+        return read;
     }
 
     /** Must be called after Jackson has resolved the deserializer. Synchronized, because the description is lazy. */
@@ -120,8 +130,27 @@ final class CheckedFields extends DelegatingDeserializer {
                     all,
                     indexes,
                     expectsUnknown,
+                    optionals(),
                     isOriginal ? RecordReader.of(_delegatee, config, expectsUnknown) : null);
         }
+    }
+
+    /** Returns the setters and getters of the {@code Optional} fields that Jackson leaves alone if they are missing. */
+    private Map<SettableBeanProperty, AnnotatedMember> optionals() {
+        Map<SettableBeanProperty, AnnotatedMember> found = new HashMap<>();
+        for (BeanPropertyDefinition property : bean.findProperties()) {
+            // A class with a builder has another deserializer.
+            var setter = _delegatee instanceof BeanDeserializer plain ? plain.findProperty(property.getName()) : null;
+            AnnotatedMember getter = property.getAccessor();
+            if (setter != null
+                    && getter != null
+                    && setter.getType().hasRawClass(Optional.class)
+                    && !property.hasConstructorParameter()) {
+                getter.fixAccess(true);
+                found.put(setter, getter);
+            }
+        }
+        return found;
     }
 
     /** Returns true if the field is not written when it is 0 or false. */

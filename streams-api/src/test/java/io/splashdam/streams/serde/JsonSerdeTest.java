@@ -279,6 +279,28 @@ class JsonSerdeTest {
         refused(Sparse.class, "{'count':1.5}", "count");
     }
 
+    static final class Note {
+        public Optional<String> author;
+        public Optional<String> language = Optional.of("en");
+        private Optional<String> title;
+
+        public Optional<String> getTitle() {
+            return title;
+        }
+
+        public void setTitle(Optional<String> title) {
+            this.title = title;
+        }
+    }
+
+    @Test
+    void missingOptionalOfAClassIsEmptyUnlessItHasAnInitialValue() {
+        assertThat(read(Note.class, "{}"))
+                .extracting(note -> note.author, note -> note.language, Note::getTitle)
+                .containsExactly(Optional.empty(), Optional.of("en"), Optional.empty());
+        assertThat(read(Note.class, "{'title':'a'}").getTitle()).contains("a");
+    }
+
     record Cells(Long count, Instant at, DayOfWeek day, Optional<Instant> until) {}
 
     @Test
