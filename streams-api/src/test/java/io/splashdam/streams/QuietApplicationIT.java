@@ -159,7 +159,7 @@ class QuietApplicationIT {
     void oldVersionSurvivesWithTheRecommendedCompactionLag(boolean isFollowed, String price) throws Exception {
         String changelog = "app-prices-changelog";
         String lag = "min.compaction.lag.ms";
-        var settings = new HashMap<>(Map.of("cleanup.policy", "compact", "segment.ms", "1", lag, "2d"));
+        var settings = new HashMap<>(Map.of("cleanup.policy", "compact", "segment.ms", "1", lag, "3d"));
         try (Rig rig = open(Map.of("log.cleaner.backoff.ms", "1h"));
                 LogCapture log = new LogCapture()) {
             rig.client.createTopic(changelog, 1, settings);
@@ -184,6 +184,41 @@ class QuietApplicationIT {
             String empty = temp.resolve("empty").toString();
             Rig.catchUp(rig.start(Mode.EMBEDDED, QuietApplicationIT::price, "state.dir", empty));
             assertThat(counts(rig)).containsExactly(price);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"EMBEDDED", "STANDALONE"})
+    void oldVersionsAreNotCompactedUntilAllTasksHaveRecentOnes(Mode mode) throws Exception {
+        try (Rig rig = open(Map.of("log.cleaner.backoff.ms", "1h", "log.roll.ms", "1"));
+                LogCapture log = new LogCapture()) {
+            rig.client.createTopic("prices", 2, Map.of());
+            rig.client.createTopic("orders", 2, Map.of());
+            KafkaStreams app = rig.start(mode, QuietApplicationIT::price);
+            rig.lines.writeByKey("prices", "d", "other partition", 10);
+            for (int version = 1; version <= 3; version++) {
+                rig.lines.writeByKey("prices", "a", String.valueOf(version), version * 10L);
+                Rig.catchUp(app);
+            }
+            assertThat(log.text()).doesNotContain("will remove records");
+        }
+        TimeLapse.pass(temp.resolve("data"), MONTH);
+
+        try (Rig rig = open(Map.of())) {
+            rig.lines.writeByKey("orders", "a", "order", 15);
+            for (String key : List.of("a", "d")) {
+                rig.lines.writeByKey("prices", key, "recent", System.currentTimeMillis());
+                String empty = temp.resolve(key).toString();
+                try (KafkaStreams app = rig.start(
+                        mode, QuietApplicationIT::price, "state.dir", empty, "repartition.purge.interval.ms", 0)) {
+                    Rig.catchUp(app);
+                }
+                assertThat(counts(rig)).containsExactly("price 1");
+                assertThat(Broker.of(rig.splashdam)
+                                .topics()
+                                .settingsOf(rig.client.cluster().topic("app-prices-changelog")))
+                        .containsEntry("min.compaction.lag.ms", key.equals("a") ? "9223372036854775806" : "172800000");
+            }
         }
     }
 

@@ -5,11 +5,13 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.config.ConfigChange;
 import io.splashdam.broker.local.GroupOffsets.Committed;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.local.LocalException;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.engine.log.HostBroker;
+import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogAdmin;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutOfRangePolicy;
@@ -122,6 +124,18 @@ final class EmbeddedLog implements LogClient {
     @Override
     public void growTopic(String topic, int partitions) {
         client.growTopic(topic, partitions);
+    }
+
+    @Override
+    public void setTopicSetting(String topic, String key, String value) {
+        var change = new ConfigChange(ConfigChange.Op.SET, key, value);
+        var outcome = Broker.of(splashdam)
+                .topics()
+                .alterConfigs(topic, List.of(change), false)
+                .join();
+        if (!value.equals(topicSettings(topic).get(key))) {
+            throw new LogAccessFailure("setting " + key + " of topic " + topic + " failed: " + outcome, null);
+        }
     }
 
     @Override

@@ -27,6 +27,7 @@ public final class ChangelogExpiry {
     private final EngineConfig config;
     private final LogClient logClient;
     private final Map<String, String> general;
+    private final CompactionPause compactionPause;
     private final Set<String> checked = new HashSet<>();
     private final Map<TopicPartition, Long> deletedBeforeMs = new HashMap<>();
 
@@ -39,10 +40,12 @@ public final class ChangelogExpiry {
         this.config = config;
         this.logClient = logClient;
         this.general = general;
+        this.compactionPause = new CompactionPause(config, logClient);
     }
 
     /** Called after each commit, with the tasks that took part in it. */
     public void committed(List<Task> tasks, long nowMs) {
+        tasks.forEach(task -> keepVersions(task, nowMs));
         boolean isDue = nowMs >= nextMs;
         if (!isDue && uncommittedMs.isEmpty()) {
             return;
@@ -76,6 +79,16 @@ public final class ChangelogExpiry {
         }
     }
 
+    private void keepVersions(Task task, long nowMs) {
+        StateStores stores = task.stores();
+        for (RawStore store : stores == null ? List.<RawStore>of() : stores.all()) {
+            if (store.spec().shape().kind() == StoreShape.Kind.VERSIONED
+                    && store.spec().hasOwnChangelog()) {
+                compactionPause.update(store.spec(), task.id().partition(), streamTimeOf(store, task), nowMs);
+            }
+        }
+    }
+
     /** A processor may put windows that begin long after their events, whose times the changelog has. */
     private static long streamTimeOf(RawStore store, Task task) {
         return store.external() == null
@@ -99,7 +112,7 @@ public final class ChangelogExpiry {
             return;
         }
         boolean isVersioned = shape.kind() == StoreShape.Kind.VERSIONED;
-        String key = isVersioned ? "min.compaction.lag.ms" : "retention.ms";
+        String key = isVersioned ? CompactionPause.LAG : "retention.ms";
         try {
             long keptMs = Long.parseLong(logClient.topicSettings(topic).getOrDefault(key, "-1"));
             if (keptMs >= 0 && keptMs - shape.retentionMs() < behindMs) {

@@ -29,7 +29,9 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.MemberToRemove;
 import org.apache.kafka.clients.admin.NewPartitions;
@@ -255,6 +257,22 @@ public final class KafkaCluster implements LogClient {
                     client -> client.createPartitions(Map.of(topic, NewPartitions.increaseTo(partitions)))
                             .all(),
                     InvalidPartitionsException.class);
+            admin.backOff(sinceMs, what);
+        }
+    }
+
+    @Override
+    public void setTopicSetting(String topic, String key, String value) {
+        String what = "setting " + key + " of topic " + topic;
+        var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+        var change = new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET);
+        admin.call(
+                what,
+                client -> client.incrementalAlterConfigs(Map.of(resource, List.of(change)))
+                        .all());
+        long sinceMs = InstantSource.system().millis();
+        // The value never appears if another client changes it again.
+        for (int tries = 0; tries < 10 && !value.equals(topicSettings(topic).get(key)); tries++) {
             admin.backOff(sinceMs, what);
         }
     }

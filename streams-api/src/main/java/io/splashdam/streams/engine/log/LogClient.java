@@ -108,6 +108,9 @@ public interface LogClient extends LogConnection {
         throw new UnsupportedOperationException("Expected a log that can add partitions to " + topic);
     }
 
+    /** Changes one setting of an existing topic, and waits for a short time until {@link #topicSettings} has it. */
+    default void setTopicSetting(String topic, String key, String value) {}
+
     /** Lets later transactions write records of this size, unless the user has set a limit. */
     default void allowRecordsOf(int bytes) {}
 
