@@ -5,16 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.Rig.Mode;
+import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
+import io.splashdam.streams.kstream.TimeWindows;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -213,6 +217,32 @@ class FutureTimestampIT {
                     .contains("topic prices, partition "
                             + partitionOfKey("prices").partition()
                             + ", offset 2 has the timestamp 1970-01-01T00:50:00.004Z");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20, 0, false", "1100, 60, false", "1100, 10, true"})
+    void disorderOfAStreamIsAWarningIfItLastsAndExceedsTheGracePeriod(int records, int graceMinutes, boolean warns)
+            throws Exception {
+        timeMs = 0;
+        writeOutlier("orders", 50);
+        try (var orders = TopicWriter.of(rig.splashdam, "orders", Serdes.String(), Serdes.String())) {
+            for (int i = 0; i < records; i++) {
+                var unused = orders.write("k", "order", i);
+            }
+        }
+        var days = TimeWindows.ofSizeAndGrace(Duration.ofDays(1), Duration.ofMinutes(graceMinutes));
+        try (LogCapture log = new LogCapture()) {
+            Rig.catchUp(rig.start(
+                    Mode.EMBEDDED,
+                    builder -> builder.stream("orders")
+                            .groupByKey()
+                            .windowedBy(days)
+                            .count()));
+
+            assertThat(log.text().lines())
+                    .filteredOn(line -> line.matches(".*WARN.*ahead of the records.*"))
+                    .hasSize(warns ? 1 : 0);
         }
     }
 

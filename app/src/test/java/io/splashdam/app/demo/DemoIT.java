@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.app.Main;
+import io.splashdam.app.run.Tutorial;
 import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.shell.Terminal;
 import java.io.ByteArrayInputStream;
@@ -90,7 +91,14 @@ class DemoIT {
 
     @Test
     void withoutArgumentsItShowsTheStagesAndResultsOfThePipeline() {
-        assertThat(demo()).as(err.toString(StandardCharsets.UTF_8)).isZero();
+        PrintStream original = System.err;
+        System.setErr(new PrintStream(err, true));
+        try {
+            assertThat(demo()).as(err.toString(StandardCharsets.UTF_8)).isZero();
+            assertThat(Tutorial.warnings(err.toString(StandardCharsets.UTF_8))).isEmpty();
+        } finally {
+            System.setErr(original);
+        }
         assertThat(out.toString(StandardCharsets.UTF_8))
                 .containsSubsequence("flights.csv", "756 rows", "clean", "rank", "18 records", "MINUTES OF DELAY")
                 .containsPattern("2013-03-10 +JFK +1 +JetBlue Airways");

@@ -161,6 +161,14 @@ public final class Tutorial {
         return awaitExit(start(command), exitCode);
     }
 
+    /** Returns the warnings of a log, except for those about the speed of the machine. */
+    public static List<String> warnings(String log) {
+        return log.lines()
+                .filter(line -> line.matches(".*\\b(WARN|ERROR) .*"))
+                .filter(line -> !line.matches(".*((request|force)\\.slow|the start still waits).*"))
+                .toList();
+    }
+
     /** Waits for a command, and returns its output. */
     String awaitExit(Process process, int exitCode) throws IOException, InterruptedException {
         try {

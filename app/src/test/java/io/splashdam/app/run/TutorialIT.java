@@ -50,15 +50,19 @@ class TutorialIT {
         Tutorial tutorial = new Tutorial(project);
         tutorial.writeReportsUpTo(100);
         killWhileReportsArrive(tutorial);
+        assertThat(Tutorial.warnings(tutorial.output())).isEmpty();
         tutorial.writeReportsUpTo(1_400);
         Files.writeString(project.resolve("input/reports.csv"), "x1,yesterday,2.0,ak,earthquake\n", APPEND);
-        tutorial.run(TO_THE_END, 0);
+        assertThat(Tutorial.warnings(tutorial.run(TO_THE_END, 0)))
+                .filteredOn(line -> line.contains("dead letter"))
+                .hasSize(1);
         tutorial.expectSums(Duration.ofHours(24));
 
         tutorial.applyDiff(0);
         tutorial.writeReportsUpTo(Tutorial.LINES);
         String fix = find("(app\\.sums\\.state\\.changes\\.accept=\\w+)", tutorial.run(RUN, 5));
-        tutorial.run(TO_THE_END + " --set " + fix, 0);
+        assertThat(Tutorial.warnings(tutorial.run(TO_THE_END + " --set " + fix, 0)))
+                .isEmpty();
         tutorial.expectSums(Duration.ofHours(24));
 
         tutorial.applyDiff(1);

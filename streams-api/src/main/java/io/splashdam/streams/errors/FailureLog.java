@@ -31,8 +31,13 @@ final class FailureLog {
         String action = deadLetterTopic == null
                 ? "Skipped a record that " + what
                 : "Sending a record that " + what + " to the dead letter topic " + deadLetterTopic;
-        String more = others == 0 ? "" : " (failures that were not logged since the previous warning: " + others + ")";
-        log.warn("{}: {}: {}{}", action, context, line(exception), more);
+        String more = others == 0 ? "" : " (failures that were not logged since the previous message: " + others + ")";
+        if (deadLetterTopic == null) {
+            log.warn("{}: {}: {}{}", action, context, line(exception), more);
+        } else {
+            // The stream thread warns of dead letters, and their headers contain the exceptions.
+            log.info("{}: {}: {}{}", action, context, line(exception), more);
+        }
         log.debug("The stack of this exception", exception);
     }
 

@@ -5,6 +5,7 @@ import io.splashdam.broker.config.ClusterConfig;
 import io.splashdam.kraft.metadata.FeatureLevels;
 import io.splashdam.kraft.metadata.SettingRules;
 import io.splashdam.kraft.metadata.SettingSchema;
+import io.splashdam.kraft.raft.NodeLogContext;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -48,6 +49,7 @@ public final class Controllers {
         int factor = config.replicationDefaults().factor();
         return new QuorumController.Builder(config.nodeId(), clusterId)
                 .setTime(time)
+                .setLogContext(new NodeLogContext(config.nodeId()))
                 .setThreadNamePrefix("splashdam-controller-")
                 .setRaftClient(raft)
                 .setQuorumFeatures(new QuorumFeatures(

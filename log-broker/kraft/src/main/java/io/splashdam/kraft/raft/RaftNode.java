@@ -38,7 +38,6 @@ import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.utils.Time;
-import org.apache.kafka.common.utils.internals.LogContext;
 import org.apache.kafka.image.loader.MetadataLoader;
 import org.apache.kafka.image.publisher.SnapshotEmitter;
 import org.apache.kafka.image.publisher.SnapshotGenerator;
@@ -163,7 +162,7 @@ public final class RaftNode {
                 log,
                 Time.SYSTEM,
                 expiration,
-                new LogContext("[node " + identity.nodeId() + "] "),
+                new NodeLogContext(identity.nodeId()),
                 own != null,
                 identity.requiredClusterId(),
                 addresses().values(),

@@ -224,10 +224,12 @@ public final class EndOfInput {
 
     private void awaitReleased(Step step) throws InterruptedException, TimeoutException {
         awaitThreads();
-        while (onThreads(step::isBlocked)) {
+        for (boolean isFirst = true; onThreads(step::isBlocked); isFirst = false) {
             String reason = "the last windows are closed when "
                     + app.started().topology().nodeLabel(step.node()) + " has forwarded the records that it holds";
-            report(reason);
+            if (isFirst) {
+                log.info("Application {}: {}", app.context().applicationId(), reason);
+            }
             pause(reason);
         }
     }

@@ -230,7 +230,7 @@ final class TopicWatch implements AutoCloseable {
             separate.record(next.tasks(), clock.millis());
             next.topology().repartitions().stream()
                     .filter(each -> !plan.topology().isRepartition(each.topic()))
-                    .forEach(each -> log.warn(
+                    .forEach(each -> log.info(
                             "Application {} now repartitions an input, because {}. Its tasks continue from their last commit."
                                     + " Records that other tasks have overtaken can be late (docs/operating/scaling.md)",
                             config.applicationId(),

@@ -167,7 +167,7 @@ public final class ChangeCheck {
         if (!plan.conflicts().isEmpty()) {
             log.warn("{}\nIt starts anyway, because state.changes is warn.", plan.explanation(""));
         }
-        warnOfTwins();
+        reportTwins();
         if (exchange() == ExchangeMode.LOCAL && settings.exchange(logClient) != ExchangeMode.LOCAL) {
             log.warn(
                     "Application {} has one active instance, with exchange=local, because {}. `splashdam rescale` lets instances share its tasks, if that keeps the order",
@@ -341,7 +341,7 @@ public final class ChangeCheck {
         times.commit();
     }
 
-    private void warnOfTwins() {
+    private void reportTwins() {
         declared.stores().stream()
                 .filter(store -> GeneratedNames.isGenerated(store.name()))
                 .collect(Collectors.groupingBy(store -> List.of(
@@ -350,7 +350,7 @@ public final class ChangeCheck {
                 .values()
                 .stream()
                 .filter(twins -> twins.size() > 1)
-                .forEach(twins -> log.warn(
+                .forEach(twins -> log.info(
                         "Application {}: the stores {} have generated names and equal definitions. If their operators are"
                                 + " exchanged, each continues with the data of the other; give them names",
                         applicationId,

@@ -12,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -34,17 +35,21 @@ public final class InputContext implements PartitionClock.WallClock {
 
     private final Set<String> reportedTopics = new HashSet<>();
     private final Map<String, Long> reportedAheadMs = new HashMap<>();
+    private final Map<String, Long> warnedAheadMs = new HashMap<>();
     final LaterRounds laterRounds;
     private final InputLags lags;
     private final long maxTaskIdleMs;
     private final long maxAheadMs;
+    private final long graceMs;
     private @Nullable RecordSource source;
     private long nowMs;
     private long nextRound = 1;
     private long futureRecords;
     private long reportedMs = -REPORT_INTERVAL_MS;
 
-    public InputContext(EngineConfig config) {
+    /** @param graceMs the longest grace period of the application, and so the disorder that it expects */
+    public InputContext(EngineConfig config, long graceMs) {
+        this.graceMs = graceMs;
         this.lags = config.metrics().meter().lags();
         this.maxTaskIdleMs = config.maxTaskIdleMs();
         this.laterRounds = new LaterRounds(maxTaskIdleMs);
@@ -97,14 +102,17 @@ public final class InputContext implements PartitionClock.WallClock {
     }
 
     /** Logs a record that has advanced the logical time far beyond the records after it. */
-    void reportOutlier(TopicPartition partition, long offset, long timestampMs, long aheadMs) {
+    void reportOutlier(TopicPartition partition, long offset, long timestampMs, long aheadMs, boolean isSerious) {
+        boolean isWarning = isSerious && aheadMs > graceMs;
+        Map<String, Long> reported = isWarning ? warnedAheadMs : reportedAheadMs;
         // Input that is slightly out of order has such records in each partition.
-        if (aheadMs < 2 * reportedAheadMs.getOrDefault(partition.topic(), 0L)) {
+        if (aheadMs < 2 * reported.getOrDefault(partition.topic(), 0L)) {
             return;
         }
-        reportedAheadMs.put(partition.topic(), aheadMs);
-        log.warn(
-                "The record at topic {}, partition {}, offset {} has the timestamp {}, which is {} s ahead of the records"
+        reported.put(partition.topic(), aheadMs);
+        String text = String.format(
+                Locale.ROOT,
+                "The record at topic %s, partition %d, offset %d has the timestamp %s, which is %d s ahead of the records"
                         + " after it. They wait until the other partitions have reached that time, so they can be late or be"
                         + " joined with rows of another time. If the timestamp is wrong, correct it with a timestamp extractor"
                         + " and process the input again. If it is right and records are late, extract it before the first repartitioning of the pipeline",
@@ -113,6 +121,11 @@ public final class InputContext implements PartitionClock.WallClock {
                 offset,
                 Instant.ofEpochMilli(timestampMs),
                 aheadMs / 1_000);
+        if (isWarning) {
+            log.warn("{}", text);
+        } else {
+            log.info("{}", text);
+        }
     }
 
     void reportMissingPositions(String repartitionTopic) {

@@ -509,7 +509,9 @@ final class Lane implements Merge.Input {
         if (position.timeMs() > logicalTimeMs) {
             outliers.onAdvance(offset, position.timeMs() == nextTimestampMs ? -behindMs : 0);
         } else if (outliers.onBehind(behindMs)) {
-            queue.context().reportOutlier(queue.partition(), outliers.offset(), logicalTimeMs, behindMs);
+            // An outlier in a table gives joins wrong rows, which nothing else reports.
+            boolean isSerious = outliers.isLasting() || queue.order().kind() == InputOrder.Kind.TABLE;
+            queue.context().reportOutlier(queue.partition(), outliers.offset(), logicalTimeMs, behindMs, isSerious);
         }
     }
 

@@ -91,7 +91,11 @@ final class TaskRegistry {
         this.outputs = new PackedOutputs(outputs, hasValues, logClient.isIntercepted());
         this.stores = stores;
         this.metrics = new TaskMetricsRecorder(config.metrics());
-        this.context = new InputContext(config);
+        long graceMs = topology.storeNames().stream()
+                .mapToLong(store -> topology.storeSerdes(store).graceMs())
+                .max()
+                .orElse(0);
+        this.context = new InputContext(config, graceMs);
         this.dispatcher = new RecordDispatcher(
                 taskPlan,
                 config,

@@ -38,7 +38,7 @@ final class UnusedSettings {
     /** The settings of the serdes of a schema registry. */
     private static final Pattern OF_REGISTRY = Pattern.compile(
             "(schema\\.registry|basic\\.auth|bearer\\.auth)\\..*"
-                    + "|auto\\.register\\.schemas|(key|value)\\.subject\\.name\\.strategy|(specific\\.(avro|protobuf)|json)\\.(key|value)\\.type");
+                    + "|use\\.latest\\.version|auto\\.register\\.schemas|(key|value)\\.subject\\.name\\.strategy|(specific\\.(avro|protobuf)|json)\\.(key|value)\\.type");
 
     private static final Pattern OF_ASSIGNORS = Pattern.compile("rack\\.aware\\.assignment\\.(strategy|.*_cost)");
 

@@ -17,6 +17,10 @@ public final class Outliers {
     private static final long CLOCK_TOLERANCE_MS = 5_000;
 
     private static final long MIN_REPORTED_MS = 60_000;
+
+    /** The number of later records after which an outlier is no longer ordinary disorder. */
+    private static final int LASTING = 1_000;
+
     private static final long NONE = -1;
 
     /** The entry in the metadata for {@link #offset}. */
@@ -24,9 +28,6 @@ public final class Outliers {
 
     private long offset = NONE;
     private int olderRecords;
-
-    /** Doubles with each report, so that unordered input does not flood the log. */
-    private long reportedFromMs = MIN_REPORTED_MS;
 
     /** Returns true if a time is in the future, and its neighbour does not confirm it. */
     public static boolean isIsolated(long timeMs, long neighbourMs, long nowMs) {
@@ -46,11 +47,12 @@ public final class Outliers {
 
     /** Called for each other record. Returns true if the record at {@link #offset} has to be reported now. */
     public boolean onBehind(long byMs) {
-        if (offset == NONE || byMs <= reportedFromMs || ++olderRecords != NEIGHBOURS) {
-            return false;
-        }
-        reportedFromMs *= 2;
-        return true;
+        return offset != NONE && byMs > MIN_REPORTED_MS && (++olderRecords == NEIGHBOURS || isLasting());
+    }
+
+    /** Returns true if the last {@link #onBehind} has found that the outlier delays many records. */
+    public boolean isLasting() {
+        return olderRecords == LASTING;
     }
 
     /** Returns the offset of the record whose timestamp is the logical time, if that time has jumped. Otherwise -1. */
