@@ -117,32 +117,34 @@
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
 
     <kafka.version>4.4.0</kafka.version>
+    <!-- The version whose output docs/reference/compatibility.md describes. -->
     <kafka.tools.version>4.3.1</kafka.tools.version>
     <!-- The version whose API the relocated jars have, and the newest one whose examples are published. -->
     <kafka.streams.version>4.4.0</kafka.streams.version>
     <kafka.examples.version>4.3.1</kafka.examples.version>
-    <kafka.clients.3.version>3.9.1</kafka.clients.3.version>
+    <!-- Three old clients, which must keep working. -->
+    <kafka.clients.3.version>3.9.2</kafka.clients.3.version>
     <kafka.clients.2.version>2.8.2</kafka.clients.2.version>
     <kafka.clients.oldest.version>2.1.1</kafka.clients.oldest.version>
-    <!-- Plugins use classes that kafka-clients 4.4 has moved (ADR 96). The next three have the versions of connect-runtime, or later patches. -->
+    <!-- Plugins use classes that kafka-clients 4.4 has moved (ADR 96). The next four have the versions of connect-runtime, or later patches. -->
     <kafka.connect.version>4.3.2</kafka.connect.version>
     <jersey.version>3.1.10</jersey.version>
-    <jetty.version>12.0.41</jetty.version>
+    <jetty.version>12.0.42</jetty.version>
     <servlet.version>6.0.0</servlet.version>
     <connect.maven.version>3.9.15</connect.maven.version>
     <mima.version>2.4.48</mima.version>
     <disruptor.version>4.0.0</disruptor.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
     <netty.version>4.2.22.Final</netty.version>
     <jose4j.version>0.9.7</jose4j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.5.38</logback.version>
+    <logback.version>1.6.10</logback.version>
     <picocli.version>4.7.7</picocli.version>
     <jackson.version>2.23.1</jackson.version>
     <jackson.annotations.version>2.23</jackson.annotations.version>
     <avro.version>1.12.2</avro.version>
-    <!-- Maps the data of Kafka Connect to Avro (ADR 119). -->
+    <!-- Maps the data of Kafka Connect to Avro (ADR 119). Another major version could change the registered schemas. -->
     <apicurio.version>2.6.13.Final</apicurio.version>
     <protobuf.version>4.37.1</protobuf.version>
     <gson.version>2.15.0</gson.version>
@@ -152,8 +154,8 @@
     <hadoop.version>3.5.0</hadoop.version>
     <duckdb.version>2.0.0.1</duckdb.version>
     <zstd.version>1.6.0-3</zstd.version>
-    <lz4.version>1.16.0</lz4.version>
-    <snappy.version>1.1.10.12</snappy.version>
+    <lz4.version>1.17.1</lz4.version>
+    <snappy.version>1.1.10.13</snappy.version>
     <jspecify.version>1.0.1</jspecify.version>
     <h2.version>2.6.260</h2.version>
     <postgresql.version>42.7.15</postgresql.version>
@@ -163,50 +165,54 @@
 
     <!-- Its jar contains the only client of Confluent's for Java that Maven Central has. -->
     <flink.avro.registry.version>2.3.0</flink.avro.registry.version>
-    <junit.version>5.14.4</junit.version>
+    <!-- splashdam-junit must work with JUnit 5. tests/frameworks/spring-junit runs it with 6. -->
+    <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <asm.version>9.9.1</asm.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <archunit.version>1.5.0</archunit.version>
-    <spring.kafka.version>4.1.1</spring.kafka.version>
-    <spring.boot.version>4.1.1</spring.boot.version>
-    <spring.version>7.0.9</spring.version>
+    <asm.version>9.11.1</asm.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <archunit.version>1.5.1</archunit.version>
+    <!-- The next six are those of Spring Boot 4.1, which tests us with older Kafka clients. tests/frameworks/cloud-stream has 4.2. -->
+    <spring.kafka.version>4.1.3</spring.kafka.version>
+    <spring.boot.version>4.1.3</spring.boot.version>
+    <spring.version>7.0.11</spring.version>
     <spring.junit.version>6.0.3</spring.junit.version>
-    <spring.kafka.clients.version>4.2.1</spring.kafka.clients.version>
-    <micrometer.version>1.17.1</micrometer.version>
+    <spring.kafka.clients.version>4.2.2</spring.kafka.clients.version>
+    <micrometer.version>1.17.3</micrometer.version>
     <re2j.version>1.9</re2j.version>
+    <!-- The next three have the versions against which Kafka's jars are compiled. -->
     <hash4j.version>0.22.0</hash4j.version>
     <yammer.version>2.2.0</yammer.version>
     <pcollections.version>4.0.2</pcollections.version>
     <jmh.version>1.37</jmh.version>
 
+    <!-- Later versions need JDK 21. -->
     <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.12.15</nullaway.version>
-    <spotless.version>3.11.0</spotless.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <spotless.version>3.12.0</spotless.version>
     <palantir.version>2.103.0</palantir.version>
     <compiler.plugin.version>3.16.0</compiler.plugin.version>
-    <surefire.version>3.6.0</surefire.version>
     <shade.version>3.6.2</shade.version>
     <jar.plugin.version>3.5.1</jar.plugin.version>
     <dependency.plugin.version>3.11.0</dependency.plugin.version>
-    <enforcer.version>3.6.3</enforcer.version>
     <resources.plugin.version>3.5.0</resources.plugin.version>
     <clean.plugin.version>3.5.0</clean.plugin.version>
-    <install.plugin.version>3.1.4</install.plugin.version>
-    <license.plugin.version>2.7.1</license.plugin.version>
-    <assembly.plugin.version>3.7.1</assembly.plugin.version>
-    <jdeb.version>1.14</jdeb.version>
-    <deploy.plugin.version>3.1.4</deploy.plugin.version>
-    <flatten.version>1.8.0</flatten.version>
-    <source.plugin.version>3.4.0</source.plugin.version>
+    <install.plugin.version>3.2.0</install.plugin.version>
+    <assembly.plugin.version>3.8.0</assembly.plugin.version>
+    <jdeb.version>1.15</jdeb.version>
+    <deploy.plugin.version>3.2.0</deploy.plugin.version>
     <javadoc.plugin.version>3.12.0</javadoc.plugin.version>
     <japicmp.version>0.27.0</japicmp.version>
-    <!-- Later versions need a newer Maven than 3.8. -->
-    <exec.plugin.version>3.6.4</exec.plugin.version>
     <gpg.plugin.version>3.2.8</gpg.plugin.version>
     <cyclonedx.plugin.version>2.9.3</cyclonedx.plugin.version>
-    <dependency.check.version>12.1.8</dependency.check.version>
+    <dependency.check.version>13.0.0</dependency.check.version>
     <central.plugin.version>0.12.0</central.plugin.version>
+    <!-- Later versions of these plugins do not run with Maven 3.8, which Debian 12 has. -->
+    <surefire.version>3.6.1</surefire.version>
+    <enforcer.version>3.7.0</enforcer.version>
+    <license.plugin.version>2.7.1</license.plugin.version>
+    <flatten.version>1.8.0</flatten.version>
+    <source.plugin.version>3.4.0</source.plugin.version>
+    <exec.plugin.version>3.6.4</exec.plugin.version>
 
     <!-- Flags for every JVM that runs our tests: natives without warnings on 24 and later, small memory. -->
     <test.jvm.args>--enable-native-access=ALL-UNNAMED -Xmx1g -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target ${test.compiler.args} -Darchunit.resolveMissingDependenciesFromClassPath=${archunit.reads.libraries} -Dsoak.percent=${soak.percent} ${module.test.args}</test.jvm.args>

@@ -24,7 +24,7 @@ final class NativeLibrary {
     private static final String DIRECTORY_VARIABLE = "ROCKSDB_SHAREDLIB_DIR";
 
     /**
-     * The file name that RocksDB 11.8 expects in the given directory. The file in its jar has a different name, without
+     * The file name that RocksDB expects in the given directory. The file in its jar has a different name, without
      * the second "jni".
      */
     private static final String LOADED_NAME = Environment.getJniLibraryFileName("rocksdbjni");

@@ -84,7 +84,7 @@ class EmbeddedBrokerIT {
 
     @Test
     void usesTheClientsOfSpring() {
-        assertThat(AppInfoParser.getVersion()).isEqualTo("4.2.1");
+        assertThat(AppInfoParser.getVersion()).isEqualTo("4.2.2");
     }
 
     /** The records that the listener received, in order. */
