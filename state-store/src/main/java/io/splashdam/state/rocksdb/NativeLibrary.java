@@ -3,6 +3,7 @@ package io.splashdam.state.rocksdb;
 import io.splashdam.state.StateException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URL;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,12 +43,14 @@ final class NativeLibrary {
             String chosen = System.getenv().getOrDefault(DIRECTORY_VARIABLE, "");
             Path directory = Path.of(chosen.isEmpty() ? System.getProperty("java.io.tmpdir") : chosen);
             try {
+                URL resource = resource();
+                long sizeBytes = resource.openConnection().getContentLengthLong();
                 if (chosen.isEmpty()) {
-                    directory = directoryOfUser(directory);
-                } else {
-                    createPrivately(directory);
+                    // Two versions of Splashdam may start at the same time, and must not load each other's library.
+                    directory = directoryOfUser(directory).resolve(Long.toString(sizeBytes));
                 }
-                extract(directory);
+                createPrivately(directory);
+                extract(resource, sizeBytes, directory);
             } catch (IOException e) {
                 throw new StateException(
                         "RocksDB's native library could not be written to " + directory + " (" + e + "). Set "
@@ -82,23 +85,26 @@ final class NativeLibrary {
         }
     }
 
-    /**
-     * Extracts the library unless a file of the same size exists. It is written to a temporary file and then moved, so
-     * that no other process loads an incomplete library.
-     */
-    private static void extract(Path directory) throws IOException {
+    private static URL resource() {
         String name = Environment.getJniLibraryFileName("rocksdb");
         var resource = RocksDB.class.getClassLoader().getResource(name);
         if (resource == null) {
             throw new StateException(
                     "RocksDB has no native library for this platform (" + name + "). Set default.dsl.store=in_memory");
         }
+        return resource;
+    }
+
+    /**
+     * Extracts the library unless a file of the same size exists. It is written to a temporary file and then moved, so
+     * that no other process loads an incomplete library.
+     */
+    private static void extract(URL resource, long sizeBytes, Path directory) throws IOException {
         Path library = directory.resolve(LOADED_NAME);
-        long sizeBytes = resource.openConnection().getContentLengthLong();
         if (Files.isRegularFile(library) && Files.size(library) == sizeBytes) {
             return;
         }
-        Path partial = Files.createTempFile(directory, name, ".partial");
+        Path partial = Files.createTempFile(directory, LOADED_NAME, ".partial");
         try (InputStream in = resource.openStream()) {
             Files.copy(in, partial, StandardCopyOption.REPLACE_EXISTING);
             moveInto(partial, library);
