@@ -432,8 +432,8 @@
           <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>${spotless.version}</version>
           <configuration>
             <java>
+              <!-- It also removes unused imports. -->
               <palantirJavaFormat><version>${palantir.version}</version></palantirJavaFormat>
-              <removeUnusedImports/>
               <trimTrailingWhitespace/>
               <endWithNewline/>
             </java>

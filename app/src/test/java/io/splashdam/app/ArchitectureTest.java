@@ -7,13 +7,18 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.splashdam.app.run.CommandKeys;
 import io.splashdam.http.HttpSender;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.URL;
 import java.net.http.HttpClient;
+import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
 @AnalyzeClasses(packages = "io.splashdam.app", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -64,6 +69,7 @@ class ArchitectureTest {
         JavaClasses all = new ClassFileImporter()
                 .withImportOption(new ImportOption.DoNotIncludeTests())
                 .withImportOption(file -> !file.contains("/shaded/") && !file.contains("-tests.jar"))
+                .withImportOption(ArchitectureTest::namesJavaNet)
                 .importPackages("io.splashdam");
         noClasses()
                 .that()
@@ -74,12 +80,24 @@ class ArchitectureTest {
                 .check(all);
         noClasses()
                 .that()
-                .haveNameNotMatching(".*\\.(sasl.SigningKeys|jars.Repository|rocksdb.NativeLibrary|app.Artifact)")
+                .haveNameNotMatching(".*\\.(sasl.SigningKeys|rocksdb.NativeLibrary|app.Artifact)")
                 .should()
                 .callMethod(URL.class, "openConnection")
                 .orShould()
                 .callMethod(URL.class, "openStream")
                 .because("only readers of files and resources may open URLs")
                 .check(all);
+    }
+
+    /** Selects the few classes that can break these rules, because importing all of them takes long. */
+    private static boolean namesJavaNet(Location file) {
+        if (!file.contains(".class")) {
+            return true;
+        }
+        try (InputStream in = file.asURI().toURL().openStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1).contains("java/net/");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -140,9 +140,11 @@ class BackfillIT {
             }
 
             append(rig, events.subList(880, 900));
-            assertThat(end(rig, rig.start(mode, topology, "backfill", endsInBackfill)))
+            assertThat(end(rig, rig.start(mode, topology, "backfill", endsInBackfill)).stream()
+                            .sorted()
+                            .toList())
                     .hasSizeGreaterThan(1_000)
-                    .containsExactlyInAnyOrderElementsOf(expected);
+                    .isEqualTo(expected.stream().sorted().toList());
         }
     }
 

@@ -163,7 +163,8 @@ class ForeignKeyJoinAppIT {
                 .with("commit.interval.ms", 5)
                 .with("default.timestamp.extractor", Slow.class)
                 .with("exchange", "packed");
-        try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
+        // Forcing each of these records to disk would take most of the time.
+        try (Splashdam splashdam = Splashdam.open(temp.resolve("data"), Map.of("durability", "os"))) {
             LocalClient client = Broker.of(splashdam).client();
             List.of("orders", "customers", "out").forEach(topic -> client.createTopicIfAbsent(topic, 2, Map.of()));
             put(client, "customers", "c", "v");
@@ -175,7 +176,10 @@ class ForeignKeyJoinAppIT {
                 }
             }
             IntStream.range(200, 220).forEach(key -> put(client, "orders", "o" + key, null));
+        }
 
+        try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
+            LocalClient client = Broker.of(splashdam).client();
             try (KafkaStreams app = new KafkaStreams(topology(isLeft), config, Embedded.on(splashdam))) {
                 app.start();
                 assertThat(app.awaitCaughtUp(Duration.ofMinutes(2))).isTrue();

@@ -1,6 +1,8 @@
 package io.splashdam.state.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.splashdam.state.KeyRange;
 import io.splashdam.state.StateCursor;
@@ -81,9 +83,9 @@ public final class StoreWalk {
         expected = to == null ? expected : expected.headMap(to, false);
         try (StateCursor cursor = store.range(from, to)) {
             for (Map.Entry<byte[], byte[]> entry : expected.entrySet()) {
-                assertThat(cursor.next()).isTrue();
-                assertThat(cursor.key()).isEqualTo(entry.getKey());
-                assertThat(cursor.value()).isEqualTo(entry.getValue());
+                assertTrue(cursor.next());
+                assertArrayEquals(entry.getKey(), cursor.key());
+                assertArrayEquals(entry.getValue(), cursor.value());
             }
             assertThat(cursor.next()).isFalse();
         }
@@ -96,10 +98,10 @@ public final class StoreWalk {
         Iterator<StorePage.Entry> found = PageWalk.all(store, keys, random).iterator();
         try (StateCursor cursor = store.range(keys)) {
             for (Map.Entry<byte[], byte[]> entry : expected.entrySet()) {
-                assertThat(cursor.next()).isTrue();
-                assertThat(cursor.key()).isEqualTo(entry.getKey());
-                assertThat(cursor.value()).isEqualTo(entry.getValue());
-                assertThat(found.next().key()).isEqualTo(entry.getKey());
+                assertTrue(cursor.next());
+                assertArrayEquals(entry.getKey(), cursor.key());
+                assertArrayEquals(entry.getValue(), cursor.value());
+                assertArrayEquals(entry.getKey(), found.next().key());
             }
             assertThat(cursor.next()).isFalse();
         }
@@ -115,8 +117,8 @@ public final class StoreWalk {
                 PageWalk.all(store, from, to, 0, 0, random).iterator();
         for (Map.Entry<byte[], byte[]> entry : expected.entrySet()) {
             StorePage.Entry next = found.next();
-            assertThat(next.key()).isEqualTo(entry.getKey());
-            assertThat(next.value()).isEqualTo(entry.getValue());
+            assertArrayEquals(entry.getKey(), next.key());
+            assertArrayEquals(entry.getValue(), next.value());
         }
         assertThat(found).isExhausted();
     }
@@ -152,9 +154,9 @@ public final class StoreWalk {
     public static void assertEquals(RawStore store, NavigableMap<byte[], byte[]> expected) {
         try (StateCursor cursor = store.all()) {
             for (Map.Entry<byte[], byte[]> entry : expected.entrySet()) {
-                assertThat(cursor.next()).isTrue();
-                assertThat(cursor.key()).isEqualTo(entry.getKey());
-                assertThat(cursor.value()).isEqualTo(entry.getValue());
+                assertTrue(cursor.next());
+                assertArrayEquals(entry.getKey(), cursor.key());
+                assertArrayEquals(entry.getValue(), cursor.value());
             }
             assertThat(cursor.next()).isFalse();
         }

@@ -27,7 +27,8 @@ final class Installation {
      * container. This requires {@code setpriv}, and an installation and a JDK that all users can read.
      */
     static Process startUnprivileged(Path root, Path directory, String... arguments) throws IOException {
-        List<String> launcher = new ArrayList<>();
+        // These runs end before the second compiler pays off.
+        List<String> launcher = new ArrayList<>(List.of("env", "SPLASHDAM_JAVA_OPTS=-XX:TieredStopAtLevel=1"));
         if (CAN_CHANGE_USER) {
             Files.setAttribute(directory, "unix:uid", USER_ID);
             launcher.addAll(AS_USER);

@@ -53,7 +53,8 @@ class ReadmeProgramIT {
         // Port 9092 may be in use on this machine.
         Files.writeString(directory.resolve("WordCount.java"), source.replace("listen(9092)", "listen(0)"));
         String java = System.getProperty("java.home") + "/bin/java";
-        return new ProcessBuilder(java, "-cp", Installation.ROOT + "/lib/*", "WordCount.java")
+        return new ProcessBuilder(
+                        java, "-XX:TieredStopAtLevel=1", "-cp", Installation.ROOT + "/lib/*", "WordCount.java")
                 .directory(directory.toFile())
                 .redirectError(log.toFile())
                 .start();
