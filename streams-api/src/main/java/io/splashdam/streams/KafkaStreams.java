@@ -534,17 +534,7 @@ public class KafkaStreams implements AutoCloseable {
      * @throws io.splashdam.streams.errors.StreamsException if it has failed; the cause is {@link #failure}
      */
     public void awaitTermination() throws InterruptedException {
-        app.awaitEnd();
-    }
-
-    /**
-     * Waits until the application has been closed.
-     *
-     * @deprecated use {@link #awaitTermination}, or {@link #endInput} to process the input to its end
-     */
-    @Deprecated
-    public void awaitEnd() throws InterruptedException {
-        app.awaitEnd();
+        app.awaitTermination();
     }
 
     /**

@@ -25,15 +25,6 @@ public final class Json {
         return MAPPER.readTree(text);
     }
 
-    /** Parses the result of {@link #line}. */
-    public static <T> T read(String text, Class<T> type) {
-        try {
-            return MAPPER.readValue(text, type);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("Expected a " + type.getSimpleName() + " as JSON, but got " + text, e);
-        }
-    }
-
     /** Returns {@code value} as one line of JSON. */
     public static String line(Object value) {
         try {

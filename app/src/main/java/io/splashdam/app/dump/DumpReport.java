@@ -75,10 +75,6 @@ final class DumpReport {
         return summaries;
     }
 
-    long problems() {
-        return problems;
-    }
-
     void includeOffsets(long firstOffset, long lastOffset) {
         first = first == null ? firstOffset : Math.min(first, firstOffset);
         last = last == null ? lastOffset : Math.max(last, lastOffset);

@@ -175,16 +175,6 @@ public final class Pipeline implements AutoCloseable {
         run.awaitTermination();
     }
 
-    /**
-     * Waits until the sources have ended, and their records were written. Returns false on timeout or after a failure.
-     *
-     * @deprecated use {@link #runToEndKeepingWindows} instead of {@link #start} and this method
-     */
-    @Deprecated
-    public boolean awaitExhausted(Duration timeout) throws InterruptedException {
-        return instance.awaitDrained(connectors()::isExhausted, timeout);
-    }
-
     /** Returns the application with this name or id, for example for queries, or throws a {@link PipelineException}. */
     public KafkaStreams app(String name) {
         return instance.apps().get(parts.indexOf(name));

@@ -12,6 +12,7 @@ import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.task.Outputs.TopicOutput;
 import io.splashdam.streams.engine.task.PartitionHash;
+import io.splashdam.streams.engine.task.TopicLimits;
 import io.splashdam.streams.engine.time.WriterHeader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -225,10 +226,8 @@ final class SourceTask extends ConnectorTask implements SourceOutput {
         if (refusal != null) {
             // The other remedies in the message are for topologies.
             String reason = String.valueOf(refusal.getMessage())
-                    .replaceFirst(", or skip such records.*", "")
-                    .replace(
-                            "and max.request.size of the producer,",
-                            "(with --embedded, set broker.message.max.bytes), or");
+                    .replace(TopicLimits.OR_SKIP, "")
+                    .replace(TopicLimits.AND_OF_PRODUCER, "(with --embedded, set broker.message.max.bytes), or");
             deadLetters.reject(transaction(), place.get(), record, reason);
             pendingRejected++;
             return false;

@@ -74,18 +74,6 @@ class PipelineIT {
         assertThat(lines()).containsExactly("ERROR ONE", "ERROR TWO");
     }
 
-    @Test
-    void awaitExhaustedWaitsForSourcesAndSinks() throws Exception {
-        Files.writeString(temp.resolve("in"), "error one\nfine\nerror two");
-        FileTail once = FileTail.of(temp.resolve("in")).once();
-        try (Splashdam splashdam = Splashdam.open(temp.resolve("data"));
-                Pipeline pipeline = new Pipeline(topology(once), config(), Embedded.on(splashdam))) {
-            pipeline.start();
-            assertThat(pipeline.awaitExhausted(Duration.ofSeconds(20))).isTrue();
-            assertThat(lines()).containsExactly("ERROR ONE", "ERROR TWO");
-        }
-    }
-
     private List<String> lines() throws IOException {
         List<String> lines = new ArrayList<>();
         if (Files.isDirectory(temp.resolve("out"))) {

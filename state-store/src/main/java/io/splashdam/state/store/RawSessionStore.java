@@ -193,11 +193,6 @@ public final class RawSessionStore extends SegmentedStore {
         return new SessionCursor(store, null, null, fromMs, Long.MAX_VALUE, latestEndMs);
     }
 
-    /** Returns all sessions of a key. */
-    public SessionCursor fetch(byte[] key) {
-        return findSessions(key, 0, Long.MAX_VALUE);
-    }
-
     /** Returns the latest end of a session in the last segment with sessions, or -1 if there is none. */
     public long latestEndMs() {
         long latestMs = -1;

@@ -56,11 +56,6 @@ public final class KeyOffsets {
         return new KeyOffsets((int) Math.min(MAX_SLOTS, Math.min(affordable, needed)));
     }
 
-    /** Returns how many keys the map holds. */
-    public int size() {
-        return size;
-    }
-
     /** Returns how many more keys the map can hold. */
     public int remainingCapacity() {
         return capacity - size;

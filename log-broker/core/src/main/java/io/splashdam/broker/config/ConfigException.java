@@ -74,14 +74,4 @@ public final class ConfigException extends RuntimeException {
     public String key() {
         return key;
     }
-
-    /** Returns the invalid value, or a placeholder if it is a secret. */
-    public String value() {
-        return value;
-    }
-
-    /** Returns what is expected, or how to solve the problem. */
-    public String remedy() {
-        return remedy;
-    }
 }

@@ -64,16 +64,6 @@ public final class LocalTransactionalProducer implements AutoCloseable {
         return producer.producerId();
     }
 
-    /** Returns the producer epoch that the transaction coordinator assigned. */
-    public short producerEpoch() {
-        return producer.epoch();
-    }
-
-    /** Returns the maximum size of a transaction in bytes ({@code uncommitted.max.bytes}). */
-    public long maxBytes() {
-        return broker.maxBytes();
-    }
-
     /**
      * Begins a transaction.
      *
@@ -180,12 +170,6 @@ public final class LocalTransactionalProducer implements AutoCloseable {
     public void sendOffsets(
             LocalGroupMember member, Map<TopicPartition, Long> nextOffsets, Map<TopicPartition, String> metadata) {
         requireOpen().offsets(member, GroupOffsets.Committed.of(nextOffsets, metadata));
-    }
-
-    /** Returns the size of the open transaction in bytes, or 0 if there is none. */
-    public long bytes() {
-        LocalTransaction current = open;
-        return current == null ? 0 : current.bytes();
     }
 
     /**

@@ -29,9 +29,6 @@ public record LogDirectoryConfig(
         int maxOpenFiles,
         int forceThreads,
         boolean isReplicated) {
-    /** The default of {@code journal.bytes}. */
-    public static final long DEFAULT_JOURNAL_BYTES = 64L << 20;
-
     /** Validates the settings. */
     public LogDirectoryConfig {
         require(nodeId >= 0, "node.id", nodeId, "0 or more");
@@ -73,11 +70,6 @@ public record LogDirectoryConfig(
     /** Creates settings with the default values for everything else. */
     public LogDirectoryConfig(int nodeId, long journalBytes) {
         this(nodeId, null, journalBytes, 4, 128 * 1024, 2_000, 1_000, 4);
-    }
-
-    /** Returns the default settings, for node 1. */
-    public static LogDirectoryConfig defaults() {
-        return new LogDirectoryConfig(1, DEFAULT_JOURNAL_BYTES);
     }
 
     /** Returns a copy with another limit of open files. */

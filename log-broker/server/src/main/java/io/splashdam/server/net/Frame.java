@@ -2,10 +2,7 @@ package io.splashdam.server.net;
 
 import io.netty.buffer.ByteBuf;
 
-/**
- * Holds the bytes of one request, without the length prefix. Reference counted: each holder calls {@link #release}
- * once, and {@link #retain} adds a holder. Thread-safe.
- */
+/** Holds the bytes of one request, without the length prefix. Its owner calls {@link #release} once. Thread-safe. */
 public final class Frame {
     private final ByteBuf bytes;
 
@@ -22,11 +19,6 @@ public final class Frame {
     /** Returns the number of bytes that have not been read. */
     public int sizeBytes() {
         return bytes.readableBytes();
-    }
-
-    /** Adds a reference, which must be released by a further call of {@link #release}. */
-    public void retain() {
-        bytes.retain();
     }
 
     /** Releases one reference. The last one returns the buffer to the pool. */

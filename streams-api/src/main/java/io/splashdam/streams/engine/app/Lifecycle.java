@@ -491,8 +491,8 @@ public final class Lifecycle {
         return state() == expected;
     }
 
-    /** Implements {@link KafkaStreams#awaitEnd}. */
-    public void awaitEnd() throws InterruptedException {
+    /** Implements {@link KafkaStreams#awaitTermination}. */
+    public void awaitTermination() throws InterruptedException {
         await(State.NOT_RUNNING, ChronoUnit.FOREVER.getDuration());
         throwIfFailed();
     }

@@ -66,8 +66,7 @@ final class ExpectedRefusals {
         if (aheadMs - CLOCK_TOLERANCE_MS > maxAheadMs || -aheadMs - CLOCK_TOLERANCE_MS > maxBehindMs) {
             return new InvalidTimestampException("a record with the timestamp " + serialized.timestampMs()
                     + " for topic " + topic + ", which does not accept it; increase message.timestamp."
-                    + (aheadMs > 0 ? "after" : "before") + ".max.ms of the topic, or skip such records with"
-                    + " production.exception.handler");
+                    + (aheadMs > 0 ? "after" : "before") + ".max.ms of the topic" + TopicLimits.OR_SKIP);
         }
         return limits.refusal(serialized);
     }

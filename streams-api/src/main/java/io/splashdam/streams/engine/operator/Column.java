@@ -141,11 +141,6 @@ public final class Column {
         return length[row];
     }
 
-    /** Returns a copy of a row's bytes, or null if the row is null. */
-    public byte @Nullable [] copyOfBytes(int row) {
-        return length[row] < 0 ? null : Arrays.copyOfRange(bytes(), at[row], at[row] + length[row]);
-    }
-
     /** Loads the entries of a store whose keys are the rows from {@code from} to {@code to} (exclusive). */
     void readAhead(RawStore store, int from, int to) {
         store.readAhead(bytes(), at, length, from, to);

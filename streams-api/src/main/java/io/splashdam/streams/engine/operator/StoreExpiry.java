@@ -73,11 +73,6 @@ public final class StoreExpiry {
         return expiry.timeMs();
     }
 
-    /** Returns true if the store may contain expired entries. */
-    public boolean hasExpired() {
-        return expiry.hasExpired();
-    }
-
     /** Returns a time before the deletions that wait for a commit, or {@link HeldTimes#NOTHING}. */
     public long oldestExpiredMs() {
         return expiry.hasExpired() ? deletedUpToMs : HeldTimes.NOTHING;

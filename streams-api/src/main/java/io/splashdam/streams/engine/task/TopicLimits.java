@@ -16,6 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param requiresKeys true if the topic is compacted
  */
 public record TopicLimits(String topic, long maxBytes, boolean requiresKeys) {
+    /** The remedies in a refusal that do not apply to connectors. */
+    public static final String OR_SKIP = ", or skip such records with production.exception.handler";
+
+    public static final String AND_OF_PRODUCER = "and max.request.size of the producer,";
+
     private static final int BATCH_HEADER_BYTES = 61;
 
     /** The attributes, the timestamp delta and the offset delta of the first record of a batch. */
@@ -26,14 +31,12 @@ public record TopicLimits(String topic, long maxBytes, boolean requiresKeys) {
         long bytes = batchBytes(serialized);
         if (bytes > maxBytes) {
             return new RecordTooLargeException("a record of " + bytes + " bytes for topic " + topic
-                    + ", which accepts at most " + maxBytes + " bytes; increase max.message.bytes of the topic and"
-                    + " max.request.size of the producer, write smaller records, or skip such records with"
-                    + " production.exception.handler");
+                    + ", which accepts at most " + maxBytes + " bytes; increase max.message.bytes of the topic "
+                    + AND_OF_PRODUCER + " write smaller records" + OR_SKIP);
         }
         if (requiresKeys && serialized.key().isNull()) {
             return new InvalidRecordException("a record without a key for topic " + topic
-                    + ", which is compacted; give each record a key, set cleanup.policy=delete, or skip such records"
-                    + " with production.exception.handler");
+                    + ", which is compacted; give each record a key, set cleanup.policy=delete" + OR_SKIP);
         }
         return null;
     }
