@@ -151,7 +151,7 @@ final class FileSinkWriter implements Sink {
         } else if (!stored.equals(id)) {
             throw new IOException("topic " + topic + " was deleted and created again after " + connector
                     + " had begun to write it to " + directory + ", so file names would repeat; use another directory,"
-                    + " or rename this one");
+                    + " or rename or delete this one with its hidden files");
         }
     }
 

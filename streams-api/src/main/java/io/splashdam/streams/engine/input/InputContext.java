@@ -49,7 +49,7 @@ public final class InputContext implements PartitionClock.WallClock {
 
     /** @param graceMs the longest grace period of the application, and so the disorder that it expects */
     public InputContext(EngineConfig config, long graceMs) {
-        this.graceMs = graceMs;
+        this.graceMs = config.isBackfill() ? Long.MAX_VALUE : graceMs;
         this.lags = config.metrics().meter().lags();
         this.maxTaskIdleMs = config.maxTaskIdleMs();
         this.laterRounds = new LaterRounds(maxTaskIdleMs);

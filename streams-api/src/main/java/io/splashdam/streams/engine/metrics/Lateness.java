@@ -47,7 +47,7 @@ public final class Lateness {
         return "Half of them came within " + covering(total / 2.0).text + " after their window, and a grace period of "
                 + needed.text + " would have kept 99.9 % of them. "
                 + (needed.durationMs > DAY_MS
-                        ? "The input is not ordered by time, as in a snapshot of a database. Load it with run --backfill after "
+                        ? "The input is not ordered by time, as in a snapshot of a database. Load it with backfill=true or run --backfill, after "
                                 + StateException.RESET
                         : "Set that grace period, or save such records with withLateRecords");
     }

@@ -46,6 +46,16 @@ public final class Drops {
                         + " Materialized.withRetention");
     }
 
+    /** Counts a record that is older than the history of a versioned table. */
+    public void addBeforeHistory(Row in) {
+        addToMetric();
+        report(
+                Cause.LATE,
+                in.origin(),
+                in.timestampMs(),
+                () -> ", which is older than the history of the versioned table. Give its store a longer history");
+    }
+
     /** Counts a record that lacks the key or the value that the operator requires. */
     public void addIncomplete(Row in) {
         add(!in.key().isNull() && in.value().isNull() ? Cause.NULL_VALUE : Cause.NULL_KEY, in);

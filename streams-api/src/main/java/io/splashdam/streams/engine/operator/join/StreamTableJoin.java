@@ -1,7 +1,6 @@
 package io.splashdam.streams.engine.operator.join;
 
 import io.splashdam.state.store.RawStore;
-import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.NextKeys;
@@ -99,7 +98,7 @@ public final class StreamTableJoin implements Operator {
                         .value()
                         .get();
         if (other == null && !key.isNull() && isBeforeHistory(in.timestampMs())) {
-            drops.add(Cause.LATE, in);
+            drops.addBeforeHistory(in);
         } else if (other != null || isLeft) {
             output.forward(in.withValue(
                     joiner.apply(in.key().get(), key.get(), in.value().get(), other)));

@@ -5,7 +5,6 @@ import io.splashdam.state.StoreShape;
 import io.splashdam.state.store.Expiry;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.state.store.VersionedStore;
-import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.NextKeys;
@@ -206,7 +205,7 @@ public final class TableState {
                 cached.onDeletion(slot, in.timestampMs());
             }
         } else if (validToMs == VersionedStore.NOT_PUT) {
-            drops.add(Cause.LATE, in);
+            drops.addBeforeHistory(in);
         } else {
             boolean isSuperseded = validToMs != VersionedStore.VALID_TO_UNDEFINED;
             output.forward(new Row(in.key(), next, old, timestampMs, in.headers(), in.origin(), isSuperseded));
