@@ -194,7 +194,8 @@ class QuietApplicationIT {
                 LogCapture log = new LogCapture()) {
             rig.client.createTopic("prices", 2, Map.of());
             rig.client.createTopic("orders", 2, Map.of());
-            KafkaStreams app = rig.start(mode, QuietApplicationIT::price);
+            rig.client.createTopic("clicks", 2, Map.of());
+            KafkaStreams app = rig.start(mode, QuietApplicationIT::priceAndClicks);
             rig.lines.writeByKey("prices", "d", "other partition", 10);
             for (int version = 1; version <= 3; version++) {
                 rig.lines.writeByKey("prices", "a", String.valueOf(version), version * 10L);
@@ -206,11 +207,20 @@ class QuietApplicationIT {
 
         try (Rig rig = open(Map.of())) {
             rig.lines.writeByKey("orders", "a", "order", 15);
+            // Another sub-topology is ahead in the partition whose prices are old.
+            rig.lines.writeByKey("clicks", "d", "click", System.currentTimeMillis());
             for (String key : List.of("a", "d")) {
                 rig.lines.writeByKey("prices", key, "recent", System.currentTimeMillis());
                 String empty = temp.resolve(key).toString();
                 try (KafkaStreams app = rig.start(
-                        mode, QuietApplicationIT::price, "state.dir", empty, "repartition.purge.interval.ms", 0)) {
+                        mode,
+                        QuietApplicationIT::priceAndClicks,
+                        "state.dir",
+                        empty,
+                        "repartition.purge.interval.ms",
+                        0)) {
+                    Rig.catchUp(app);
+                    rig.lines.writeByKey("prices", key, "next", System.currentTimeMillis());
                     Rig.catchUp(app);
                 }
                 assertThat(counts(rig)).containsExactly("price 1");
@@ -220,6 +230,11 @@ class QuietApplicationIT {
                         .containsEntry("min.compaction.lag.ms", key.equals("a") ? "9223372036854775806" : "172800000");
             }
         }
+    }
+
+    private static void priceAndClicks(StreamsBuilder builder) {
+        price(builder);
+        builder.stream("clicks").foreach((key, click) -> {});
     }
 
     private static void price(StreamsBuilder builder) {

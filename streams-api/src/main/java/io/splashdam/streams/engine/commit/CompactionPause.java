@@ -6,8 +6,10 @@ import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.time.CommitMetadata;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Profile;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.slf4j.Logger;
@@ -27,13 +29,15 @@ final class CompactionPause {
 
     private static final long CHECK_INTERVAL_MS = 600_000;
 
+    private final ProcessorTopology topology;
     private final EngineConfig config;
     private final LogClient logClient;
     private final Map<TopicPartition, Check> lastChecks = new HashMap<>();
 
     private record Check(boolean isOld, long nextMs) {}
 
-    CompactionPause(EngineConfig config, LogClient logClient) {
+    CompactionPause(ProcessorTopology topology, EngineConfig config, LogClient logClient) {
+        this.topology = topology;
         this.config = config;
         this.logClient = logClient;
     }
@@ -62,7 +66,7 @@ final class CompactionPause {
                 log.info("Changelog {} is not compacted until its store gets recent versions", topic);
             } else if (!isOld && PAUSED.equals(lag)) {
                 lastChecks.put(changelog, new Check(false, nowMs + config.purgeIntervalMs()));
-                if (haveAllTasksReached(recentMs)) {
+                if (haveAllTasksReached(store, recentMs)) {
                     logClient.setTopicSetting(topic, LAG, usual);
                 }
             }
@@ -72,14 +76,23 @@ final class CompactionPause {
     }
 
     /** The tasks of other threads and instances show their times only in their commits. */
-    private boolean haveAllTasksReached(long timeMs) {
+    private boolean haveAllTasksReached(StoreSpec store, long timeMs) {
+        List<String> inputs = topology.subTopologies().stream()
+                .filter(part ->
+                        part.stores().stream().anyMatch(each -> each.name().equals(store.name())))
+                .flatMap(part -> part.sources().stream())
+                .flatMap(source -> source.topics().stream())
+                .map(topic -> topology.logTopic(config.applicationId(), topic))
+                .toList();
+        var commits = new HashMap<>(logClient.latestCommits(config.applicationId()));
+        // Other sub-topologies may be ahead or quiet. They only stand in for exchanges in memory, which have no
+        // commits.
+        if (commits.keySet().stream().anyMatch(partition -> inputs.contains(partition.topic()))) {
+            commits.keySet().removeIf(partition -> !inputs.contains(partition.topic()));
+        }
         Map<Integer, Long> newestMs = new HashMap<>();
-        logClient
-                .latestCommits(config.applicationId())
-                .forEach((partition, commit) -> newestMs.merge(
-                        partition.partition(),
-                        CommitMetadata.decode(commit.metadata()).partitionTimeMs(),
-                        Math::max));
+        commits.forEach((partition, commit) -> newestMs.merge(
+                partition.partition(), CommitMetadata.decode(commit.metadata()).partitionTimeMs(), Math::max));
         return newestMs.values().stream().allMatch(each -> each < 0 || each >= timeMs);
     }
 }
