@@ -36,6 +36,9 @@ public final class EndOfInput {
     private static final Logger log = LoggerFactory.getLogger(EndOfInput.class);
     private static final long CHECK_MS = 50;
 
+    /** A caller that repeats a shorter timeout would repeat some requests for ever, and never see their responses. */
+    private static final long MIN_RESPONSE_WAIT_NS = 500_000_000;
+
     private final Lifecycle app;
     private final boolean keepsWindows;
 
@@ -275,7 +278,7 @@ public final class EndOfInput {
         boolean result = false;
         for (CompletableFuture<Boolean> future : futures) {
             try {
-                result |= future.get(leftNs(), TimeUnit.NANOSECONDS);
+                result |= future.get(Math.max(MIN_RESPONSE_WAIT_NS, leftNs()), TimeUnit.NANOSECONDS);
             } catch (ExecutionException e) {
                 throw new IllegalStateException("Expected a response from a stream thread, but it failed", e);
             }
