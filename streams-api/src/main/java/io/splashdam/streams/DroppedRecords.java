@@ -13,7 +13,9 @@ public record DroppedRecords(String operator, String label, Cause cause, long co
     /** The reasons for which a record does not reach the results. */
     public enum Cause {
         /** All windows of the record were closed, or it was older than the history or the retention of a store. */
-        LATE("arrived too late", "Use a longer grace period, or save such records with withLateRecords"),
+        LATE(
+                "arrived too late",
+                "Load unsorted history with backfill=true. Otherwise use a longer grace period, or save such records with withLateRecords"),
 
         /** The record was in time for its own partition, but a partition that is ahead had closed its windows. */
         LATE_PARTITION_BEHIND(

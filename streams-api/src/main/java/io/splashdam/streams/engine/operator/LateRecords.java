@@ -40,6 +40,7 @@ public final class LateRecords {
 
     private final Drops drops;
     private final boolean usesWatermarks;
+    private final boolean isOrderOfTime;
     private final PartitionTimes partitionTimes = new PartitionTimes();
     private final Output output;
     private final boolean isForwarded;
@@ -52,6 +53,7 @@ public final class LateRecords {
     private LateRecords(OperatorContext context, boolean isForwarded, long graceMs) {
         this.drops = context.drops();
         this.usesWatermarks = context.progress().usesWatermarks();
+        this.isOrderOfTime = context.isOrderOfTime();
         this.output = context.output();
         this.isForwarded = isForwarded;
         this.graceMs = graceMs;
@@ -108,7 +110,8 @@ public final class LateRecords {
             TopicPartition ahead = read == null || isTaken ? null : partitionTimes.aheadAt(closingMs);
             Cause cause =
                     isTaken ? Cause.LATE_FOR_SOME_WINDOWS : ahead != null ? Cause.LATE_PARTITION_BEHIND : Cause.LATE;
-            drops.report(cause, origin, in.timestampMs(), () -> details(streamTimeMs, read, ahead));
+            drops.report(
+                    cause, origin, in.timestampMs(), () -> details(streamTimeMs, read == null ? null : origin, ahead));
             // Otherwise another stream of a cogroup has closed the window, at an unknown time.
             if (!isTaken && firstEndMs <= closedUpToMs) {
                 drops.addLateness(graceMs + closedUpToMs - firstEndMs + 1);
@@ -117,19 +120,22 @@ public final class LateRecords {
         isMissed = false;
     }
 
-    private String details(long streamTimeMs, @Nullable TopicPartition read, @Nullable TopicPartition ahead) {
+    private String details(long streamTimeMs, @Nullable Origin origin, @Nullable TopicPartition ahead) {
         String window =
                 startMs == endMs ? "" : ", window " + DropCounts.time(startMs) + " to " + DropCounts.time(endMs);
         String time = (usesWatermarks ? ", watermark " : ", stream time ") + DropCounts.time(streamTimeMs);
         if (ahead != null) {
             return window + time + ", closed by partition " + ahead.partition() + " of " + ahead.topic();
         }
+        TopicPartition read = origin == null ? null : origin.read();
+        if (origin == null || read == null || !read.topic().endsWith("-repartition")) {
+            return window + time;
+        }
+        String order = isOrderOfTime && origin.isOfBlock()
+                ? ""
+                : ". It has passed a repartition topic, which keeps the order of time only with exchange=packed and processing.order=time";
         // The partition from which the record came before the repartitioning is unknown.
-        return read != null && read.topic().endsWith("-repartition")
-                ? window + time
-                        + ". It has passed a repartition topic, which keeps the order of time only with exchange=packed"
-                        + " and processing.order=time. If a producer lags, use Consumed.withWatermarks too"
-                : window + time;
+        return window + time + order + ". If a producer lags, use Consumed.withWatermarks";
     }
 
     private static Header header(String name, long timeMs) {

@@ -103,6 +103,10 @@ public final class Origin {
         row = index;
     }
 
+    boolean isOfBlock() {
+        return row >= 0;
+    }
+
     /** Returns the offset in {@link #partition}, the {@link #offsetOfRow}, or {@link #NO_OFFSET}. */
     public long offset() {
         return partition != read ? NO_OFFSET : row < 0 ? readOffset : offsetOfRow(readOffset, row);
