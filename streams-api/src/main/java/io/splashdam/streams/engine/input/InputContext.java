@@ -1,8 +1,10 @@
 package io.splashdam.streams.engine.input;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.log.SourceBatch;
+import io.splashdam.streams.engine.metrics.DropCounts;
 import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.time.Outliers;
@@ -38,6 +40,7 @@ public final class InputContext implements PartitionClock.WallClock {
     private final Map<String, Long> warnedAheadMs = new HashMap<>();
     final LaterRounds laterRounds;
     private final InputLags lags;
+    private final DropCounts drops;
     private final long maxTaskIdleMs;
     private final long maxAheadMs;
     private final long graceMs;
@@ -50,6 +53,7 @@ public final class InputContext implements PartitionClock.WallClock {
     /** @param graceMs the longest grace period of the application, and so the disorder that it expects */
     public InputContext(EngineConfig config, long graceMs) {
         this.graceMs = config.isBackfill() ? Long.MAX_VALUE : graceMs;
+        this.drops = config.metrics().drops();
         this.lags = config.metrics().meter().lags();
         this.maxTaskIdleMs = config.maxTaskIdleMs();
         this.laterRounds = new LaterRounds(maxTaskIdleMs);
@@ -103,7 +107,8 @@ public final class InputContext implements PartitionClock.WallClock {
 
     /** Logs a record that has advanced the logical time far beyond the records after it. */
     void reportOutlier(TopicPartition partition, long offset, long timestampMs, long aheadMs, boolean isSerious) {
-        boolean isWarning = isSerious && aheadMs > graceMs;
+        boolean isWarning =
+                aheadMs > graceMs && (isSerious || drops.all().stream().anyMatch(each -> each.cause() == Cause.LATE));
         Map<String, Long> reported = isWarning ? warnedAheadMs : reportedAheadMs;
         // Input that is slightly out of order has such records in each partition.
         if (aheadMs < 2 * reported.getOrDefault(partition.topic(), 0L)) {
