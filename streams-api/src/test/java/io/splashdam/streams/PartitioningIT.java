@@ -38,6 +38,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
@@ -51,6 +52,7 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.utils.Bytes;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -493,6 +495,35 @@ class PartitioningIT {
         Rig.eventually(() -> assertResults("1", "2"));
     }
 
+    /** Both partitioners put the first key in partition 0. Only Java's puts the second key there too. */
+    @ParameterizedTest
+    @EnumSource
+    void historyOfLibrdkafkaIsNotLateAfterAStartOnAnEmptyTopic(Setup setup) throws Exception {
+        run(
+                setup,
+                builder -> builder.stream("a")
+                        .groupByKey()
+                        .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(10)))
+                        .count()
+                        .toStream((window, count) -> window.key())
+                        .mapValues(count -> count.toString())
+                        .to("out"));
+
+        for (int partition = 0; partition < 2; partition++) {
+            var target = new TopicPartition("a", partition);
+            String key = KEYS.stream()
+                    .filter(each -> crc(each) % 2 == target.partition())
+                    .filter(each -> Utils.murmur2(each.getBytes(StandardCharsets.UTF_8)) % 2 == 0)
+                    .findFirst()
+                    .orElseThrow();
+            List.of(1, 100).forEach(time -> rig.lines.write(target, key, "", time));
+            // The first partition gets the chance to run ahead.
+            LockSupport.parkNanos(200_000_000);
+        }
+
+        Rig.eventually(() -> assertThat(rig.lines.values("out")).hasSize(4));
+    }
+
     @Test
     void threadsWithALocalExchangeContinueAfterAMisplacedKey() throws Exception {
         likeJava("a", 1);
@@ -700,12 +731,16 @@ class PartitioningIT {
         KEYS.forEach(key -> rig.lines.writeByKey(topic, key, Long.toString(timestampMs), timestampMs));
     }
 
+    private static long crc(String key) {
+        var crc = new CRC32();
+        crc.update(key.getBytes(StandardCharsets.UTF_8));
+        return crc.getValue();
+    }
+
     private void likeLibrdkafka(String topic, long timestampMs, String value) {
         for (String key : KEYS) {
-            var crc = new CRC32();
-            crc.update(key.getBytes(StandardCharsets.UTF_8));
             rig.lines.write(
-                    new TopicPartition(topic, (int) (crc.getValue() % rig.client.partitionCount(topic))),
+                    new TopicPartition(topic, (int) (crc(key) % rig.client.partitionCount(topic))),
                     key,
                     value,
                     timestampMs);

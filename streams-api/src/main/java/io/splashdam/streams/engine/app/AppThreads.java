@@ -13,6 +13,7 @@ import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.HostTasks;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.ResetMarker;
+import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.monitor.AppMonitor;
 import io.splashdam.streams.engine.monitor.SlowFrames;
 import io.splashdam.streams.engine.monitor.StuckFunctions;
@@ -376,6 +377,11 @@ public final class AppThreads {
     /** See {@link GrowthCheck#isUnchanged}. Thread-safe. */
     boolean knowsAllPartitions() {
         return Objects.requireNonNull(topicWatch).knowsAllPartitions();
+    }
+
+    /** See {@link TopicWatch#onFirstRecords}. Thread-safe. */
+    void onFirstRecords(SourceBatch batch) {
+        Objects.requireNonNull(topicWatch).onFirstRecords(batch);
     }
 
     /** See {@link TopicWatch#onMisplaced}. Thread-safe. */

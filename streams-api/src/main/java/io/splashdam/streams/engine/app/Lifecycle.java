@@ -9,6 +9,7 @@ import io.splashdam.streams.engine.changes.StateNames;
 import io.splashdam.streams.engine.localstate.StateDirectory;
 import io.splashdam.streams.engine.log.HostBroker;
 import io.splashdam.streams.engine.log.LogAccessFailure;
+import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.metrics.ThreadState;
 import io.splashdam.streams.engine.monitor.StuckFunctions;
 import io.splashdam.streams.engine.plan.StartFailure;
@@ -302,6 +303,11 @@ public final class Lifecycle {
         @Override
         public boolean knowsAllPartitions() {
             return started().knowsAllPartitions();
+        }
+
+        @Override
+        public void onFirstRecords(SourceBatch batch) {
+            started().onFirstRecords(batch);
         }
 
         @Override

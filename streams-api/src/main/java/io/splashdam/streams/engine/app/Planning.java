@@ -122,9 +122,9 @@ final class Planning {
         return changesOfOthers.get();
     }
 
-    /** Makes the next plan route the records of a source by key. */
-    void onMisplaced(String source) {
-        Objects.requireNonNull(known).keys.onMisplaced(source);
+    /** Returns the samples that the next plan uses. */
+    SampledKeys keys() {
+        return Objects.requireNonNull(known).keys;
     }
 
     /** Makes the next plan follow what other instances have recorded. Called by one thread at a time. */

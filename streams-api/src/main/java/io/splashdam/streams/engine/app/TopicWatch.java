@@ -8,6 +8,7 @@ import io.splashdam.streams.engine.changes.SeparateApplications;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.RepartitionTopics;
+import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.ExecutionPlan;
 import io.splashdam.streams.engine.plan.GroupLayout;
@@ -17,7 +18,10 @@ import io.splashdam.streams.engine.plan.TaskCountChange;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.time.OrderPlan;
+import io.splashdam.streams.engine.time.Upstream;
+import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -47,6 +51,9 @@ final class TopicWatch implements AutoCloseable {
     /** The time between two checks while a topic is missing, and the shortest time between two requested checks. */
     private static final long SHORT_INTERVAL_MS = 500;
 
+    /** How long the first batches of a producer may take to reach all partitions. */
+    private static final long FIRST_BATCHES_MS = 1_000;
+
     private final Planning planning;
     private final AppSettings config;
     private final LogClient logClient;
@@ -60,6 +67,7 @@ final class TopicWatch implements AutoCloseable {
     private final Map<String, Integer> firstPartitions;
     private final Thread thread;
     private final GrowthCheck growth;
+    private final Set<String> sampledAgain = new HashSet<>();
     private volatile Plan plan;
     private volatile Map<String, Integer> globalPartitions = Map.of();
     private volatile @Nullable StartFailure failure;
@@ -158,9 +166,39 @@ final class TopicWatch implements AutoCloseable {
         return growth.isUnchanged();
     }
 
+    /**
+     * Samples an input of windows that was empty at the start, if its first records may be from librdkafka. A partition
+     * whose few keys fit both partitioners would otherwise close the windows of the keys that are moved to it later.
+     */
+    void onFirstRecords(SourceBatch batch) {
+        ProcessorTopology topology = plan.topology();
+        for (SubTopology part : topology.subTopologies()) {
+            for (SourceNode source : part.sources()) {
+                if (source.route() instanceof KeyRoute.Checked checked
+                        && source.topics().contains(batch.partition().topic())
+                        && planning.keys().needsSample(source.name(), checked.hash(), batch)
+                        && part.nodes().stream().anyMatch(new Upstream(topology)::hasWindows)) {
+                    sampleAgain(source.name());
+                }
+            }
+        }
+    }
+
+    /** The lock lets the other stream threads wait for the new plan. */
+    private synchronized void sampleAgain(String source) {
+        try {
+            if (sampledAgain.add(source) && !closed.await(FIRST_BATCHES_MS, TimeUnit.MILLISECONDS)) {
+                planning.keys().forgetSample(source);
+                check();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     /** Plans again, so that a misplaced record reaches the task of its key. Throws the exception of the log if that fails. */
     synchronized void onMisplaced(String source) {
-        planning.onMisplaced(source);
+        planning.keys().onMisplaced(source);
         try {
             replan();
         } catch (LogAccessFailure e) {

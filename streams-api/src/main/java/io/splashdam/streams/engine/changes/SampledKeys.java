@@ -5,6 +5,7 @@ import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.ExecutionPlan;
@@ -25,6 +26,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.zip.CRC32;
@@ -48,6 +50,9 @@ public final class SampledKeys implements KeyFacts {
     private final Map<String, Boolean> misplacedEntries = new HashMap<>();
     private final Map<String, Boolean> sourceTopics = new HashMap<>();
     private final Set<String> reported = new HashSet<>();
+
+    /** The sources that have had an empty sample, until a key shows that they are not written by librdkafka. */
+    private final Set<String> undecided = ConcurrentHashMap.newKeySet();
 
     /** @param hasPartitioner implements {@link #hasPartitioner} */
     public SampledKeys(
@@ -79,6 +84,26 @@ public final class SampledKeys implements KeyFacts {
         unread.remove(source);
         // The same producer has probably begun to write other inputs, which can then share one new plan.
         unread.values().removeIf(Sample.PLACED::equals);
+    }
+
+    /** Returns true if a source has had an empty sample, and librdkafka would have chosen the partitions of its first keys. */
+    public boolean needsSample(String source, KeyRoute.Hash hash, SourceBatch first) {
+        var keys = first.records().keys();
+        int partition = first.partition().partition();
+        for (int i = 0; i < first.records().count() && undecided.contains(source); i++) {
+            if (keys.length(i) > 0) {
+                byte[] key = Arrays.copyOfRange(keys.bytes(), keys.at(i), keys.at(i) + keys.length(i));
+                if (ClientHash.LIBRDKAFKA.partition(key, hash.tasks()) != partition) {
+                    undecided.remove(source);
+                }
+            }
+        }
+        return undecided.contains(source);
+    }
+
+    /** Makes the next plan sample a source again, unless misplaced keys have been found. */
+    public synchronized void forgetSample(String source) {
+        unread.remove(source, Sample.PLACED);
     }
 
     @Override
@@ -167,6 +192,7 @@ public final class SampledKeys implements KeyFacts {
         private final int taskCount;
         private final Set<ClientHash> fitting = EnumSet.allOf(ClientHash.class);
         private boolean isMisplaced;
+        private boolean isEmpty = true;
 
         Sampler(SourceNode source, KeyRoute.Hash hash) {
             String user = "operator " + topology.nodeLabel(source.name());
@@ -191,6 +217,9 @@ public final class SampledKeys implements KeyFacts {
                                 && end.getValue() > starts.getOrDefault(end.getKey(), 0L))
                         .limit(MAX_PARTITIONS)
                         .forEach(end -> read(end.getKey(), starts.getOrDefault(end.getKey(), 0L), end.getValue()));
+            }
+            if (isUnread && isEmpty) {
+                undecided.add(source.name());
             }
             return !isMisplaced ? Sample.PLACED : fitting.isEmpty() ? Sample.CUSTOM : Sample.OTHER_HASH;
         }
@@ -217,6 +246,7 @@ public final class SampledKeys implements KeyFacts {
         }
 
         private void add(byte[] produced, Codec<?> codec, int partition) {
+            isEmpty = false;
             fitting.removeIf(hash -> hash.partition(produced, taskCount) != partition);
             Field key = Field.of(produced, codec);
             try {

@@ -10,6 +10,7 @@ import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.metrics.ThreadMetrics;
 import java.time.InstantSource;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +35,7 @@ final class PollLoop {
     private final InstantSource clock;
     private final ThreadMetrics metrics;
     private final BooleanSupplier knowsAllPartitions;
+    private final Consumer<SourceBatch> onFirstRecords;
 
     /** True if records have been read that may be later than those of a new partition. */
     private boolean isAwaitingPlan;
@@ -48,7 +50,9 @@ final class PollLoop {
             CommitSchedule schedule,
             InstantSource clock,
             ThreadMetrics metrics,
-            BooleanSupplier knowsAllPartitions) {
+            BooleanSupplier knowsAllPartitions,
+            Consumer<SourceBatch> onFirstRecords) {
+        this.onFirstRecords = onFirstRecords;
         this.knowsAllPartitions = knowsAllPartitions;
         this.tasks = tasks;
         this.engine = tasks.engine();
@@ -97,6 +101,9 @@ final class PollLoop {
         int records = 0;
         for (; batch != null; batch = source.hasFetched() ? source.poll(0) : null) {
             records += batch.records().count();
+            if (batch.records().count() > 0 && batch.offset(0) == 0) {
+                onFirstRecords.accept(batch);
+            }
             engine.add(batch);
         }
         metrics.polled(records);

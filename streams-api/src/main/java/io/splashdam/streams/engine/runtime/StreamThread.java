@@ -9,6 +9,7 @@ import io.splashdam.streams.engine.input.InputMemory;
 import io.splashdam.streams.engine.input.WorkLimit;
 import io.splashdam.streams.engine.input.WorkerPool;
 import io.splashdam.streams.engine.log.RecordSource;
+import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.engine.metrics.DropCounts;
 import io.splashdam.streams.engine.metrics.ThreadMetrics;
@@ -102,6 +103,9 @@ public final class StreamThread {
         default boolean knowsAllPartitions() {
             return true;
         }
+
+        /** Called before the first records of a partition are processed. May wait, and replace the plan. */
+        default void onFirstRecords(SourceBatch batch) {}
 
         /** Called when a source has read a key of another task. The next engine must have a plan that accepts the record. */
         default void onMisplaced(MisplacedKey found) {
@@ -317,7 +321,8 @@ public final class StreamThread {
     private void loop() {
         CommitSchedule schedule = new CommitSchedule(commitIntervalMs, idleCommitIntervalMs, clock.millis());
         requests.onNewEngine();
-        PollLoop pollLoop = new PollLoop(tasks, schedule, clock, metrics, listener::knowsAllPartitions);
+        PollLoop pollLoop =
+                new PollLoop(tasks, schedule, clock, metrics, listener::knowsAllPartitions, listener::onFirstRecords);
         while (!isClosing && !((tasks.isOutdated() || engine.isOutdated()) && tasks.canCommit())) {
             startReadyTasks();
             countTasks();
