@@ -22,7 +22,7 @@ final class StreamLoad {
     private static final Logger log = LoggerFactory.getLogger(StreamLoad.class);
 
     /** Limits the wait of a service for a source that is unavailable, or has no backlog but is never idle. */
-    private static final long MAX_HEAD_START_S = 10;
+    static final long MAX_HEAD_START_S = 10;
 
     private final ConnectRunner connectors;
     private final boolean isEnding;
@@ -36,7 +36,7 @@ final class StreamLoad {
         if (!sources.isEmpty()) {
             log.info("The applications wait while {} copy their existing data", sources);
             apps.forEach(KafkaStreams::pause);
-            sources.forEach(source -> connectors.unwrap(ConnectorHold.class).release(source.name(), false));
+            sources.forEach(source -> connectors.unwrap(ConnectorHold.class).release(source.name(), List.of()));
         }
     }
 

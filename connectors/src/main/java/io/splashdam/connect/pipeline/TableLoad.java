@@ -9,7 +9,8 @@ import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.metrics.InputLags;
-import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.time.PositionHeader;
+import io.splashdam.streams.engine.time.WriterHeader;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.header.Header;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,13 +45,16 @@ final class TableLoad {
     private final List<ConnectorDefinition> others;
     private final Set<String> globals = new HashSet<>();
     private final Set<String> tables = new HashSet<>();
-    private final Set<String> joinedWithStreams = new HashSet<>();
     /** The tables with their own event times. They must not be read ahead of the streams that they join. */
     private final Set<String> timed = new HashSet<>();
 
     /** True if the applications stay paused for a {@link StreamLoad}. */
     private final boolean awaitsStreams;
 
+    /** The sources whose rows pass other tasks first. The order of records lets the joins wait for these tasks. */
+    private final List<ConnectorDefinition> indirect;
+
+    private final long startNs = System.nanoTime();
     private boolean isCopied;
     private long lowestLag = Long.MAX_VALUE;
     private long progressNs;
@@ -61,17 +66,23 @@ final class TableLoad {
         parts.applications()
                 .forEach(each -> addTables(
                         each.topology(), each.config().originals().containsKey("default.timestamp.extractor")));
+        var derived = new DerivedTables(parts);
+        this.indirect = parts.connectors().stream()
+                .filter(each -> each.isSource() && !tables.contains(each.topic()) && derived.mayGoFirst(each))
+                .toList();
         parts.plugins().stream()
-                .filter(each -> each.isSource() && each.topics().stream().anyMatch(joinedWithStreams::contains))
+                .filter(each -> each.isSource() && each.topics().stream().anyMatch(derived::fillsTable))
                 .forEach(each -> log.warn(
                         "{} does not say when it has filled its tables, so a stream that is joined with them misses the rows that it has not copied yet",
                         each));
         boolean copiesAll = isEnding
                 && parts.connectors().stream().anyMatch(each -> each.isSource() && timed.contains(each.topic()));
-        this.awaitsStreams = !timed.isEmpty() && !StreamLoad.sources(parts).isEmpty();
+        this.awaitsStreams = !(timed.isEmpty() && indirect.isEmpty())
+                && !StreamLoad.sources(parts).isEmpty();
         // The copy of a live topic may never find its input idle.
         this.sources = parts.connectors().stream()
-                .filter(each -> each.isSource() && (copiesAll || tables.contains(each.topic())))
+                .filter(each ->
+                        each.isSource() && (copiesAll || tables.contains(each.topic()) || indirect.contains(each)))
                 .filter(each -> isEnding || !(each.source() instanceof TopicSource))
                 .toList();
         this.others = parts.connectors().stream()
@@ -82,24 +93,26 @@ final class TableLoad {
         if (!sources.isEmpty()) {
             log.info("The other connectors wait until {} have filled their tables", sources);
         }
-        sources.forEach(source ->
-                connectors.unwrap(ConnectorHold.class).release(source.name(), tables.contains(source.topic())));
+        sources.forEach(source -> connectors.unwrap(ConnectorHold.class).release(source.name(), marksOf(source)));
         if (copiesAll || awaitsStreams) {
             tables.retainAll(globals);
         }
+    }
+
+    private List<Header> marksOf(ConnectorDefinition source) {
+        if (indirect.contains(source)) {
+            return List.of(WriterHeader.INITIAL_ROW, PositionHeader.INITIAL_RECORD);
+        }
+        return tables.contains(source.topic()) ? List.of(WriterHeader.INITIAL_ROW) : List.of();
     }
 
     /** Adds the global tables, and the tables that share their tasks with a stream. */
     private void addTables(ProcessorTopology topology, boolean hasExtractor) {
         topology.globals().forEach(part -> globals.addAll(part.sources().get(0).topics()));
         tables.addAll(globals);
-        joinedWithStreams.addAll(globals);
         for (SubTopology part : topology.subTopologies()) {
             List<SourceNode> ofTables =
                     part.sources().stream().filter(part::isReadAsTable).toList();
-            if (part.nodes().stream().anyMatch(node -> node instanceof ProcessorNode join && join.mayJoinWithTable())) {
-                ofTables.forEach(source -> joinedWithStreams.addAll(source.topics()));
-            }
             if (ofTables.size() < part.sources().size()) {
                 ofTables.forEach(source -> tables.addAll(source.topics()));
                 ofTables.stream()
@@ -146,14 +159,21 @@ final class TableLoad {
         isCopied = sources.stream()
                 .allMatch(source -> isEnding
                         ? state(source) == ConnectorState.EXHAUSTED
-                        : elsewhere.contains(source)
-                                || connectors.unwrap(ConnectorHold.class).hasBeenIdle(source.name()));
+                        : elsewhere.contains(source) || hasCopied(source));
         if (isCopied
                 && !elsewhere.isEmpty()
                 && others.stream().anyMatch(each -> state(each) != ConnectorState.STANDBY)) {
             log.warn("{} run in another process, so joins may miss the rows that they have not copied yet", elsewhere);
         }
         return isCopied;
+    }
+
+    /** The input of an aggregation may never be idle. */
+    private boolean hasCopied(ConnectorDefinition source) {
+        ConnectorHold hold = connectors.unwrap(ConnectorHold.class);
+        boolean isOverdue = System.nanoTime() - startNs > TimeUnit.SECONDS.toNanos(StreamLoad.MAX_HEAD_START_S);
+        return hold.hasBeenIdle(source.name())
+                || (isOverdue && indirect.contains(source) && !hold.isLoading(source.name()));
     }
 
     private ConnectorState state(ConnectorDefinition source) {

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.header.Header;
 
 /** Keeps the connectors of a runner from copying records until their pipeline is ready for them. Thread-safe. */
 public final class ConnectorHold {
@@ -35,10 +36,10 @@ public final class ConnectorHold {
         tasks.forEach(task -> task.setHeld(false));
     }
 
-    /** Ends a {@link #hold} for one source. */
-    public void release(String name, boolean fillsTable) {
-        if (fillsTable && task(name) instanceof SourceTask source) {
-            source.fillTable();
+    /** Ends a {@link #hold} for one source. The records that it finds in its first run get the headers {@code marks}. */
+    public void release(String name, List<Header> marks) {
+        if (!marks.isEmpty() && task(name) instanceof SourceTask source) {
+            source.fillTable(marks);
         }
         task(name).setHeld(false);
     }

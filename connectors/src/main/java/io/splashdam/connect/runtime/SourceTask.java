@@ -13,7 +13,6 @@ import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.task.Outputs.TopicOutput;
 import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.streams.engine.task.TopicLimits;
-import io.splashdam.streams.engine.time.WriterHeader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
@@ -51,7 +50,7 @@ final class SourceTask extends ConnectorTask implements SourceOutput {
     private @Nullable Source source;
     private volatile String position = "";
     private String topicId = "";
-    private volatile boolean fillsTable;
+    private volatile List<Header> initialMarks = List.of();
     private volatile boolean isLoading = true;
     private boolean isFirstRun;
     private long pendingBytes;
@@ -238,14 +237,14 @@ final class SourceTask extends ConnectorTask implements SourceOutput {
     }
 
     /** Lets the rows that the source finds in its first run precede all events, also when they are read again. */
-    void fillTable() {
-        fillsTable = true;
+    void fillTable(List<Header> marks) {
+        initialMarks = marks;
     }
 
     private List<Header> headersOf(SourceRecord record) {
-        boolean isInitial = fillsTable && isFirstRun && idlePolls() == 0 && record.timestampMs() < 0;
+        boolean isInitial = !initialMarks.isEmpty() && isFirstRun && idlePolls() == 0 && record.timestampMs() < 0;
         return isInitial
-                ? Stream.concat(record.headers().stream(), Stream.of(WriterHeader.INITIAL_ROW))
+                ? Stream.concat(record.headers().stream(), initialMarks.stream())
                         .toList()
                 : record.headers();
     }

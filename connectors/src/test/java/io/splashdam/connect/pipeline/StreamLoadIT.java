@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(120)
@@ -79,6 +80,50 @@ class StreamLoadIT {
                 builder -> builder.withTypes(Event.class).stream("refunds", events)
                         .join(builder.table("orders", events), (refund, order) -> refund)
                         .to("matches"));
+    }
+
+    /** The events are older than the rows, and arrive first. */
+    @ParameterizedTest
+    @CsvSource({"table, file", "table, topic", "reduced, file"})
+    void joinFindsTheRowsThatAnotherApplicationHasCleaned(String table, String origin) throws Exception {
+        Path orders = Files.writeString(directory.resolve("orders.csv"), "id,at,note\n");
+        Path refunds = Files.writeString(directory.resolve("refunds.csv"), "id,at,note\n");
+        append(orders, 0, 1);
+        append(refunds, 0, 100);
+        var events = Consumed.of(Event.class);
+        PipelineBuilder definition = Pipeline.builder("books")
+                .source("raw", FileTail.of(orders).as(CsvLines.of("id")))
+                .topic("raw", 3)
+                .application("match", builder -> {
+                    var stream = builder.withTypes(Event.class).stream("refunds", events.withEventTime(Event::at));
+                    stream.join(builder.table("orders", events), (refund, order) -> refund)
+                            .to("matches");
+                })
+                .application("clean", builder -> {
+                    var clean =
+                            builder.withTypes(Event.class).stream("raw", events).selectKey((id, order) -> id.trim());
+                    (table.equals("reduced")
+                                    ? clean.groupByKey()
+                                            .reduce((old, next) -> next)
+                                            .toStream()
+                                    : clean)
+                            .to("orders");
+                });
+        if (origin.equals("file")) {
+            definition.source("refunds", FileTail.of(refunds).as(CsvLines.of("id")));
+        } else {
+            try (var log = Splashdam.open(directory.resolve("data"))) {
+                write(log, "refunds", 100);
+            }
+        }
+
+        expectMatches(ORDERS / 100, definition);
+
+        try (var log = Splashdam.open(directory.resolve("data"));
+                var pipeline = definition.build(Embedded.on(log))) {
+            pipeline.reset();
+            assertThat(pipeline.runToEnd().application("match").written()).isEqualTo(ORDERS / 100);
+        }
     }
 
     @Test
@@ -149,7 +194,7 @@ class StreamLoadIT {
             pipeline.start();
             assertThat(pipeline.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
 
-            assertThat(pipeline.app().droppedRecords()).isEmpty();
+            assertThat(pipeline.app("match").droppedRecords()).isEmpty();
             assertThat(pipeline.summary().application("match").written()).isEqualTo(count);
         }
     }

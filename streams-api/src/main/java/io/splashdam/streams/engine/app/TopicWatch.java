@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.app;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.changes.EarlierRuns;
 import io.splashdam.streams.engine.changes.Neighbors;
@@ -18,7 +19,6 @@ import io.splashdam.streams.engine.plan.TaskCountChange;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.time.OrderPlan;
-import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SourceNode;
@@ -171,13 +171,13 @@ final class TopicWatch implements AutoCloseable {
      * whose few keys fit both partitioners would otherwise close the windows of the keys that are moved to it later.
      */
     void onFirstRecords(SourceBatch batch) {
-        ProcessorTopology topology = plan.topology();
-        for (SubTopology part : topology.subTopologies()) {
+        for (SubTopology part : plan.topology().subTopologies()) {
             for (SourceNode source : part.sources()) {
                 if (source.route() instanceof KeyRoute.Checked checked
                         && source.topics().contains(batch.partition().topic())
                         && planning.keys().needsSample(source.name(), checked.hash(), batch)
-                        && part.nodes().stream().anyMatch(new Upstream(topology)::hasWindows)) {
+                        && part.stores().stream()
+                                .anyMatch(store -> store.shape().kind() != StoreShape.Kind.KEY_VALUE)) {
                     sampleAgain(source.name());
                 }
             }

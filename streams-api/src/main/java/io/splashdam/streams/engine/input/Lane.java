@@ -18,6 +18,7 @@ import io.splashdam.streams.engine.time.WriterHeader;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
+import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,7 @@ final class Lane implements Merge.Input {
     private final boolean needsTimedPositions;
     private final boolean isStray;
     private final boolean mayHaveInitialRows;
+    private final Header initialMark;
 
     private final Deque<Part> parts = new ArrayDeque<>();
     private final @Nullable PackedInput packed;
@@ -146,8 +148,10 @@ final class Lane implements Merge.Input {
         this.needsTimedPositions = rule.needsTimedPositions();
         this.packed = packed;
         this.isStray = queue.order().isStray(writer);
+        boolean isTable = queue.order().kind() == InputOrder.Kind.TABLE;
         this.mayHaveInitialRows =
-                queue.order().kind() == InputOrder.Kind.TABLE && !queue.order().extractsTimestamps();
+                (isTable || !needsTimedPositions) && !queue.order().extractsTimestamps();
+        this.initialMark = isTable ? WriterHeader.INITIAL_ROW : PositionHeader.INITIAL_RECORD;
     }
 
     RecordQueue queue() {
@@ -292,7 +296,7 @@ final class Lane implements Merge.Input {
                     + part.batch().offset(index) + " of " + queue.partition() + ", but found none");
         }
         boolean isInitial =
-                mayHaveInitialRows && part.batch().records().headers(index).contains(WriterHeader.INITIAL_ROW);
+                mayHaveInitialRows && part.batch().records().headers(index).contains(initialMark);
         rule.locate(nextRow, isInitial ? 0 : nextTimestampMs, previousMs, timedPosition);
         isTentative = isAheadOf(logicalTimeMs) && queue.isOrdered();
         if (isTentative) {

@@ -71,6 +71,7 @@ public final class RecordDispatcher {
     private final Map<Task, List<Lane>> awaited = new HashMap<>();
 
     private boolean wasSliceFull;
+    private boolean areRoundsHeld;
 
     /** The number of queues that have several lanes. */
     private long splitQueues;
@@ -246,8 +247,16 @@ public final class RecordDispatcher {
         return full;
     }
 
+    /** A thread that starts paused must get no promises yet, because its pipeline is still loading earlier records. */
+    public void holdRounds(boolean isHeld) {
+        areRoundsHeld = isHeld;
+    }
+
     /** Returns the time in milliseconds after which {@link #prepareRead} has a round to begin. */
     public long roundDueInMs() {
+        if (areRoundsHeld) {
+            return Long.MAX_VALUE;
+        }
         boolean isWaiting = awaited.values().stream().flatMap(List::stream).anyMatch(Lane::needsPromises);
         return isWaiting || groups.stream().anyMatch(group -> group.followsWriters() || group.hasOvertaken())
                 ? writerProgress.dueInMs(wasSliceFull, isWaiting)

@@ -40,6 +40,7 @@ final class PollLoop {
     /** True if records have been read that may be later than those of a new partition. */
     private boolean isAwaitingPlan;
 
+    private boolean isHeld = true;
     private boolean isPaused;
     private boolean isAwaitingCalls;
     private long awaitingSinceMs;
@@ -67,6 +68,8 @@ final class PollLoop {
     /** @param isPausing returns true if what has been processed is committed, and nothing else is processed */
     void run(BooleanSupplier isPausing) {
         isPaused = isPausing.getAsBoolean();
+        isHeld &= isPaused;
+        dispatcher.holdRounds(isHeld);
         metrics.begin();
         punctuate();
         boolean hasRead = poll();

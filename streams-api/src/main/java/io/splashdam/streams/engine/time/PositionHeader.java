@@ -24,6 +24,9 @@ public final class PositionHeader {
     private static final String KEY = "splashdam.position";
     private static final byte VERSION = 2;
 
+    /** Is like {@link WriterHeader#INITIAL_ROW}, for a record that is read as a stream and later becomes a row. */
+    public static final Header INITIAL_RECORD = new RecordHeader(KEY, new byte[0]);
+
     private PositionHeader() {}
 
     /** Returns the headers with that of a position. */
