@@ -6,6 +6,8 @@ import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.Reachable;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.topology.WritersFirst;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -44,6 +46,25 @@ record DerivedTables(PipelineParts parts) {
         return !(source.source() instanceof TopicSource)
                 && fillsTable(source.topic())
                 && reached(source.topic()).stream().noneMatch(Input::needsTime);
+    }
+
+    /** Returns the applications between some sources and global tables, writers first. Returns none if these depend on others. */
+    List<PipelineApplication> writersOfGlobals(List<ConnectorDefinition> sources) {
+        List<PipelineApplication> writers = sources.stream()
+                .map(source -> reached(source.topic()))
+                .filter(inputs -> inputs.stream().anyMatch(Input::isGlobal))
+                .flatMap(inputs ->
+                        inputs.stream().filter(input -> !input.isJoinedTable()).map(Input::app))
+                .filter(app -> app.topology().globals().isEmpty())
+                .distinct()
+                .toList();
+        boolean needsOthers = parts.applications().stream()
+                .anyMatch(other -> !writers.contains(other) && writers.stream().anyMatch(app -> feeds(other, app)));
+        return needsOthers ? List.of() : WritersFirst.order(writers, DerivedTables::feeds, DerivedTables::feeds);
+    }
+
+    private static boolean feeds(PipelineApplication writer, PipelineApplication reader) {
+        return !Collections.disjoint(writer.writtenTopics(), reader.topology().sourceTopics());
     }
 
     private Set<Input> reached(String topic) {

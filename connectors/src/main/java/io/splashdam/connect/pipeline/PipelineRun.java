@@ -68,7 +68,10 @@ final class PipelineRun {
             startHeld(isEnding);
             awaitOpen();
             launcher.onOpen(servers.addresses() + worker);
-            await(new TableLoad(parts, instance.apps(), instance.connectors(), isEnding)::advance);
+            var tables = new TableLoad(parts, instance.apps(), instance.connectors(), isEnding);
+            while (!tables.advance()) {
+                pause();
+            }
             await(new StreamLoad(parts, instance.apps(), instance.connectors(), isEnding)::isDone);
             instance.release();
             awaitPlugins(Step.START);

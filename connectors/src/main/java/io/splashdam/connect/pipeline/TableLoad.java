@@ -6,6 +6,7 @@ import io.splashdam.connect.runtime.ConnectorHold;
 import io.splashdam.connect.runtime.ConnectorState;
 import io.splashdam.connect.topic.TopicSource;
 import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.engine.app.ContinuedCatchUp;
 import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.metrics.InputLags;
@@ -14,6 +15,9 @@ import io.splashdam.streams.engine.time.WriterHeader;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +58,10 @@ final class TableLoad {
     /** The sources whose rows pass other tasks first. The order of records lets the joins wait for these tasks. */
     private final List<ConnectorDefinition> indirect;
 
+    /** The applications that have yet to fill global tables, which are outside that order. */
+    private final Deque<KafkaStreams> writers = new ArrayDeque<>();
+
+    private final ContinuedCatchUp catchingUp = new ContinuedCatchUp();
     private final long startNs = System.nanoTime();
     private boolean isCopied;
     private long lowestLag = Long.MAX_VALUE;
@@ -89,6 +97,10 @@ final class TableLoad {
                 .filter(each -> each.isSource() && !sources.contains(each))
                 .toList();
         tables.retainAll(sources.stream().map(ConnectorDefinition::topic).toList());
+        for (PipelineApplication writer : derived.writersOfGlobals(indirect)) {
+            writers.add(apps.get(parts.applications().indexOf(writer)));
+            writer.writtenTopics().stream().filter(globals::contains).forEach(tables::add);
+        }
         globals.retainAll(tables);
         if (!sources.isEmpty()) {
             log.info("The other connectors wait until {} have filled their tables", sources);
@@ -123,12 +135,18 @@ final class TableLoad {
     }
 
     /** Continues, and returns true when the pipeline can be {@linkplain PipelineInstance#release released}. */
-    boolean advance() {
+    boolean advance() throws InterruptedException {
         if (sources.isEmpty()) {
             return true;
         }
         if (!isCopied && !checkSources()) {
             return false;
+        }
+        writers.stream().filter(KafkaStreams::isPaused).forEach(KafkaStreams::resume);
+        for (; !writers.isEmpty(); writers.remove()) {
+            if (!catchingUp.await(writers.element().unwrap(Lifecycle.class), Duration.ZERO, false)) {
+                return false;
+            }
         }
         if (lag(globals) == 0 && !awaitsStreams) {
             resumeApplications();

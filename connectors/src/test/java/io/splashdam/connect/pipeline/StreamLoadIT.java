@@ -84,7 +84,7 @@ class StreamLoadIT {
 
     /** The events are older than the rows, and arrive first. */
     @ParameterizedTest
-    @CsvSource({"table, file", "table, topic", "reduced, file"})
+    @CsvSource({"table, file", "table, topic", "reduced, file", "global, file", "global, topic"})
     void joinFindsTheRowsThatAnotherApplicationHasCleaned(String table, String origin) throws Exception {
         Path orders = Files.writeString(directory.resolve("orders.csv"), "id,at,note\n");
         Path refunds = Files.writeString(directory.resolve("refunds.csv"), "id,at,note\n");
@@ -96,8 +96,13 @@ class StreamLoadIT {
                 .topic("raw", 3)
                 .application("match", builder -> {
                     var stream = builder.withTypes(Event.class).stream("refunds", events.withEventTime(Event::at));
-                    stream.join(builder.table("orders", events), (refund, order) -> refund)
-                            .to("matches");
+                    var joined = table.equals("global")
+                            ? stream.join(
+                                    builder.globalTable("orders", events),
+                                    (id, refund) -> id,
+                                    (refund, order) -> refund)
+                            : stream.join(builder.table("orders", events), (refund, order) -> refund);
+                    joined.to("matches");
                 })
                 .application("clean", builder -> {
                     var clean =
