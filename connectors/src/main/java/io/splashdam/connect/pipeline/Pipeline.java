@@ -232,7 +232,9 @@ public final class Pipeline implements AutoCloseable {
     /** Like {@link #savepoint(Path)}, with the options {@code timeout} and {@code onProgress}. */
     public ResetReport savepoint(Path directory, ResetOptions options) {
         return whileStopped(
-                options, (log, request) -> Savepoint.write(log, request, ResetStages.of(parts, log), directory));
+                options,
+                (log, request) -> Savepoint.write(
+                        log, request, ResetStages.of(parts, log), ResetStages.tables(parts), directory));
     }
 
     /**

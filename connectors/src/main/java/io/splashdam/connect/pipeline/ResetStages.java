@@ -1,6 +1,7 @@
 package io.splashdam.connect.pipeline;
 
 import io.splashdam.connect.SourceConnector;
+import io.splashdam.connect.jdbc.JdbcSink;
 import io.splashdam.connect.plugin.PluginDefinition;
 import io.splashdam.connect.reset.InternalTopics;
 import io.splashdam.connect.reset.ResetStage;
@@ -11,14 +12,18 @@ import io.splashdam.streams.engine.app.FoundSources;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.settings.AppSettings;
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.topology.TopologyNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -38,6 +43,39 @@ final class ResetStages {
         parts.applications().forEach(application -> stages.add(of(application, topics, logClient)));
         stages.sort(Comparator.comparing(ResetStage::kind));
         return stages;
+    }
+
+    /** Returns the outputs whose sinks all keep one row for each key of a record. Only these can take corrections. */
+    static Set<String> tables(PipelineParts parts) {
+        Map<String, Boolean> found = new HashMap<>();
+        for (ConnectorDefinition each : parts.connectors()) {
+            for (String topic : each.topics()) {
+                boolean isTable = each.sink() instanceof JdbcSink sink
+                        && (sink.usesRecordKey() || (sink.keyColumns().size() == 1 && hasRows(parts, topic)));
+                found.merge(topic, isTable, Boolean::logicalAnd);
+            }
+        }
+        found.values().removeIf(isTable -> !isTable);
+        parts.plugins()
+                .forEach(
+                        plugin -> plugin.topicsAmong(Set.copyOf(found.keySet())).forEach(found::remove));
+        return found.keySet();
+    }
+
+    /** Returns true if the applications write only the changes of tables to a topic, with the keys of these tables. */
+    private static boolean hasRows(PipelineParts parts, String topic) {
+        return parts.applications().stream()
+                .flatMap(app -> app.topology().subTopologies().stream())
+                .allMatch(part ->
+                        part.sinks().stream().allMatch(sink -> !sink.topic().equals(topic) || getsRows(part, sink)));
+    }
+
+    private static boolean getsRows(SubTopology part, TopologyNode node) {
+        return part.nodes().stream()
+                .filter(parent -> node.parents().contains(parent.name()))
+                .allMatch(parent -> OperatorKind.TO_STREAM.is(parent)
+                        || ((OperatorKind.MAP_VALUES.is(parent) || OperatorKind.FILTER.is(parent))
+                                && getsRows(part, parent)));
     }
 
     private static ResetStage of(ConnectorDefinition connector) {

@@ -139,4 +139,15 @@ record Cluster(LogClient logClient) {
             writer.commit();
         }
     }
+
+    boolean isCompacted(String topic) {
+        return logClient.topicSettings(topic).getOrDefault("cleanup.policy", "").contains("compact");
+    }
+
+    /** Returns true if a topic without compaction has lost its oldest records. */
+    boolean hasExpired(String topic) {
+        return !isCompacted(topic)
+                && offsets(topic, ResetOptions.Start.BEGINNING).values().stream()
+                        .anyMatch(first -> first > 0);
+    }
 }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Gives the keys of a compacted output that have changed since a savepoint their saved values, or deletes them. The
+ * Gives the keys of a saved output that have changed since a savepoint their saved values, or deletes them. The
  * saved records are read twice for each batch of keys. Used once.
  */
 final class Corrections {
@@ -74,6 +74,10 @@ final class Corrections {
                         content,
                         (partition, index, row) -> batch.computeIfPresent(
                                 keyOf(row), (key, old) -> new Change(old.partition, old.timestampMs, index)));
+        if (copier.cluster().hasExpired(topic)) {
+            // A key without a saved record may have an older row, which must not be deleted.
+            batch.values().removeIf(change -> change.saved < 0);
+        }
         try (Appender appender = new Appender(copier.cluster(), topic)) {
             Row deletion = Row.reusable();
             deletion.value().wrapBytes(null);

@@ -39,7 +39,7 @@ record Manifest(
     }
 
     /**
-     * @param content null unless the topic is compacted
+     * @param content null unless the topic is compacted, or its sinks keep a row for each key
      * @param unread null unless an application of the pipeline reads the topic
      */
     record Output(

@@ -139,6 +139,11 @@ final class Restore {
         changed.put(topic, output);
         if (output.content() != null) {
             report.step("correct output", topic, "each key that has changed gets its saved value, or a tombstone");
+            if (cluster.hasExpired(topic)) {
+                report.note("old records of topic " + topic
+                        + " have expired, so keys without a saved value get no tombstone;"
+                        + " delete the rows that only the undone version has added");
+            }
         } else {
             report.step("keep output", topic, "the records since the savepoint stay, and the new results follow them");
         }

@@ -34,8 +34,9 @@ public final class Savepoint {
         this.copier = copier;
     }
 
-    /** Writes a savepoint of all applications. */
-    public static ResetReport write(LogClient logClient, Request request, List<ResetStage> stages, Path directory) {
+    /** Writes a savepoint of all applications. The outputs {@code tables} are saved like compacted ones. */
+    public static ResetReport write(
+            LogClient logClient, Request request, List<ResetStage> stages, Set<String> tables, Path directory) {
         request.options().expectOnly("the savepoint of a pipeline", "");
         if (request.options().isDryRun) {
             throw new PipelineException(Reason.INVALID, "a savepoint changes nothing, and has no dry run");
@@ -56,15 +57,17 @@ public final class Savepoint {
         try (Stopped stopped = new Stopped(cluster, request, stages, scope.applications())) {
             stopped.await();
             archive.prepare();
-            archive.complete(stopped.read(savepoint::save));
+            archive.complete(stopped.read(() -> savepoint.save(tables)));
         }
         return savepoint.report.build(true);
     }
 
-    private Manifest save() {
+    private Manifest save(Set<String> tables) {
         Planner planner = new Planner(cluster, scope, request, Journal.empty());
         scope.applications().forEach(stage -> save(stage, planner.internalTopics(stage)));
-        scope.writtenAgain().stream().filter(cluster.topics()::contains).forEach(this::saveOutput);
+        scope.writtenAgain().stream()
+                .filter(cluster.topics()::contains)
+                .forEach(topic -> saveOutput(topic, tables.contains(topic)));
         return manifest;
     }
 
@@ -112,19 +115,15 @@ public final class Savepoint {
         report.noteUnsavedStores(id, saved.definitions(), "a return");
     }
 
-    private void saveOutput(String topic) {
+    private void saveOutput(String topic, boolean isTable) {
         List<Long> ends = cluster.ends(topic);
-        boolean isCompacted = cluster.logClient()
-                .topicSettings(topic)
-                .getOrDefault("cleanup.policy", "")
-                .contains("compact");
         manifest.topicIds().put(topic, cluster.logClient().topicId(topic));
         manifest.outputs()
                 .put(
                         topic,
                         new Manifest.Output(
                                 ends,
-                                isCompacted ? saveAll("save output", topic, ends) : null,
+                                isTable || cluster.isCompacted(topic) ? saveAll("save output", topic, ends) : null,
                                 manifest.offsetsIn(topic).findAny().isPresent() ? saveUnread(topic, ends) : null));
     }
 

@@ -18,6 +18,7 @@ import io.splashdam.streams.kstream.Retry;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
@@ -27,8 +28,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SavepointIT extends SavedStateFixture {
     private PipelineBuilder version(String suffix) {
@@ -168,9 +172,43 @@ class SavepointIT extends SavedStateFixture {
         runToEnd(version.apply("1"));
         call(version.apply("1"), this::save);
         assertThatThrownBy(() -> runToEnd(version.apply("NaN!"))).hasMessageContaining("out-0 offset");
-        call(version.apply("1"), this::restore);
+        assertThat(call(version.apply("1"), this::restore)).doesNotContain("correct output");
         assertThat(runToEnd(version.apply("1"))).isEqualTo(2 * KEYS);
         assertThatThrownBy(() -> runToEnd(version.apply("NaN!"))).hasMessageContaining("out-0 offset");
+    }
+
+    /** Without the oldest records of the output, a new key cannot be told from one with an old row. */
+    @ParameterizedTest
+    @CsvSource({"true, false, k0=24", "false, false, k0=24", "true, true, 'k0=24,new=1'"})
+    void rowsOfOnlyTheBadVersionAreCorrectedWithoutCompaction(boolean usesRecordKey, boolean hasExpired, String rows)
+            throws Exception {
+        String url = "jdbc:sqlite:" + temp.resolve("db");
+        var table = JdbcSink.into(Database.at(url), "totals").creatingTable();
+        Function<UnaryOperator<String>, PipelineBuilder> version = group -> pipeline(builder -> in(builder)
+                        .groupBy((key, value) -> group.apply(key))
+                        .count()
+                        .toStream()
+                        .mapValues((key, count) -> "{\"id\":\"" + key + "\",\"total\":" + count + "}")
+                        .to("out"))
+                .set("statestore.cache.max.bytes", 0)
+                .sink("out", usesRecordKey ? table.replacingByRecordKey("id") : table.replacing("id"));
+        PipelineBuilder good = version.apply(key -> "k0");
+        runToEnd(good);
+        if (hasExpired) {
+            Embedded.on(broker).unwrap(LogClient.class).deleteBefore(Map.of(new TopicPartition("out", 0), 1L));
+        }
+        call(good, this::save);
+        runToEnd(version.apply(key -> key.equals("k1") ? "new" : "k0"));
+
+        assertThat(call(good, this::restore).contains("have expired")).isEqualTo(hasExpired);
+        runToEnd(version.apply(key -> null));
+
+        try (var connection = DriverManager.getConnection(url);
+                var found = connection
+                        .createStatement()
+                        .executeQuery("select group_concat(id || '=' || total) from totals")) {
+            assertThat(found.getString(1).split(",")).containsExactlyInAnyOrder(rows.split(","));
+        }
     }
 
     /** Returns the number of records that the sink has written. */
