@@ -7,6 +7,7 @@ import io.splashdam.connect.reset.InternalTopics;
 import io.splashdam.connect.reset.ResetStage;
 import io.splashdam.connect.reset.StageApplication;
 import io.splashdam.connect.reset.StageKind;
+import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.app.FoundSources;
 import io.splashdam.streams.engine.log.LogClient;
@@ -66,8 +67,13 @@ final class ResetStages {
     private static boolean hasRows(PipelineParts parts, String topic) {
         return parts.applications().stream()
                 .flatMap(app -> app.topology().subTopologies().stream())
-                .allMatch(part ->
-                        part.sinks().stream().allMatch(sink -> !sink.topic().equals(topic) || getsRows(part, sink)));
+                .allMatch(part -> part.sinks().stream()
+                        .allMatch(sink -> !sink.topic().equals(topic) || (getsRows(part, sink) && !hasWindows(part))));
+    }
+
+    /** A key with a window is not the value of a column, so its tombstone would name no row. */
+    private static boolean hasWindows(SubTopology part) {
+        return part.stores().stream().anyMatch(store -> store.shape().kind() != StoreShape.Kind.KEY_VALUE);
     }
 
     private static boolean getsRows(SubTopology part, TopologyNode node) {
