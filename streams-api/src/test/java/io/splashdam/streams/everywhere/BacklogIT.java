@@ -315,7 +315,7 @@ class BacklogIT {
     /** The only instance cannot start again, because it would fence an instance that has replaced it meanwhile. */
     @Test
     void onlyInstanceNamesTheTimeoutThatARecordHasExceeded() throws Exception {
-        write("in", 1, 1, i -> new Input("k", "v", 1));
+        splashdam.client().createTopicIfAbsent("in", 1, Map.of());
         splashdam.client().createTopicIfAbsent("out", 1, Map.of());
         settings.put("producer.transaction.timeout.ms", "100");
         settings.put("commit.interval.ms", "50");
@@ -326,6 +326,12 @@ class BacklogIT {
                 await().atMost(TIMEOUT).until(() -> splashdam.client().endOffset("out", 0) > 0));
 
         try (KafkaStreams app = start(Place.TCP_WITH_LOCAL_EXCHANGE)) {
+            // While the first commit is pending, the output would wait in memory and begin no transaction.
+            LogClient log = Embedded.on(splashdam).unwrap(LogClient.class);
+            await().atMost(TIMEOUT)
+                    .until(() -> !log.latestCommittedOffsets("backlog").isEmpty() || app.failure() != null);
+            app.awaitCaughtUp(TIMEOUT);
+            write("in", 1, 1, i -> new Input("k", "v", 1));
             await().atMost(TIMEOUT).until(() -> app.failure() != null);
             assertThat(app.failure())
                     .hasMessageContaining("longer than transaction.timeout.ms (100 ms)")
