@@ -3,6 +3,7 @@ package io.splashdam.perf.measure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /**
  * Holds the resource usage of a process since its start, as reported by the kernel. All values are zero if the system
@@ -36,6 +37,18 @@ public record ProcessFigures(long cpuNs, long residentBytes, long writtenBytes) 
                 cpuNs(read(process.resolve("stat"))),
                 field(read(process.resolve("status")), "VmRSS:") * 1024,
                 field(read(process.resolve("io")), "write_bytes:"));
+    }
+
+    /** Returns the CPU time of the compiler threads that a Java process has now. */
+    public static long compilerCpuNs(long pid) {
+        try (Stream<Path> threads = Files.list(Path.of("/proc", String.valueOf(pid), "task"))) {
+            return threads.map(thread -> read(thread.resolve("stat")))
+                    .filter(stat -> stat.contains(" CompilerThre"))
+                    .mapToLong(ProcessFigures::cpuNs)
+                    .sum();
+        } catch (IOException e) {
+            return 0;
+        }
     }
 
     /** Parses the CPU time. The process name in parentheses may contain spaces, so the fields are counted after it. */

@@ -143,6 +143,11 @@ public final class ProcessHost implements TopologyHost {
         return process == null ? new ProcessFigures(0, 0, 0) : ProcessFigures.of(process.pid());
     }
 
+    /** Returns the part of the CPU time that Java's compilers have used, or 0 if it is unknown. */
+    public long compilerCpuNs() {
+        return process == null ? 0 : ProcessFigures.compilerCpuNs(process.pid());
+    }
+
     @Override
     public void stop() throws LoadFailure {
         send("stop");

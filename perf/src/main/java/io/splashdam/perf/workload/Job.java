@@ -25,6 +25,11 @@ public interface Job {
     /** Returns true if an output record replaces the previous one with its key. A null value then deletes the key. */
     boolean emitsUpdates();
 
+    /** Returns true if a correct output shows that all input has been read, so that a run need not wait for committed offsets. */
+    default boolean endsWithItsOutput() {
+        return false;
+    }
+
     /** Returns n if the keys of all results are {@link Inputs#key} of numbers below n, and otherwise 0. */
     default int numberedKeys() {
         return 0;

@@ -58,6 +58,12 @@ public record VariationJob(Variation variation, long records, long seed) impleme
         return !hasFinalResults() && variation != Variation.BRANCHES;
     }
 
+    /** Flink has its offsets in checkpoints, and can report them to Kafka ten seconds later. */
+    @Override
+    public boolean endsWithItsOutput() {
+        return variation == Variation.FLINK;
+    }
+
     private boolean hasFinalResults() {
         return variation == Variation.SUPPRESS || variation == Variation.FLINK;
     }

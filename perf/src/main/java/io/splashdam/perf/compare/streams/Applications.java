@@ -36,7 +36,7 @@ final class Applications implements AutoCloseable {
     }
 
     /** Holds the resources of one side. */
-    record Application(StreamsLibrary library, KafkaTopicAccess topics, TopologyDriver driver, TopologyHost host) {
+    record Application(StreamsLibrary library, KafkaTopicAccess topics, TopologyDriver driver, ProcessHost host) {
         private void close() {
             try (topics) {
                 driver.close();

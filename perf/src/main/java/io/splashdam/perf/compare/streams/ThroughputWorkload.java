@@ -42,6 +42,9 @@ final class ThroughputWorkload implements ComparedWorkload {
     /** A single run may fail to become cheaper by chance. */
     private static final int STEADY_RUNS = 2;
 
+    /** The CPU time also stays level while the compilers have a whole core. */
+    private static final double MAX_COMPILER_SHARE = 0.25;
+
     private final Bench bench;
     private final Set<Side> warmSides = new HashSet<>();
     private final String title;
@@ -87,25 +90,30 @@ final class ThroughputWorkload implements ComparedWorkload {
     public long warmUp(Side side) throws IOException, LoadFailure {
         Applications.Application application = applications.on(side);
         List<Double> cpu = new ArrayList<>();
-        while (cpu.size() < bench.maxWarmUps() && !isWarm(cpu)) {
+        while (cpu.size() < bench.maxWarmUps() && !warmSides.contains(side)) {
+            long compiledNs = application.host().compilerCpuNs();
             RunFigures run = application.driver().throughput(job, application.host());
+            double compilerShare =
+                    (double) (application.host().compilerCpuNs() - compiledNs) / Math.max(1, run.applicationCpuNs());
             unreportedColdRuns.putIfAbsent(side, run);
             cpu.add(run.applicationCpuSPerMillion());
             bench.progress()
                     .printf(
-                            "%s warm-up, %s: application CPU %.1f%n",
-                            name(), side.name(), run.applicationCpuSPerMillion());
-        }
-        if (isWarm(cpu)) {
-            warmSides.add(side);
+                            "%s warm-up, %s: application CPU %.1f, of which compilers %.0f %%%n",
+                            name(), side.name(), run.applicationCpuSPerMillion(), 100 * compilerShare);
+            if (isWarm(cpu, compilerShare)) {
+                warmSides.add(side);
+            }
         }
         return job.records() * cpu.size();
     }
 
     /** Returns true if the CPU times of successive runs have stopped falling. */
-    static boolean isWarm(List<Double> cpu) {
+    static boolean isWarm(List<Double> cpu, double lastCompilerShare) {
         int earlier = cpu.size() - STEADY_RUNS;
-        return earlier > 0 && Collections.min(cpu) >= FALLING_SHARE * Collections.min(cpu.subList(0, earlier));
+        return earlier > 0
+                && lastCompilerShare < MAX_COMPILER_SHARE
+                && Collections.min(cpu) >= FALLING_SHARE * Collections.min(cpu.subList(0, earlier));
     }
 
     @Override
