@@ -1,7 +1,6 @@
 package io.splashdam.perf.compare.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.splashdam.perf.cluster.Peer;
 import io.splashdam.perf.compare.Figure;
@@ -25,7 +24,6 @@ class PerformancePageTest {
 
     @Test
     void pagesHaveTheFiguresOfOneCommit() throws IOException {
-        assumeTrue(Files.exists(RESULTS.resolve("streams.commit")), "perf/measure has not run");
         Set<String> commits = new HashSet<>();
         for (String part : List.of("streams", "variations", "flink", "report")) {
             commits.add(Files.readString(RESULTS.resolve(part + ".commit")).strip());
