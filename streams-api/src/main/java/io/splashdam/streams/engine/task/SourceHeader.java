@@ -34,7 +34,12 @@ final class SourceHeader {
     /** The last source of each partition number, and the header that has named it. */
     private final Map<Integer, Source> sources = new HashMap<>();
 
-    private record Source(TopicPartition partition, ByteBuffer bytes) {}
+    private record Source(TopicPartition partition, Header header) {
+        boolean hasTopicOf(byte[] value) {
+            byte[] own = header.value();
+            return Arrays.equals(value, TOPIC_AT, value.length, own, TOPIC_AT, own.length);
+        }
+    }
 
     /** Returns the headers with a last one for the origin, if there is one. */
     static List<Header> add(List<Header> headers, @Nullable Origin origin) {
@@ -75,8 +80,7 @@ final class SourceHeader {
             return false;
         }
         ByteBuffer value = ByteBuffer.wrap(headers.get(last).value());
-        long offset = value.getLong();
-        origin.carry(partition(value), offset);
+        origin.carry(partition(value.getInt(Long.BYTES), headers.get(last)), value.getLong(0));
         row.setHeaders(
                 last == headers.size() - 1
                         ? (last == 0 ? List.of() : headers.subList(0, last))
@@ -98,12 +102,12 @@ final class SourceHeader {
         }
     }
 
-    private TopicPartition partition(ByteBuffer value) {
-        int number = value.getInt(Long.BYTES);
+    private TopicPartition partition(int number, Header header) {
+        byte[] value = header.value();
         Source source = sources.get(number);
-        if (source == null || !source.bytes.equals(value)) {
-            String topic = new String(value.array(), TOPIC_AT, value.limit() - TOPIC_AT, UTF_8);
-            source = new Source(new TopicPartition(topic, number), value);
+        if (source == null || !source.hasTopicOf(value)) {
+            String topic = new String(value, TOPIC_AT, value.length - TOPIC_AT, UTF_8);
+            source = new Source(new TopicPartition(topic, number), header);
             sources.put(number, source);
         }
         return source.partition;
