@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.changes.StoreDefinitions;
@@ -26,6 +27,7 @@ import io.splashdam.streams.query.QueryResult;
 import io.splashdam.streams.query.StateQueryRequest;
 import io.splashdam.streams.state.KeyValueStore;
 import io.splashdam.streams.state.Stores;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -499,29 +501,79 @@ class PartitioningIT {
     @ParameterizedTest
     @EnumSource
     void historyOfLibrdkafkaIsNotLateAfterAStartOnAnEmptyTopic(Setup setup) throws Exception {
-        run(
-                setup,
-                builder -> builder.stream("a")
-                        .groupByKey()
-                        .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(10)))
-                        .count()
-                        .toStream((window, count) -> window.key())
-                        .mapValues(count -> count.toString())
-                        .to("out"));
+        run(setup, PartitioningIT::countWindows);
 
         for (int partition = 0; partition < 2; partition++) {
-            var target = new TopicPartition("a", partition);
-            String key = KEYS.stream()
-                    .filter(each -> crc(each) % 2 == target.partition())
-                    .filter(each -> Utils.murmur2(each.getBytes(StandardCharsets.UTF_8)) % 2 == 0)
-                    .findFirst()
-                    .orElseThrow();
-            List.of(1, 100).forEach(time -> rig.lines.write(target, key, "", time));
-            // The first partition gets the chance to run ahead.
-            LockSupport.parkNanos(200_000_000);
+            send(partition, 1, 1);
+            send(partition, 100, 1);
         }
 
         Rig.eventually(() -> assertThat(rig.lines.values("out")).hasSize(4));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EMBEDDED, true", "TWO_THREADS, false"})
+    void historyOfLibrdkafkaIsNotLateAfterATrialRecord(Setup setup, boolean isRunning) throws Exception {
+        if (isRunning) {
+            run(setup, PartitioningIT::countWindows);
+        }
+        send(0, 0, 1);
+        run(setup, PartitioningIT::countWindows);
+
+        send(0, 10, 5);
+        send(1, 10, 5);
+
+        Rig.eventually(() -> assertThat(rig.lines.values("out")).hasSize(11));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EMBEDDED", "TWO_INSTANCES"})
+    void partitionThatKeepsSendingEarlierRecordsIsNotLate(Setup setup) throws Exception {
+        long startMs = System.currentTimeMillis() - 1_000;
+        send(1, startMs, 1);
+        run(setup, PartitioningIT::countWindows);
+
+        send(0, startMs + 1_000, 1);
+        IntStream.rangeClosed(1, 20).forEach(batch -> send(1, startMs + 10 * batch, 1));
+
+        Rig.eventually(() -> assertThat(rig.lines.values("out")).hasSize(22));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EMBEDDED", "TWO_INSTANCES"})
+    void partitionThatIsLoadedAfterAnotherIsNotLate(Setup setup) throws Exception {
+        send(1, 0, 1);
+        run(setup, PartitioningIT::countWindows);
+
+        IntStream.range(0, 20).forEach(batch -> send(0, 10 + 5_000 * batch, 500));
+        send(1, 10, 1);
+
+        Rig.eventually(() -> assertThat(rig.lines.values("out").size()).isEqualTo(10_002));
+    }
+
+    private static void countWindows(StreamsBuilder builder) {
+        builder.stream("a")
+                .groupByKey()
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(10)))
+                .count()
+                .toStream((window, count) -> window.key())
+                .mapValues(count -> count.toString())
+                .to("out");
+    }
+
+    /** Sends a record for each of some windows over a slow network. The key is placed by librdkafka, and belongs to task 0. */
+    private void send(int partition, long firstMs, int windows) {
+        byte[] key = KEYS.stream()
+                .filter(each -> crc(each) % 2 == partition)
+                .map(each -> each.getBytes(StandardCharsets.UTF_8))
+                .filter(each -> Utils.murmur2(each) % 2 == 0)
+                .findFirst()
+                .orElseThrow();
+        var batch = new BatchBuilder(1 << 20);
+        batch.begin(ByteBuffer.allocate(1024));
+        IntStream.range(0, windows).forEach(window -> batch.append(firstMs + 10L * window, key, key));
+        rig.client.append("a", partition, batch.build());
+        LockSupport.parkNanos(100_000_000);
     }
 
     @Test

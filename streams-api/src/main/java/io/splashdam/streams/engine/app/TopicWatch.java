@@ -67,7 +67,10 @@ final class TopicWatch implements AutoCloseable {
     private final Map<String, Integer> firstPartitions;
     private final Thread thread;
     private final GrowthCheck growth;
-    private final Set<String> sampledAgain = new HashSet<>();
+
+    /** True while an exchange may be inserted. Other threads must not close the windows of the keys that it moves. */
+    private volatile boolean isPlacingKeys;
+
     private volatile Plan plan;
     private volatile Map<String, Integer> globalPartitions = Map.of();
     private volatile @Nullable StartFailure failure;
@@ -163,11 +166,11 @@ final class TopicWatch implements AutoCloseable {
             request();
             return false;
         }
-        return growth.isUnchanged();
+        return growth.isUnchanged() && !isPlacingKeys;
     }
 
     /**
-     * Samples an input of windows that was empty at the start, if its first records may be from librdkafka. A partition
+     * Samples an input of windows again, if its keys so far may be from a client such as librdkafka. A partition
      * whose few keys fit both partitioners would otherwise close the windows of the keys that are moved to it later.
      */
     void onFirstRecords(SourceBatch batch) {
@@ -175,30 +178,38 @@ final class TopicWatch implements AutoCloseable {
             for (SourceNode source : part.sources()) {
                 if (source.route() instanceof KeyRoute.Checked checked
                         && source.topics().contains(batch.partition().topic())
-                        && planning.keys().needsSample(source.name(), checked.hash(), batch)
                         && part.stores().stream()
                                 .anyMatch(store -> store.shape().kind() != StoreShape.Kind.KEY_VALUE)) {
-                    sampleAgain(source.name());
+                    sampleAgain(source.name(), checked.hash(), batch);
                 }
             }
         }
     }
 
     /** The lock lets the other stream threads wait for the new plan. */
-    private synchronized void sampleAgain(String source) {
+    private synchronized void sampleAgain(String source, KeyRoute.Hash hash, SourceBatch batch) {
+        if (!planning.keys().needsSample(source, hash, batch)) {
+            return;
+        }
+        isPlacingKeys = true;
         try {
-            if (sampledAgain.add(source) && !closed.await(FIRST_BATCHES_MS, TimeUnit.MILLISECONDS)) {
-                planning.keys().forgetSample(source);
-                check();
+            for (long waitMs : List.of(0L, FIRST_BATCHES_MS)) {
+                if (planning.keys().isUndecided(source) && !closed.await(waitMs, TimeUnit.MILLISECONDS)) {
+                    planning.keys().forgetSample(source);
+                    check();
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } finally {
+            isPlacingKeys = false;
         }
     }
 
     /** Plans again, so that a misplaced record reaches the task of its key. Throws the exception of the log if that fails. */
     synchronized void onMisplaced(String source) {
         planning.keys().onMisplaced(source);
+        isPlacingKeys = true;
         try {
             replan();
         } catch (LogAccessFailure e) {
@@ -206,6 +217,8 @@ final class TopicWatch implements AutoCloseable {
             if (!LogAccessFailure.isTimeout(e)) {
                 throw e;
             }
+        } finally {
+            isPlacingKeys = false;
         }
     }
 

@@ -26,7 +26,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.zip.CRC32;
@@ -51,8 +50,10 @@ public final class SampledKeys implements KeyFacts {
     private final Map<String, Boolean> sourceTopics = new HashMap<>();
     private final Set<String> reported = new HashSet<>();
 
-    /** The sources that have had an empty sample, until a key shows that they are not written by librdkafka. */
-    private final Set<String> undecided = ConcurrentHashMap.newKeySet();
+    /** For each sampled source, the partitioners other than Java's that fit all keys seen so far. */
+    private final Map<String, Set<ClientHash>> otherClients = new HashMap<>();
+
+    private final Map<TopicPartition, Long> sampledEnds = new HashMap<>();
 
     /** @param hasPartitioner implements {@link #hasPartitioner} */
     public SampledKeys(
@@ -86,19 +87,27 @@ public final class SampledKeys implements KeyFacts {
         unread.values().removeIf(Sample.PLACED::equals);
     }
 
-    /** Returns true if a source has had an empty sample, and librdkafka would have chosen the partitions of its first keys. */
-    public boolean needsSample(String source, KeyRoute.Hash hash, SourceBatch first) {
-        var keys = first.records().keys();
-        int partition = first.partition().partition();
-        for (int i = 0; i < first.records().count() && undecided.contains(source); i++) {
+    /** Returns true if a batch is newer than the last sample, and its source {@link #isUndecided} even with its keys. */
+    public synchronized boolean needsSample(String source, KeyRoute.Hash hash, SourceBatch batch) {
+        var keys = batch.records().keys();
+        int partition = batch.partition().partition();
+        int count = batch.records().count();
+        for (int i = 0; i < count && isUndecided(source); i++) {
             if (keys.length(i) > 0) {
                 byte[] key = Arrays.copyOfRange(keys.bytes(), keys.at(i), keys.at(i) + keys.length(i));
-                if (ClientHash.LIBRDKAFKA.partition(key, hash.tasks()) != partition) {
-                    undecided.remove(source);
-                }
+                otherClients(source).removeIf(client -> client.partition(key, hash.tasks()) != partition);
             }
         }
-        return undecided.contains(source);
+        return isUndecided(source) && batch.offset(count - 1) >= sampledEnds.getOrDefault(batch.partition(), 0L);
+    }
+
+    /** Returns true if no sample of a source has had a misplaced key, but its producers may have another partitioner. */
+    public synchronized boolean isUndecided(String source) {
+        return unread.get(source) == Sample.PLACED && !otherClients(source).isEmpty();
+    }
+
+    private Set<ClientHash> otherClients(String source) {
+        return otherClients.computeIfAbsent(source, any -> EnumSet.complementOf(EnumSet.of(ClientHash.JAVA)));
     }
 
     /** Makes the next plan sample a source again, unless misplaced keys have been found. */
@@ -192,7 +201,6 @@ public final class SampledKeys implements KeyFacts {
         private final int taskCount;
         private final Set<ClientHash> fitting = EnumSet.allOf(ClientHash.class);
         private boolean isMisplaced;
-        private boolean isEmpty = true;
 
         Sampler(SourceNode source, KeyRoute.Hash hash) {
             String user = "operator " + topology.nodeLabel(source.name());
@@ -212,15 +220,14 @@ public final class SampledKeys implements KeyFacts {
                 Map<TopicPartition, Long> starts = isUnread ? committed : Map.of();
                 Map<TopicPartition, Long> ends =
                         isUnread ? new StateReader(logClient, earlier.applicationId()).ends(topic) : committed;
+                ends.forEach((partition, end) -> sampledEnds.merge(partition, end, Math::max));
                 ends.entrySet().stream()
                         .filter(end -> end.getKey().topic().equals(topic)
                                 && end.getValue() > starts.getOrDefault(end.getKey(), 0L))
                         .limit(MAX_PARTITIONS)
                         .forEach(end -> read(end.getKey(), starts.getOrDefault(end.getKey(), 0L), end.getValue()));
             }
-            if (isUnread && isEmpty) {
-                undecided.add(source.name());
-            }
+            otherClients(source.name()).retainAll(fitting);
             return !isMisplaced ? Sample.PLACED : fitting.isEmpty() ? Sample.CUSTOM : Sample.OTHER_HASH;
         }
 
@@ -246,7 +253,6 @@ public final class SampledKeys implements KeyFacts {
         }
 
         private void add(byte[] produced, Codec<?> codec, int partition) {
-            isEmpty = false;
             fitting.removeIf(hash -> hash.partition(produced, taskCount) != partition);
             Field key = Field.of(produced, codec);
             try {

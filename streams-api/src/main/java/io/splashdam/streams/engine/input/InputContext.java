@@ -38,7 +38,9 @@ public final class InputContext implements PartitionClock.WallClock {
     private final Set<String> reportedTopics = new HashSet<>();
     private final Map<String, Long> reportedAheadMs = new HashMap<>();
     private final Map<String, Long> warnedAheadMs = new HashMap<>();
-    final LaterRounds laterRounds;
+    private final Map<String, ProducerLag> producerLags = new HashMap<>();
+    private final LaterRounds shortestWait;
+    private final LaterRounds longestWait;
     private final InputLags lags;
     private final DropCounts drops;
     private final long maxTaskIdleMs;
@@ -56,7 +58,8 @@ public final class InputContext implements PartitionClock.WallClock {
         this.drops = config.metrics().drops();
         this.lags = config.metrics().meter().lags();
         this.maxTaskIdleMs = config.maxTaskIdleMs();
-        this.laterRounds = new LaterRounds(maxTaskIdleMs);
+        this.shortestWait = new LaterRounds(Math.max(ProducerLag.MIN_WAIT_MS, maxTaskIdleMs));
+        this.longestWait = new LaterRounds(Math.max(ProducerLag.MAX_WAIT_MS, maxTaskIdleMs));
         this.maxAheadMs = config.maxTimestampAheadMs();
     }
 
@@ -186,8 +189,14 @@ public final class InputContext implements PartitionClock.WallClock {
 
     /** Returns the number of a round that begins now. */
     long beginRound() {
-        laterRounds.onBegin(nextRound, nowMs);
+        shortestWait.onBegin(nextRound, nowMs);
+        longestWait.onBegin(nextRound, nowMs);
         return nextRound++;
+    }
+
+    /** Returns the same object for all queues that pass the same name. */
+    ProducerLag producerLag(String merged) {
+        return producerLags.computeIfAbsent(merged, any -> new ProducerLag(shortestWait, longestWait));
     }
 
     /** Returns a copy that stays valid when the source reuses a batch. */

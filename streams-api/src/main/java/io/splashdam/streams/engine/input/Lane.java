@@ -69,9 +69,6 @@ final class Lane implements Merge.Input {
     private long round;
     private long sizeBytes;
 
-    /** The round whose promises the record needs to pass other lanes. */
-    private long neededRound;
-
     /** The position of the record that has been read, or of the last one. */
     private final Position position = new Position();
 
@@ -373,7 +370,6 @@ final class Lane implements Merge.Input {
             nextRow = part.row(index);
             if (index < part.to()) {
                 round = part.batch().round();
-                neededRound = queue.awaitsProducers() ? LaterRounds.NOT_YET : round;
                 current = part;
                 return part;
             }
@@ -424,10 +420,7 @@ final class Lane implements Merge.Input {
 
     @Override
     public long round() {
-        if (neededRound == LaterRounds.NOT_YET) {
-            neededRound = queue.context().laterRounds.after(round);
-        }
-        return neededRound;
+        return queue.producerLag == null ? round : queue.producerLag.neededRound(round, position.timeMs());
     }
 
     @Override
@@ -496,6 +489,9 @@ final class Lane implements Merge.Input {
         }
         nextRow = part.row(index);
         untouchedRow = nextRow;
+        if (queue.producerLag != null) {
+            queue.producerLag.onProcessed(round, position.timeMs());
+        }
         queue.onProcessed(part.batch().offset(processed), nextTimestampMs);
         if (index == part.to()) {
             remove(part);

@@ -10,18 +10,22 @@ import java.util.TreeMap;
  */
 final class LaterRounds {
     static final long NOT_YET = Long.MAX_VALUE;
-    private static final long MIN_DELAY_MS = 1_000;
     private static final int MAX_OLD_ROUNDS = 1_024;
 
     private final long delayMs;
     private final TreeMap<Long, Long> begunAtMs = new TreeMap<>();
     private final TreeMap<Long, Long> later = new TreeMap<>();
 
-    LaterRounds(long maxTaskIdleMs) {
-        this.delayMs = Math.max(MIN_DELAY_MS, maxTaskIdleMs);
+    // The last result of after(), which is called for each record.
+    private long askedRound = -1;
+    private long answer;
+
+    LaterRounds(long delayMs) {
+        this.delayMs = delayMs;
     }
 
     void onBegin(long round, long nowMs) {
+        askedRound = -1;
         begunAtMs.put(round, nowMs);
         while (Math.abs(nowMs - begunAtMs.firstEntry().getValue()) >= delayMs) {
             later.put(begunAtMs.pollFirstEntry().getKey(), round);
@@ -31,7 +35,11 @@ final class LaterRounds {
 
     /** Returns an early round that began at least the delay after this one, or {@link #NOT_YET}. */
     long after(long round) {
-        var found = later.ceilingEntry(round);
-        return found == null ? NOT_YET : found.getValue();
+        if (round != askedRound) {
+            var found = later.ceilingEntry(round);
+            askedRound = round;
+            answer = found == null ? NOT_YET : found.getValue();
+        }
+        return answer;
     }
 }

@@ -53,6 +53,9 @@ public final class RecordQueue {
     private final PartitionClock clock;
     private final List<Lane> strays = new ArrayList<>();
 
+    /** Null unless the records wait for lagging producers. */
+    final @Nullable ProducerLag producerLag;
+
     /** False if all records go to one lane. */
     private boolean isSplit;
 
@@ -93,6 +96,9 @@ public final class RecordQueue {
         this.task = task;
         this.order = order;
         this.context = context;
+        // An exchange in memory merges all partitions of the topic.
+        String merged = order.kind() == InputOrder.Kind.PACKED ? partition().toString() : order.topic();
+        this.producerLag = awaitsProducers() ? context.producerLag(merged) : null;
         this.clock = new PartitionClock(order, task.id().subtopology(), watermarks, context, this::isEmpty);
         this.lanes = new Lanes(this::newLane, order.kind() == InputOrder.Kind.PACKED);
         this.isSplit = !order.writers().isEmpty();
@@ -176,7 +182,7 @@ public final class RecordQueue {
         return order.isOrdered();
     }
 
-    boolean awaitsProducers() {
+    private boolean awaitsProducers() {
         // The only partition of an input cannot lag behind another one.
         boolean hasOneSender =
                 order.kind() == InputOrder.Kind.PACKED && order.writers().size() == 1;

@@ -8,6 +8,7 @@ import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.task.CallMarks;
 import io.splashdam.streams.engine.time.Chain;
 import io.splashdam.streams.engine.time.CommitMetadata;
+import io.splashdam.streams.engine.time.InputOrder;
 import io.splashdam.streams.engine.time.Lineage;
 import io.splashdam.streams.engine.time.MergeState;
 import io.splashdam.streams.engine.time.PipelineGraph.Part;
@@ -29,6 +30,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -88,9 +90,16 @@ final class WriterProgress {
     /** A topic of the log, and the sub-topology that merges its writers. */
     private record Merged(String topic, Part reader, List<Part> writers) {}
 
-    /** @param promises by topic and writer */
+    /**
+     * @param promises by topic and writer
+     * @param records the sum of the end offsets of each topic
+     */
     private record Result(
-            long round, int commitsHash, Map<TopicPartition, Long> ends, Map<String, Map<Long, Promise>> promises) {}
+            long round,
+            int commitsHash,
+            Map<TopicPartition, Long> ends,
+            Map<String, Map<Long, Promise>> promises,
+            Map<String, Long> records) {}
 
     WriterProgress(TaskPlan plan, LogClient logClient, InputContext context) {
         this.plan = plan;
@@ -167,6 +176,9 @@ final class WriterProgress {
                             result.round,
                             end,
                             result.promises.getOrDefault(queue.partition().topic(), Map.of()));
+                    if (queue.producerLag != null) {
+                        queue.producerLag.onRound(result.round, producedRecords(queue, result), endedMs);
+                    }
                 }
             }
             finishedRound = result.round;
@@ -181,10 +193,18 @@ final class WriterProgress {
         }
     }
 
+    /** Returns the size of the topics before the inserted exchange of a queue. */
+    private long producedRecords(RecordQueue queue, Result result) {
+        Stream<String> topics = queue.order().kind() == InputOrder.Kind.PACKED
+                ? plan.order().awaitedWriters(queue.topic()).stream().flatMap(sender -> sender.inputs().stream())
+                : Stream.of(queue.topic());
+        return topics.mapToLong(topic -> result.records.getOrDefault(topic, 0L)).sum();
+    }
+
     private Result read(long round, Set<TopicPartition> own, Set<Merged> merged, long nowMs) {
         if (!fills.areFinished(logClient)) {
             // The offsets of a writer do not show that it still has the rows of a table to send.
-            return new Result(round, 0, Map.of(), Map.of());
+            return new Result(round, 0, Map.of(), Map.of(), Map.of());
         }
         Map<String, Set<String>> topics = upstream.topics(merged.stream().flatMap(each -> each.writers.stream()));
         Map<Input, Committed> commits = new HashMap<>();
@@ -227,7 +247,9 @@ final class WriterProgress {
         // A queue of a task that has arrived since then has other writers.
         Map<TopicPartition, Long> ownEnds = new HashMap<>();
         own.forEach(partition -> ownEnds.put(partition, ends.getOrDefault(partition, 0L)));
-        return new Result(round, read.hashCode(), ownEnds, promises);
+        Map<String, Long> records = new HashMap<>();
+        ends.forEach((partition, end) -> records.merge(partition.topic(), end, Long::sum));
+        return new Result(round, read.hashCode(), ownEnds, promises, records);
     }
 
     /** Ignores the unread input of a found writer that does not advance, also for tasks that wait for it indirectly. */

@@ -104,7 +104,8 @@ final class PollLoop {
         int records = 0;
         for (; batch != null; batch = source.hasFetched() ? source.poll(0) : null) {
             records += batch.records().count();
-            if (batch.records().count() > 0 && batch.offset(0) == 0) {
+            // A load may follow a few trial records. A trickle passes this test only once.
+            if (batch.records().count() > 0 && batch.records().count() > batch.offset(0)) {
                 onFirstRecords.accept(batch);
             }
             engine.add(batch);

@@ -68,7 +68,7 @@ public final class PipelineGraph {
                     .noneMatch(sink -> sink.topic().equals(topic));
         }
 
-        List<String> inputs() {
+        public List<String> inputs() {
             return subTopology.sources().stream()
                     .flatMap(source -> source.topics().stream())
                     .map(application::logTopic)
