@@ -232,6 +232,34 @@ class QuietApplicationIT {
         }
     }
 
+    /** The only partition of the input is recent, and says nothing about the tasks behind the exchange. */
+    @Test
+    void oldVersionsBehindAnExchangeAreNotCompacted() throws Exception {
+        try (Rig rig = open(Map.of())) {
+            rig.client.createTopic("prices", 1, Map.of());
+            var store = Stores.persistentVersionedKeyValueStore("prices", Duration.ofDays(1));
+            KafkaStreams app = rig.start(
+                    Mode.EMBEDDED,
+                    builder -> builder.<String, String>stream("prices")
+                            .repartition(Repartitioned.numberOfPartitions(2))
+                            .toTable(Materialized.<String, String>as(store)),
+                    "repartition.purge.interval.ms",
+                    0);
+            rig.lines.writeByKey("prices", "d", "old", 10);
+            Rig.catchUp(app);
+            for (String key : List.of("a", "d")) {
+                for (int commit = 0; commit < 4; commit++) {
+                    rig.lines.writeByKey("prices", key, "recent", System.currentTimeMillis());
+                    Rig.catchUp(app);
+                }
+                assertThat(Broker.of(rig.splashdam)
+                                .topics()
+                                .settingsOf(rig.client.cluster().topic("app-prices-changelog")))
+                        .containsEntry("min.compaction.lag.ms", key.equals("a") ? "9223372036854775806" : "172800000");
+            }
+        }
+    }
+
     private static void priceAndClicks(StreamsBuilder builder) {
         price(builder);
         builder.stream("clicks").foreach((key, click) -> {});

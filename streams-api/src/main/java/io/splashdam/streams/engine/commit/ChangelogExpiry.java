@@ -9,7 +9,6 @@ import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.ChangelogSettings;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.task.Task;
-import io.splashdam.streams.engine.topology.ProcessorTopology;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -37,12 +36,11 @@ public final class ChangelogExpiry {
 
     private long nextMs = Long.MIN_VALUE;
 
-    public ChangelogExpiry(
-            ProcessorTopology topology, EngineConfig config, LogClient logClient, Map<String, String> general) {
+    public ChangelogExpiry(EngineConfig config, LogClient logClient, Map<String, String> general) {
         this.config = config;
         this.logClient = logClient;
         this.general = general;
-        this.compactionPause = new CompactionPause(topology, config, logClient);
+        this.compactionPause = new CompactionPause(config, logClient);
     }
 
     /** Called after each commit, with the tasks that took part in it. */

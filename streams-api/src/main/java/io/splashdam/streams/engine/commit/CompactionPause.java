@@ -2,16 +2,18 @@ package io.splashdam.streams.engine.commit;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StoreSpec;
+import io.splashdam.state.VersionChanges;
+import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.EngineConfig;
-import io.splashdam.streams.engine.time.CommitMetadata;
-import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Profile;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,16 +30,16 @@ final class CompactionPause {
     private static final String PAUSED = Long.toString(Long.MAX_VALUE - 1);
 
     private static final long CHECK_INTERVAL_MS = 600_000;
+    private static final int SAMPLED_OFFSETS = 1_000;
 
-    private final ProcessorTopology topology;
     private final EngineConfig config;
     private final LogClient logClient;
     private final Map<TopicPartition, Check> lastChecks = new HashMap<>();
+    private final Map<TopicPartition, StoreTime> storeTimes = new HashMap<>();
 
     private record Check(boolean isOld, long nextMs) {}
 
-    CompactionPause(ProcessorTopology topology, EngineConfig config, LogClient logClient) {
-        this.topology = topology;
+    CompactionPause(EngineConfig config, LogClient logClient) {
         this.config = config;
         this.logClient = logClient;
     }
@@ -66,7 +68,8 @@ final class CompactionPause {
                 log.info("Changelog {} is not compacted until its store gets recent versions", topic);
             } else if (!isOld && PAUSED.equals(lag)) {
                 lastChecks.put(changelog, new Check(false, nowMs + config.purgeIntervalMs()));
-                if (haveAllTasksReached(store, recentMs)) {
+                if (IntStream.range(0, logClient.partitionCount(topic))
+                        .allMatch(number -> hasReached(new TopicPartition(topic, number), recentMs))) {
                     logClient.setTopicSetting(topic, LAG, usual);
                 }
             }
@@ -75,24 +78,43 @@ final class CompactionPause {
         }
     }
 
-    /** The tasks of other threads and instances show their times only in their commits. */
-    private boolean haveAllTasksReached(StoreSpec store, long timeMs) {
-        List<String> inputs = topology.subTopologies().stream()
-                .filter(part ->
-                        part.stores().stream().anyMatch(each -> each.name().equals(store.name())))
-                .flatMap(part -> part.sources().stream())
-                .flatMap(source -> source.topics().stream())
-                .map(topic -> topology.logTopic(config.applicationId(), topic))
-                .toList();
-        var commits = new HashMap<>(logClient.latestCommits(config.applicationId()));
-        // Other sub-topologies may be ahead or quiet. They only stand in for exchanges in memory, which have no
-        // commits.
-        if (commits.keySet().stream().anyMatch(partition -> inputs.contains(partition.topic()))) {
-            commits.keySet().removeIf(partition -> !inputs.contains(partition.topic()));
+    /** The stores of other threads and instances show their times only in the changelog. An empty one needs no history. */
+    private boolean hasReached(TopicPartition changelog, long timeMs) {
+        StoreTime known = storeTimes.computeIfAbsent(changelog, any -> new StoreTime());
+        if (known.timeMs < timeMs && logClient.endOffset(changelog) > known.offset) {
+            try (ChangelogReader reader = logClient.sample(changelog.topic(), changelog.partition())) {
+                long end = reader.endOffset();
+                known.offset = Math.max(known.offset, end - SAMPLED_OFFSETS);
+                while (Math.max(known.offset, reader.beginningOffset()) < end) {
+                    known.offset = reader.read(Math.max(known.offset, reader.beginningOffset()), known);
+                }
+            }
         }
-        Map<Integer, Long> newestMs = new HashMap<>();
-        commits.forEach((partition, commit) -> newestMs.merge(
-                partition.partition(), CommitMetadata.decode(commit.metadata()).partitionTimeMs(), Math::max));
-        return newestMs.values().stream().allMatch(each -> each < 0 || each >= timeMs);
+        return known.offset == 0 || known.timeMs >= timeMs;
+    }
+
+    /** Finds a time that a store has reached, as a restore does. */
+    private static final class StoreTime implements ChangelogReader.RecordReceiver {
+        private long offset;
+        private long timeMs = -1;
+        private long limitMs = Long.MAX_VALUE;
+
+        @Override
+        public boolean needsHeaders() {
+            return true;
+        }
+
+        @Override
+        public void acceptHeader(String key, byte @Nullable [] value) {
+            if (key.equals(VersionChanges.STREAM_TIME) && value != null) {
+                limitMs = Long.parseLong(new String(value, StandardCharsets.UTF_8));
+            }
+        }
+
+        @Override
+        public void accept(long timestampMs, byte[] key, int keyAt, int keyLength, byte[] value, int at, int length) {
+            timeMs = Math.max(timeMs, Math.min(timestampMs, limitMs));
+            limitMs = Long.MAX_VALUE;
+        }
     }
 }

@@ -67,7 +67,7 @@ public final class TaskCommitter {
         this.known = known;
 
         this.repartitionPurge = new RepartitionPurge(topology, config, logClient);
-        this.changelogExpiry = new ChangelogExpiry(topology, config, logClient, stores.changelogSettings());
+        this.changelogExpiry = new ChangelogExpiry(config, logClient, stores.changelogSettings());
         this.offsetMetadata =
                 new OffsetMetadata(config, logClient, transaction, registry.queues(), registry.downstreamTimes());
         this.commitCycle = new CommitCycle(
