@@ -17,6 +17,8 @@ import io.splashdam.shell.Table;
 import io.splashdam.streams.DroppedRecords;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.log.LogAccessFailure;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.errors.TopologyException;
 import java.io.PrintStream;
@@ -28,6 +30,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,6 +40,7 @@ import org.slf4j.LoggerFactory;
 final class Runner {
     private static final Logger log = LoggerFactory.getLogger(Runner.class);
     private static final long STOP_TIMEOUT_S = 55;
+    private static final long PROBE_INTERVAL_S = 2;
 
     private final PrintStream out;
     private final PipelineDefinition definition;
@@ -242,12 +246,36 @@ final class Runner {
     private void stop() {
         isStopRequested = true;
         try {
-            if (stopped.await(STOP_TIMEOUT_S, TimeUnit.SECONDS) && isClean) {
+            if (awaitStopped() && isClean) {
                 // The exit code would otherwise be that of the signal, 143.
                 Runtime.getRuntime().halt(0);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Gives up early without a broker, because nothing can be committed then. A single probe may fail by chance. */
+    private boolean awaitStopped() throws InterruptedException {
+        long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(STOP_TIMEOUT_S);
+        while (!stopped.await(PROBE_INTERVAL_S, TimeUnit.SECONDS) && System.nanoTime() - deadlineNs < 0) {
+            if (definition.settings().embedded() == null && Stream.of(1, 2).noneMatch(attempt -> isReachable())) {
+                log.warn(
+                        "Stopping without a commit, because no broker responds. The next run continues from the last commit");
+                break;
+            }
+        }
+        return stopped.getCount() == 0;
+    }
+
+    private boolean isReachable() {
+        String bootstrap = String.valueOf(definition.settings().bootstrap());
+        try (LogClient probe = LogConnection.to(bootstrap, Map.of())
+                .unwrap(LogClient.class)
+                .withSettings(definition.clientSettings())) {
+            return probe.isReachable();
+        } catch (LogAccessFailure e) {
+            return false;
         }
     }
 }

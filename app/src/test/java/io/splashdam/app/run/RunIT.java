@@ -9,6 +9,8 @@ import io.splashdam.broker.process.JavaCommand;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -102,6 +104,24 @@ class RunIT {
         assertThat(run.waitFor()).isEqualTo(2);
         assertThat(read(temp.resolve("run.err"))).contains("did you mean processing.guarantee?");
         assertThat(data).doesNotExist();
+    }
+
+    @Test
+    void aSignalEndsTheWaitForABroker() throws Exception {
+        try (var silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            silent.setSoTimeout(60_000);
+            Process run = start(
+                    compiled(), "--bootstrap", "127.0.0.1:" + silent.getLocalPort(), "--set", "state.dir=" + temp);
+            try {
+                silent.accept().close();
+                run.destroy();
+
+                assertThat(run.waitFor()).isEqualTo(143);
+                assertThat(read(temp.resolve("run.err"))).contains("Stopping without a commit");
+            } finally {
+                run.destroyForcibly().waitFor();
+            }
+        }
     }
 
     private static String console(String line) {
