@@ -161,7 +161,7 @@ public record FileSink(
 
     @Override
     public String resetAdvice() {
-        return "rename directory " + directory + ", or the sink refuses to start."
+        return "rename directory " + directory + " or empty it, or the sink refuses to start."
                 + " Deleting it loses the results whose input is not read again";
     }
 

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -36,6 +37,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -86,12 +88,12 @@ final class FileSinkWriter implements Sink {
 
     private void start(SinkConnector.Context context) throws IOException {
         finishStored();
+        for (Map.Entry<String, String> topic : context.topicIds().entrySet()) {
+            checkTopicId(context.id(), topic.getKey(), topic.getValue());
+        }
         columns = sink.format().hasColumns()
                 ? columns.declaring(sink.types(), sink.format() == Format.PARQUET)
                 : Columns.NONE;
-        for (Map.Entry<String, String> topic : context.topicIds().entrySet()) {
-            checkTopicId(sink.directory(), context.id(), topic.getKey(), topic.getValue());
-        }
         for (TopicPartition partition : context.partitions()) {
             Entry last = lastFiles.get(partition);
             if (last != null) {
@@ -141,18 +143,29 @@ final class FileSinkWriter implements Sink {
         }
     }
 
-    /** Refuses a topic that has been created again, because its files would get the names of earlier ones. */
-    private static void checkTopicId(Path directory, String connector, String topic, String id) throws IOException {
-        Path file = directory.resolve(".id-" + topic);
+    /** Starts over with a topic that has been created again, unless its files would get the names of existing ones. */
+    private void checkTopicId(String connector, String topic, String id) throws IOException {
+        Path file = sink.directory().resolve(".id-" + topic);
         // The file is empty if the process was killed while it wrote the id.
         String stored = Files.exists(file) ? Files.readString(file) : "";
-        if (stored.isEmpty()) {
-            FileSinkLock.write(file, id.getBytes(StandardCharsets.UTF_8), StandardOpenOption.TRUNCATE_EXISTING);
-        } else if (!stored.equals(id)) {
-            throw new IOException("topic " + topic + " was deleted and created again after " + connector
-                    + " had begun to write it to " + directory + ", so file names would repeat; use another directory,"
-                    + " or rename or delete this one with its hidden files");
+        if (stored.equals(id)) {
+            return;
         }
+        if (!stored.isEmpty()) {
+            String names = Pattern.quote(topic) + "-\\d+-\\d{20}-.*";
+            try (Stream<Path> files = Files.walk(sink.directory(), FileVisitOption.FOLLOW_LINKS)) {
+                if (files.anyMatch(each -> String.valueOf(each.getFileName()).matches(names))) {
+                    throw new IOException("topic " + topic + " was deleted and created again after " + connector
+                            + " had begun to write it to " + sink.directory() + ", so file names would repeat;"
+                            + " use another directory, or move or delete the files in this one");
+                }
+            }
+            lastFiles.keySet().removeIf(partition -> partition.topic().equals(topic));
+            columns = lastFiles.isEmpty() ? Columns.NONE : columns;
+            lock.store(lastFiles.values(), columns);
+            log.info("Topic {} was created again, so the names of the files in {} start over", topic, sink.directory());
+        }
+        FileSinkLock.write(file, id.getBytes(StandardCharsets.UTF_8), StandardOpenOption.TRUNCATE_EXISTING);
     }
 
     /** Advances the positions to the ends of the finished files. Deletes incomplete files. */

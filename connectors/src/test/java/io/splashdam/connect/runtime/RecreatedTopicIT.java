@@ -18,6 +18,7 @@ import io.splashdam.connect.jdbc.JdbcSink;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.log.LogClient;
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -66,6 +67,17 @@ class RecreatedTopicIT {
 
         assertThat(run(embedded, sink).error()).contains("app-out", "topic in ", "another directory");
         assertThat(run(embedded, FileSink.into(temp.resolve("new"))).records()).isEqualTo(3);
+    }
+
+    @Test
+    void aFileSinkStartsOverIfOnlyHiddenFilesAreLeft(@TempDir Path temp) {
+        run(embedded, FileSink.into(temp));
+        createAgain();
+        assertThat(temp.toFile().listFiles(file -> !file.isHidden()))
+                .isNotEmpty()
+                .allMatch(File::delete);
+
+        assertThat(run(embedded, FileSink.into(temp)).records()).isEqualTo(3);
     }
 
     @Test
