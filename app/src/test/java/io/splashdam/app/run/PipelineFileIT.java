@@ -298,7 +298,7 @@ class PipelineFileIT {
                 "source.im.key=k | source.im.topic is missing",
                 "sink.out.errors.deadletterqueue.topic.name=d | write errors.dead.letter.queue.topic.name",
                 "errors.deadletterqueue.topic.name=d | errors.dead.letter.queue.topic.name",
-                "out>copy:x:y | app.out and sink.out have the same consumer group, sums-out"
+                "app.a.application.id=sums-out | app.a and sink.out have the same consumer group, sums-out"
             })
     void aKeyWithoutEffectIsRefused(String line, String message) throws IOException {
         CommandRun run = run("a>copy:raw:result " + line);

@@ -46,7 +46,7 @@ public final class PipelineBuilder {
         return this;
     }
 
-    /** Adds an application. Its {@code application.id} is the id of the pipeline, a hyphen and {@code name}. */
+    /** Adds an application. Its {@code application.id} is the id of the pipeline, a hyphen and {@code name}, with {@code .app} if a sink has that name. */
     public PipelineBuilder application(String name, Topology topology) {
         String key = "app." + name + ".class";
         if (keys.containsKey(key) || !name.matches("[\\w-]+")) {

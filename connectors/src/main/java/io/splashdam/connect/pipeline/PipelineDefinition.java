@@ -33,9 +33,9 @@ public record PipelineDefinition(PipelineSettings settings, PipelineParts parts)
     static PipelineDefinition of(
             PipelineSettings settings, Map<String, Object> objects, List<ConnectorDefinition> added) {
         try {
-            List<PipelineApplication> applications = applications(settings, objects);
             List<ConnectorDefinition> connectors = new ArrayList<>(PipelineConnectors.parse(settings.connectors()));
             connectors.addAll(added);
+            List<PipelineApplication> applications = applications(settings, objects, connectors);
             applications.forEach(each -> connectors.addAll(PipelineConnectors.of(each.topology())));
             // A single application may change its id.
             StreamsConfig shared = settings.app() == null
@@ -56,7 +56,8 @@ public record PipelineDefinition(PipelineSettings settings, PipelineParts parts)
         }
     }
 
-    private static List<PipelineApplication> applications(PipelineSettings settings, Map<String, Object> objects) {
+    private static List<PipelineApplication> applications(
+            PipelineSettings settings, Map<String, Object> objects, List<ConnectorDefinition> connectors) {
         ClassLoader loader = ApplicationClass.use(settings.classpath());
         String id = settings.shared().get("application.id");
         String only = settings.app();
@@ -66,7 +67,10 @@ public record PipelineDefinition(PipelineSettings settings, PipelineParts parts)
         List<PipelineApplication> applications = new ArrayList<>();
         settings.apps().forEach((name, own) -> {
             Map<String, Object> all = resolved("", settings.shared(), objects);
-            all.computeIfPresent("application.id", (key, shared) -> shared + "-" + name);
+            boolean isTaken = connectors.stream()
+                    .anyMatch(each -> !each.isSource() && each.name().equals(name));
+            String suffix = name + (isTaken ? RenameCheck.BESIDE_SINK : "");
+            all.computeIfPresent("application.id", (key, shared) -> shared + "-" + suffix);
             all.putAll(resolved("app." + name + ".", own, objects));
             Object type = Objects.requireNonNull(all.remove("class"));
             try {

@@ -1,25 +1,42 @@
 package io.splashdam.connect.pipeline;
 
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.StartFailure;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Refuses an application that would write all its results again, because it or its pipeline has been renamed. */
 record RenameCheck(PipelineParts parts, LogClient logClient) {
+    /** Ends the id of an application if a sink has its name, and therefore its usual group. */
+    static final String BESIDE_SINK = ".app";
+
     private static final Logger log = LoggerFactory.getLogger(RenameCheck.class);
 
     /** Throws a {@link StartFailure} if an application is new, and seems to have had another id. */
     void verify() {
         for (PipelineApplication each : parts.applications()) {
             String id = each.config().applicationId();
-            if (!logClient.latestCommittedOffsets(id).isEmpty()) {
-                continue;
+            boolean isNew = logClient.latestCommittedOffsets(id).isEmpty();
+            String usual = parts.id() + "-" + each.name();
+            Predicate<String> isInput = topic -> each.topology().sourceTopics().contains(topic) || each.matches(topic);
+            if (isNew
+                    && id.equals(usual + BESIDE_SINK)
+                    && offsets(usual).anyMatch(at -> isInput.test(at.getKey().topic()))) {
+                throw new StartFailure(each + " and sink." + each.name() + " would both continue group " + usual
+                        + "; rename the one that is new");
             }
-            for (String earlier : possibleIds(each)) {
+            if (id.equals(usual) && offsets(id + BESIDE_SINK).findAny().isPresent()) {
+                throw new StartFailure(each + " has run beside a sink with its name; continue with " + each
+                        + ".application.id=" + id + BESIDE_SINK);
+            }
+            for (String earlier : isNew ? possibleIds(each) : Set.<String>of()) {
                 if (hasRead(earlier, each.topology().sourceTopics())) {
                     String key = id.equals(parts.id()) ? "application.id" : each + ".application.id";
                     throw new StartFailure(each + " would start from the beginning as " + id + ", but application "
@@ -45,14 +62,18 @@ record RenameCheck(PipelineParts parts, LogClient logClient) {
     }
 
     private boolean hasRead(String group, Set<String> topics) {
+        return offsets(group)
+                .anyMatch(offset -> topics.contains(offset.getKey().topic())
+                        && offset.getValue() > logClient.beginningOffset(offset.getKey()));
+    }
+
+    private Stream<Map.Entry<TopicPartition, Long>> offsets(String group) {
         try {
-            return logClient.latestCommittedOffsets(group).entrySet().stream()
-                    .anyMatch(offset -> topics.contains(offset.getKey().topic())
-                            && offset.getValue() > logClient.beginningOffset(offset.getKey()));
+            return logClient.latestCommittedOffsets(group).entrySet().stream();
         } catch (LogAccessFailure e) {
             // ACLs may deny a group that the pipeline does not use. Other causes also fail the start.
             log.debug("The offsets of group {} cannot be read", group, e);
-            return false;
+            return Stream.empty();
         }
     }
 }
