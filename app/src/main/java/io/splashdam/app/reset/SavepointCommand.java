@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -61,7 +61,7 @@ public final class SavepointCommand implements Callable<Integer> {
                 paths.size() == 2 ? paths.get(0) : null,
                 new ResetOptions(),
                 (whole, options) -> whole.savepoint(directory, options),
-                (log, request, stages) -> Savepoint.write(log, request, stages, Set.of(), directory));
+                (log, request, stages) -> Savepoint.write(log, request, stages, Map.of(), directory));
         pipeline.print(terminal, report, true);
         terminal.err().println("the savepoint in " + directory + " is complete");
         return ExitCode.OK.number();

@@ -83,6 +83,19 @@ final class JsonRow {
         return values;
     }
 
+    /** Returns the values of an object, without its other fields. A field with the exact name takes precedence. */
+    @Nullable
+    Object[] read(byte[] object) throws BadRowException {
+        @Nullable Object[] values = absent();
+        forEachField(object, (name, value) -> {
+            int index = index(name);
+            if (index >= 0 && (values[index] == ABSENT || indexes.containsKey(name))) {
+                values[index] = value;
+            }
+        });
+        return values;
+    }
+
     /** Receives the fields of an object in their order. */
     interface FieldVisitor {
         void visit(String name, @Nullable Object value) throws BadRowException;

@@ -51,6 +51,17 @@ final class RecordKey {
         });
     }
 
+    /** Returns the field of a record's value for each key column. */
+    @Nullable
+    Object[] readValue(byte[] value) throws BadRowException {
+        @Nullable Object[] values = names.read(value);
+        int absent = Arrays.asList(values).indexOf(JsonRow.ABSENT);
+        if (absent >= 0) {
+            throw missing(columns.get(absent));
+        }
+        return values;
+    }
+
     /** Returns a value for each key column. */
     @Nullable
     Object[] read(byte @Nullable [] key) throws BadRowException {

@@ -1,10 +1,12 @@
 package io.splashdam.connect.jdbc;
 
 import io.splashdam.connect.SinkRecord;
+import io.splashdam.connect.runtime.Withdrawal;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Converts records to changes of a sink's table, as it was when it was found. Owned by the thread of the connector's task. */
@@ -13,6 +15,7 @@ final class SinkTable {
     private final SinkLayout layout;
     private final JsonRow fields;
     private final RecordKey key;
+    private final int columnCount;
     private final SinkStatements statements;
     private final TableWriter writer;
     private final boolean isIdempotent;
@@ -22,9 +25,8 @@ final class SinkTable {
         this.layout = SinkLayout.of(sink, table, connection);
         this.fields = new JsonRow(layout.fields());
         this.key = new RecordKey(
-                layout.keys().stream().map(layout.fields()::get).toList(),
-                table.columns().stream().map(DatabaseColumn::name).toList(),
-                layout.isKeyGiven());
+                keyFields(), table.columns().stream().map(DatabaseColumn::name).toList(), layout.isKeyGiven());
+        this.columnCount = table.columns().size();
         this.statements = new SinkStatements(table, layout, connection);
         this.writer = new TableWriter(
                 connection, layout.columns(), RowKeys.of(connection, table, layout.columns(), layout.keys()));
@@ -45,6 +47,10 @@ final class SinkTable {
 
     boolean isIdempotent() {
         return isIdempotent;
+    }
+
+    List<String> keyFields() {
+        return layout.keys().stream().map(layout.fields()::get).toList();
     }
 
     RowChange change(SinkRecord record) throws BadRowException {
@@ -123,12 +129,24 @@ final class SinkTable {
         if (layout.keys().isEmpty()) {
             throw new BadRowException("has no value, and a row can only be deleted if the sink has key.columns");
         }
-        @Nullable Object[] parts = key.read(record.key());
+        byte[] undone = Withdrawal.undoneValue(record.headers());
+        @Nullable
+        Object[] parts = undone == null || sink.usesRecordKey() ? key.read(record.key()) : key.readValue(undone);
+        if (undone != null && !sink.createsTable() && !isWholeRow(undone)) {
+            throw new BadRowException(
+                    "the row " + Arrays.toString(parts) + " has columns that another program may have written");
+        }
         @Nullable Object[] values = fields.absent();
         for (int i = 0; i < parts.length; i++) {
             int index = layout.keys().get(i);
             values[index] = layout.columns().get(index).convert(parts[i], null);
         }
         return new RowChange(record, statements.delete(), values);
+    }
+
+    private boolean isWholeRow(byte[] value) throws BadRowException {
+        @Nullable Object[] values = fields.read(value);
+        layout.keys().forEach(index -> values[index] = null);
+        return values.length == columnCount && !Arrays.asList(values).contains(JsonRow.ABSENT);
     }
 }

@@ -2,30 +2,31 @@ package io.splashdam.connect.pipeline;
 
 import io.splashdam.connect.SourceConnector;
 import io.splashdam.connect.jdbc.JdbcSink;
+import io.splashdam.connect.jdbc.RowNames;
 import io.splashdam.connect.plugin.PluginDefinition;
 import io.splashdam.connect.reset.InternalTopics;
 import io.splashdam.connect.reset.ResetStage;
 import io.splashdam.connect.reset.StageApplication;
 import io.splashdam.connect.reset.StageKind;
-import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.app.FoundSources;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.settings.AppSettings;
-import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
-import io.splashdam.streams.engine.topology.TopologyNode;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -46,42 +47,26 @@ final class ResetStages {
         return stages;
     }
 
-    /** Returns the outputs whose sinks all keep one row for each key of a record. Only these can take corrections. */
-    static Set<String> tables(PipelineParts parts) {
-        Map<String, Boolean> found = new HashMap<>();
+    /** Returns the topics whose sinks all replace rows by the same {@link RowNames#keyFields}, and these fields. */
+    static Map<String, List<String>> tables(PipelineParts parts) {
+        Map<String, Optional<List<String>>> found = new HashMap<>();
         for (ConnectorDefinition each : parts.connectors()) {
-            for (String topic : each.topics()) {
-                boolean isTable = each.sink() instanceof JdbcSink sink
-                        && (sink.usesRecordKey() || (sink.keyColumns().size() == 1 && hasRows(parts, topic)));
-                found.merge(topic, isTable, Boolean::logicalAnd);
-            }
+            Optional<List<String>> fields = keyFields(each);
+            each.topics().forEach(topic -> found.merge(topic, fields, (a, b) -> a.equals(b) ? a : Optional.empty()));
         }
-        found.values().removeIf(isTable -> !isTable);
-        parts.plugins()
-                .forEach(
-                        plugin -> plugin.topicsAmong(Set.copyOf(found.keySet())).forEach(found::remove));
-        return found.keySet();
+        Map<String, List<String>> tables = new HashMap<>();
+        found.forEach((topic, fields) -> fields.ifPresent(same -> tables.put(topic, same)));
+        parts.plugins().forEach(plugin -> plugin.topicsAmong(found.keySet()).forEach(tables::remove));
+        return tables;
     }
 
-    /** Returns true if the applications write only the changes of tables to a topic, with the keys of these tables. */
-    private static boolean hasRows(PipelineParts parts, String topic) {
-        return parts.applications().stream()
-                .flatMap(app -> app.topology().subTopologies().stream())
-                .allMatch(part -> part.sinks().stream()
-                        .allMatch(sink -> !sink.topic().equals(topic) || (getsRows(part, sink) && !hasWindows(part))));
-    }
-
-    /** A key with a window is not the value of a column, so its tombstone would name no row. */
-    private static boolean hasWindows(SubTopology part) {
-        return part.stores().stream().anyMatch(store -> store.shape().kind() != StoreShape.Kind.KEY_VALUE);
-    }
-
-    private static boolean getsRows(SubTopology part, TopologyNode node) {
-        return part.nodes().stream()
-                .filter(parent -> node.parents().contains(parent.name()))
-                .allMatch(parent -> OperatorKind.TO_STREAM.is(parent)
-                        || ((OperatorKind.MAP_VALUES.is(parent) || OperatorKind.FILTER.is(parent))
-                                && getsRows(part, parent)));
+    private static Optional<List<String>> keyFields(ConnectorDefinition connector) {
+        try {
+            return connector.sink() instanceof JdbcSink sink ? RowNames.keyFields(sink) : Optional.empty();
+        } catch (IOException | SQLException e) {
+            // A savepoint must not need the database. A return reports that it cannot correct this sink.
+            return Optional.empty();
+        }
     }
 
     private static ResetStage of(ConnectorDefinition connector) {

@@ -144,10 +144,13 @@ record Cluster(LogClient logClient) {
         return logClient.topicSettings(topic).getOrDefault("cleanup.policy", "").contains("compact");
     }
 
-    /** Returns true if a topic without compaction has lost its oldest records. */
-    boolean hasExpired(String topic) {
+    /** Returns true if a topic without compaction has lost records from these offsets on. A missing offset is 0. */
+    boolean hasExpired(String topic, List<Long> from) {
         return !isCompacted(topic)
-                && offsets(topic, ResetOptions.Start.BEGINNING).values().stream()
-                        .anyMatch(first -> first > 0);
+                && offsets(topic, ResetOptions.Start.BEGINNING).entrySet().stream()
+                        .anyMatch(first -> {
+                            int number = first.getKey().partition();
+                            return first.getValue() > (number < from.size() ? from.get(number) : 0);
+                        });
     }
 }

@@ -41,11 +41,15 @@ record Manifest(
     /**
      * @param content null unless the topic is compacted, or its sinks keep a row for each key
      * @param unread null unless an application of the pipeline reads the topic
+     * @param keyFields the fields of a value by which all sinks replace rows; empty for the key of a record, or else null
+     * @param hasExpired true if the sinks may have rows that are older than the content
      */
     record Output(
             List<Long> ends,
             @Nullable Part content,
-            @Nullable Part unread) {}
+            @Nullable Part unread,
+            @Nullable List<String> keyFields,
+            boolean hasExpired) {}
 
     /** Describes a file of records. The checksum is a CRC-32C. */
     record Part(String file, long records, long checksum) {}

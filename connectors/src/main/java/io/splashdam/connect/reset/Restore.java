@@ -139,11 +139,6 @@ final class Restore {
         changed.put(topic, output);
         if (output.content() != null) {
             report.step("correct output", topic, "each key that has changed gets its saved value, or a tombstone");
-            if (cluster.hasExpired(topic)) {
-                report.note("old records of topic " + topic
-                        + " have expired, so keys without a saved value get no tombstone;"
-                        + " delete the rows that only the undone version has added");
-            }
         } else {
             report.step("keep output", topic, "the records since the savepoint stay, and the new results follow them");
         }
@@ -232,14 +227,29 @@ final class Restore {
         }
         for (String topic : topics) {
             Manifest.Output output = Objects.requireNonNull(changed.get(topic));
-            boolean isCorrected = output.content() != null;
-            report.step(
-                    "write again",
-                    stage,
-                    topic + (isCorrected ? " with its corrections" : "")
-                            + "; a table with a key replaces its rows, but files and other targets keep the undone records"
-                            + (isSameTopic(topic) ? ", from the offsets " + output.ends() : ""));
+            report.step("write again", stage, topic + (output.content() != null ? " with its corrections" : ""));
+            String keeps = stage + " keeps what the undone version has written, unless new results replace it: ";
+            if (output.keyFields() == null) {
+                report.note(keeps + "the records of " + topic
+                        + (isSameTopic(topic)
+                                ? " from the offsets " + output.ends() + " to before " + cluster.ends(topic)
+                                : " since the savepoint"));
+                continue;
+            }
+            String kept = correct(topic, output, true, true);
+            if (!kept.isEmpty()) {
+                report.note(keeps + "the rows " + kept
+                        + ". Their earlier records may have expired, or they are not plain JSON;"
+                        + " delete those that are new before the next start");
+            }
+            if (!isSameTopic(topic) || cluster.hasExpired(topic, output.ends())) {
+                report.note(keeps + "the rows whose records have been deleted from " + topic + " since the savepoint");
+            }
         }
+    }
+
+    private String correct(String topic, Manifest.Output output, boolean isOfRows, boolean isDryRun) {
+        return new Corrections(copier, topic, output, isOfRows, isDryRun).write(isSameTopic(topic), manifest.timeMs());
     }
 
     private void change() {
@@ -248,9 +258,15 @@ final class Restore {
             if (scope.unaffected().stream().anyMatch(sink -> sink.reads().contains(topic))) {
                 withdraw(topic, isSameTopic(topic) ? output.ends() : List.of());
             }
-            if (output.content() != null) {
-                new Corrections(copier, topic, output.content())
-                        .write(output.ends(), isSameTopic(topic), manifest.timeMs());
+            if (output.keyFields() != null) {
+                correct(topic, output, true, false);
+            }
+            if (output.content() != null && (output.keyFields() == null || cluster.isCompacted(topic))) {
+                correct(topic, output, false, false);
+            }
+            if (output.keyFields() != null) {
+                // An empty range tells the sinks where the corrections end.
+                withdraw(topic, cluster.ends(topic));
             }
             if (output.unread() != null) {
                 copies.put(topic, copier.append(topic, output.unread(), false));

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Copies the state and the offsets of stopped applications to a directory (ADR 159). Changes nothing in the log. */
 public final class Savepoint {
@@ -34,9 +35,13 @@ public final class Savepoint {
         this.copier = copier;
     }
 
-    /** Writes a savepoint of all applications. The outputs {@code tables} are saved like compacted ones. */
+    /** Writes a savepoint of all applications. The outputs {@code tables} are saved with their key fields. */
     public static ResetReport write(
-            LogClient logClient, Request request, List<ResetStage> stages, Set<String> tables, Path directory) {
+            LogClient logClient,
+            Request request,
+            List<ResetStage> stages,
+            Map<String, List<String>> tables,
+            Path directory) {
         request.options().expectOnly("the savepoint of a pipeline", "");
         if (request.options().isDryRun) {
             throw new PipelineException(Reason.INVALID, "a savepoint changes nothing, and has no dry run");
@@ -62,12 +67,12 @@ public final class Savepoint {
         return savepoint.report.build(true);
     }
 
-    private Manifest save(Set<String> tables) {
+    private Manifest save(Map<String, List<String>> tables) {
         Planner planner = new Planner(cluster, scope, request, Journal.empty());
         scope.applications().forEach(stage -> save(stage, planner.internalTopics(stage)));
         scope.writtenAgain().stream()
                 .filter(cluster.topics()::contains)
-                .forEach(topic -> saveOutput(topic, tables.contains(topic)));
+                .forEach(topic -> saveOutput(topic, tables.get(topic)));
         return manifest;
     }
 
@@ -115,7 +120,7 @@ public final class Savepoint {
         report.noteUnsavedStores(id, saved.definitions(), "a return");
     }
 
-    private void saveOutput(String topic, boolean isTable) {
+    private void saveOutput(String topic, @Nullable List<String> keyFields) {
         List<Long> ends = cluster.ends(topic);
         manifest.topicIds().put(topic, cluster.logClient().topicId(topic));
         manifest.outputs()
@@ -123,8 +128,12 @@ public final class Savepoint {
                         topic,
                         new Manifest.Output(
                                 ends,
-                                isTable || cluster.isCompacted(topic) ? saveAll("save output", topic, ends) : null,
-                                manifest.offsetsIn(topic).findAny().isPresent() ? saveUnread(topic, ends) : null));
+                                keyFields != null || cluster.isCompacted(topic)
+                                        ? saveAll("save output", topic, ends)
+                                        : null,
+                                manifest.offsetsIn(topic).findAny().isPresent() ? saveUnread(topic, ends) : null,
+                                keyFields,
+                                cluster.hasExpired(topic, List.of())));
     }
 
     private Manifest.Part saveAll(String action, String topic, List<Long> ends) {

@@ -31,6 +31,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Copies topics to a sink, starting at the offsets that the sink returns. The progress is also committed to the
@@ -41,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  * they are written again, with the same headers.
  */
 final class SinkTask extends ConnectorTask {
+    private static final Logger log = LoggerFactory.getLogger(SinkTask.class);
     private static final int RECORD_OVERHEAD_BYTES = 100;
     private static final int MAX_RECORDS = 10_000;
 
@@ -66,7 +69,12 @@ final class SinkTask extends ConnectorTask {
     private Map<String, String> topicIds = Map.of();
     private @Nullable OffsetRenewal renewal;
 
-    /** Is read with the first rejection. */
+    /** The ends of the unread corrections of a return. They precede new results, which can be in other partitions. */
+    private final Map<TopicPartition, Long> correctionEnds = new HashMap<>();
+
+    private final Map<TopicPartition, Long> afterCorrections = new HashMap<>();
+
+    /** Is read when it is first needed. */
     private @Nullable Withdrawal withdrawal;
 
     private long nextCheckMs;
@@ -139,6 +147,8 @@ final class SinkTask extends ConnectorTask {
     void open() throws IOException {
         clearPending();
         withdrawal = null;
+        correctionEnds.clear();
+        afterCorrections.clear();
         String deadLetterTopic = settings.deadLetterTopic();
         if (deadLetterTopic != null) {
             logClient.createTopicIfAbsent(deadLetterTopic, 1, settings.deadLetterTopicConfig());
@@ -168,9 +178,18 @@ final class SinkTask extends ConnectorTask {
             } else if (!openedSink.storesPositions()) {
                 knownPartitions.expectNew(partition, "To write all records again, use another connector name");
             }
+            if (openedSink.isIdempotent() && partitions.size() > 1) {
+                long end = withdrawal().end(topicIds.getOrDefault(partition.topic(), ""), partition.partition());
+                if (start < end && end <= logClient.endOffset(partition)) {
+                    correctionEnds.put(partition, end);
+                }
+            }
+            afterCorrections.put(partition, correctionEnds.getOrDefault(partition, start));
             source.assign(partition, start);
             lags.advance(partition, start, InputLags.UNKNOWN_TIME);
         }
+        // A return can also happen while the sink runs.
+        withdrawal = null;
         // The source notices only those topics that are created again after their assignment.
         if (!topicIds().equals(topicIds)) {
             throw new RetriableFailure("one of the topics " + topics + " was deleted while " + name + " started", null);
@@ -213,11 +232,17 @@ final class SinkTask extends ConnectorTask {
                 isEmpty ? settings.pollIntervalMs() : Math.max(0, firstPendingMs + settings.commitIntervalMs() - nowMs);
         RecordSource source = open(recordSource);
         SourceBatch batch = source.poll(waitMs);
-        if (batch != null) {
+        if (batch != null && (correctionEnds.isEmpty() || correctionEnds.containsKey(batch.partition()))) {
             if (isEmpty) {
                 firstPendingMs = clock.millis();
             }
-            addPending(batch);
+            long end = correctionEnds.getOrDefault(batch.partition(), Long.MAX_VALUE);
+            addPending(batch, Math.min(end, batch.nextOffset()));
+            if (batch.nextOffset() >= end
+                    && correctionEnds.remove(batch.partition(), end)
+                    && correctionEnds.isEmpty()) {
+                afterCorrections.forEach(source::seek);
+            }
         }
         if (!nextOffsets.isEmpty() && shouldRun() && isDue()) {
             flush();
@@ -251,13 +276,13 @@ final class SinkTask extends ConnectorTask {
                 || clock.millis() - firstPendingMs >= settings.commitIntervalMs();
     }
 
-    private void addPending(SourceBatch batch) throws IOException {
+    private void addPending(SourceBatch batch, long end) throws IOException {
         RecordBatch rows = batch.records();
         if (rows.count() > 0 && !nextOffsets.containsKey(batch.partition())) {
             lags.advance(batch.partition(), batch.baseOffset() + rows.origin(0), rows.timestampMs(0));
         }
         String topicId = topicIds.getOrDefault(batch.partition().topic(), "");
-        for (int row = 0; row < rows.count(); row++) {
+        for (int row = 0; row < rows.count() && batch.offset(row) < end; row++) {
             SinkRecord record = new SinkRecord(
                     batch.partition(),
                     batch.baseOffset() + rows.origin(row),
@@ -274,7 +299,7 @@ final class SinkTask extends ConnectorTask {
                 flush();
             }
         }
-        nextOffsets.put(batch.partition(), batch.nextOffset());
+        nextOffsets.put(batch.partition(), end);
     }
 
     private static byte @Nullable [] bytes(Column column, int row) {
@@ -327,16 +352,25 @@ final class SinkTask extends ConnectorTask {
         }
     }
 
-    private void reject(RejectedRecords failure, OutputTransaction commit, List<SinkRecord> left) {
+    private Withdrawal withdrawal() {
         if (withdrawal == null) {
             withdrawal = new Withdrawal(logClient, applicationId);
         }
+        return withdrawal;
+    }
+
+    private void reject(RejectedRecords failure, OutputTransaction commit, List<SinkRecord> left) {
         int count = 0;
         for (SinkRecord record : left) {
             String reason = failure.reasons().get(record);
-            if (reason != null && !withdrawal.includes(record)) {
+            if (reason != null && !withdrawal().includes(record)) {
                 deadLetters.reject(commit, record, reason);
                 count++;
+            } else if (reason != null && Withdrawal.undoneValue(record.headers()) != null) {
+                log.warn(
+                        "{} keeps a row that an undone version has written, unless a new result replaces it: {}",
+                        name,
+                        reason);
             }
         }
         if (!left.removeIf(failure.reasons()::containsKey)) {

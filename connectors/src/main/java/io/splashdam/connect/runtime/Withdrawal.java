@@ -7,8 +7,10 @@ import io.splashdam.streams.engine.log.ResetMarker;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Identifies the results that returns to savepoints have undone, and the tombstones of these returns. A sink skips those
@@ -19,8 +21,7 @@ import org.apache.kafka.common.header.internals.RecordHeader;
  * </pre>
  */
 public final class Withdrawal {
-    /** Marks a tombstone, also for the sinks of other pipelines. */
-    public static final Header HEADER = new RecordHeader("splashdam.withdrawn", new byte[0]);
+    private static final String HEADER = "splashdam.withdrawn";
 
     private final Map<String, String> ranges;
 
@@ -40,9 +41,31 @@ public final class Withdrawal {
         return entries;
     }
 
+    /** Marks a tombstone, also for the sinks of other pipelines. The undone value names the row to delete. */
+    public static Header header(byte @Nullable [] undoneValue) {
+        return new RecordHeader(HEADER, undoneValue);
+    }
+
+    /** Returns the value in a {@link #header}, or null. */
+    public static byte @Nullable [] undoneValue(List<Header> headers) {
+        return find(headers).map(Header::value).orElse(null);
+    }
+
+    private static Optional<Header> find(List<Header> headers) {
+        return headers.stream().filter(each -> each.key().equals(HEADER)).findAny();
+    }
+
+    /** Returns the offset after the corrections of the last return, or 0. */
+    long end(String topicId, int partition) {
+        return ranges.entrySet().stream()
+                .filter(range -> range.getKey().startsWith(prefix(topicId, partition)))
+                .mapToLong(range -> Long.parseLong(range.getValue()))
+                .reduce(0, Math::max);
+    }
+
     boolean includes(SinkRecord record) {
         String prefix = prefix(record.topicId(), record.partition().partition());
-        return record.headers().contains(HEADER)
+        return find(record.headers()).isPresent()
                 || ranges.entrySet().stream()
                         .anyMatch(range -> range.getKey().startsWith(prefix)
                                 && record.offset()

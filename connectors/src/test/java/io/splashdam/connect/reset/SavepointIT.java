@@ -15,6 +15,7 @@ import io.splashdam.streams.embedded.TopicReader;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Retry;
+import io.splashdam.streams.kstream.TimeWindows;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -172,7 +173,9 @@ class SavepointIT extends SavedStateFixture {
         runToEnd(version.apply("1"));
         call(version.apply("1"), this::save);
         assertThatThrownBy(() -> runToEnd(version.apply("NaN!"))).hasMessageContaining("out-0 offset");
-        assertThat(call(version.apply("1"), this::restore)).doesNotContain("correct output");
+        assertThat(call(version.apply("1"), this::restore))
+                .doesNotContain("correct output")
+                .contains("sink out-sink keeps", "the records of out from the offsets [");
         assertThat(runToEnd(version.apply("1"))).isEqualTo(2 * KEYS);
         assertThatThrownBy(() -> runToEnd(version.apply("NaN!"))).hasMessageContaining("out-0 offset");
     }
@@ -200,7 +203,8 @@ class SavepointIT extends SavedStateFixture {
         call(good, this::save);
         runToEnd(version.apply(key -> key.equals("k1") ? "new" : "k0"));
 
-        assertThat(call(good, this::restore).contains("have expired")).isEqualTo(hasExpired);
+        assertThat(call(good, this::restore).contains("the rows new. Their earlier records may have expired"))
+                .isEqualTo(hasExpired);
         runToEnd(version.apply(key -> null));
 
         try (var connection = DriverManager.getConnection(url);
@@ -208,6 +212,52 @@ class SavepointIT extends SavedStateFixture {
                         .createStatement()
                         .executeQuery("select group_concat(id || '=' || total) from totals")) {
             assertThat(found.getString(1).split(",")).containsExactlyInAnyOrder(rows.split(","));
+        }
+    }
+
+    /** The bad version adds a row, changes one that gets no new result, and gives its records other keys. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "delete  | ''                                   | ''",
+                "compact | day int, city text, n int            | ''",
+                "delete  | day int, city text, n int, note text | ,1/wrong=1"
+            })
+    void windowsAreCorrectedByTheKeyOfTheirRows(String policy, String columns, String kept) throws Exception {
+        String url = "jdbc:sqlite:" + temp.resolve("db");
+        var table = JdbcSink.into(Database.at(url), "totals");
+        Function<Boolean, PipelineBuilder> version = isBad -> pipeline(builder -> in(builder)
+                        .groupBy((key, value) -> !isBad
+                                ? value + key
+                                : key.equals("k0") ? "wrong" : key.equals("k1") ? "ak1" : value + key)
+                        .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofDays(1)))
+                        .count()
+                        .toStream()
+                        .mapValues((city, n) -> "{\"day\":1,\"city\":\"" + city.key() + "\",\"n\":" + n + "}")
+                        .selectKey((city, row) -> city + "/" + isBad)
+                        .to("out"))
+                .topic("out", 4, Map.of("cleanup.policy", policy))
+                .sink("out", columns.isEmpty() ? table.replacing("day", "city").creatingTable() : table);
+        try (var connection = DriverManager.getConnection(url);
+                var statement = connection.createStatement()) {
+            if (!columns.isEmpty()) {
+                statement.execute("create table totals (" + columns + ", primary key (day, city))");
+            }
+            run(version.apply(false), "a", 1);
+            call(version.apply(false), this::save);
+            run(version.apply(true), "b", 2);
+
+            for (int round = 0; round < 2; round++) {
+                assertThat(call(version.apply(false), this::restore)).doesNotContain("keeps");
+            }
+            // The sink finds the corrections and the new results as one backlog.
+            run(version.apply(false).withoutConnectors(), "c", 3);
+            run(version.apply(false), "d", 4);
+
+            var found = statement.executeQuery("select sum(city <> 'wrong') || group_concat("
+                    + "iif(n = 1 and city <> 'wrong', '', ',' || day || '/' || city || '=' || n), '') from totals");
+            assertThat(found.getString(1)).isEqualTo(4 * KEYS + kept);
         }
     }
 
