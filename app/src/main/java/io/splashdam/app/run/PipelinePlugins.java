@@ -9,6 +9,7 @@ import io.splashdam.connect.PipelineException;
 import io.splashdam.connect.PipelineException.Reason;
 import io.splashdam.connect.pipeline.PipelineDefinition;
 import io.splashdam.connect.pipeline.PluginRunner;
+import io.splashdam.connect.plugin.PluginWorker;
 import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.connect.runtime.ConnectorSites;
 import io.splashdam.shell.CommandFailure;
@@ -58,13 +59,15 @@ public final class PipelinePlugins implements PluginRunner {
     }
 
     @Override
+    public CompletableFuture<?> start(PluginWorker.Load load) {
+        Objects.requireNonNull(others).sites().forEach(worker().shown()::showOn);
+        stopPushing = others.pushReports(worker().shown()::pushed);
+        return worker().start(load);
+    }
+
+    @Override
     public CompletableFuture<?> begin(Step step) {
         return switch (step) {
-            case START -> {
-                Objects.requireNonNull(others).sites().forEach(worker().shown()::showOn);
-                stopPushing = others.pushReports(worker().shown()::pushed);
-                yield worker().start();
-            }
             case END_SOURCES -> worker().endSources();
             case DRAIN -> worker().drain();
         };

@@ -73,9 +73,9 @@ public final class ConnectWorker implements AutoCloseable, PluginWorker.Listener
     }
 
     /** Begins {@link PluginWorker#start}. */
-    public CompletableFuture<Boolean> start() {
+    public CompletableFuture<Boolean> start(PluginWorker.Load load) {
         return call(() -> {
-            worker.start();
+            worker.start(load);
             return true;
         });
     }
@@ -102,7 +102,7 @@ public final class ConnectWorker implements AutoCloseable, PluginWorker.Listener
      * @throws CommandFailure if the worker fails first
      */
     public void serve(PrintStream out, CompletableFuture<?> stopped) {
-        var unused = open().thenCompose(url -> start().thenRun(() -> {
+        var unused = open().thenCompose(url -> start(PluginWorker.Load.NONE).thenRun(() -> {
             out.println("running connect=" + url + " ms="
                     + ManagementFactory.getRuntimeMXBean().getUptime());
             out.flush();

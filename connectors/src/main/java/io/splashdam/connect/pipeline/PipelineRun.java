@@ -4,6 +4,7 @@ import io.splashdam.connect.PipelineException;
 import io.splashdam.connect.PipelineException.Reason;
 import io.splashdam.connect.pipeline.PluginRunner.Step;
 import io.splashdam.connect.plugin.PluginDefinition;
+import io.splashdam.connect.plugin.PluginWorker;
 import io.splashdam.connect.runtime.ConnectorState;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.log.HostBroker;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * Takes a pipeline through its steps, on the thread that waits for them. Any thread may close it.
  *
  * <pre>
- *   check ─► open, held ─► fill the tables ─► release ─► the sources end ─► PipelineEnd
+ *   check ─► open, held ─► PipelineLoad ─► release ─► the sources end ─► PipelineEnd
  * </pre>
  */
 final class PipelineRun {
@@ -45,6 +46,7 @@ final class PipelineRun {
     private volatile Optional<PluginRunner> plugins = Optional.empty();
     private volatile boolean isStarted;
     private volatile boolean isClosed;
+    private boolean arePluginsStarted;
 
     PipelineRun(PipelineDefinition definition, PipelineInstance instance, Launcher launcher) {
         this.definition = definition;
@@ -68,13 +70,9 @@ final class PipelineRun {
             startHeld(isEnding);
             awaitOpen();
             launcher.onOpen(servers.addresses() + worker);
-            var tables = new TableLoad(parts, instance.apps(), instance.connectors(), isEnding);
-            while (!tables.advance()) {
-                pause();
-            }
-            await(new StreamLoad(parts, instance.apps(), instance.connectors(), isEnding)::isDone);
+            new PipelineLoad(parts, instance, this, isEnding).run();
             instance.release();
-            awaitPlugins(Step.START);
+            startPlugins(PluginWorker.Load.NONE);
         } catch (RuntimeException e) {
             close();
             throw failure(e);
@@ -96,6 +94,15 @@ final class PipelineRun {
         }
         await(address::isDone);
         return address.join();
+    }
+
+    /** Starts all plugins, unless that has been done, and waits for their load. */
+    void startPlugins(PluginWorker.Load load) throws InterruptedException {
+        if (plugins.isPresent() && !arePluginsStarted) {
+            arePluginsStarted = true;
+            await(plugins.get().start(load)::isDone);
+            pause();
+        }
     }
 
     private void awaitPlugins(Step step) throws InterruptedException {
@@ -186,7 +193,7 @@ final class PipelineRun {
     }
 
     /** Waits for a moment. Closes the pipeline and throws if a part has stopped. */
-    private void pause() throws InterruptedException {
+    void pause() throws InterruptedException {
         if (!keepsRunning()) {
             awaitTermination();
             throw new PipelineException(Reason.STOPPED, "Pipeline " + parts.id() + " has been closed");

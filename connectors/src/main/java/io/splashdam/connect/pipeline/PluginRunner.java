@@ -1,6 +1,7 @@
 package io.splashdam.connect.pipeline;
 
 import io.splashdam.connect.PipelineException;
+import io.splashdam.connect.plugin.PluginWorker;
 import io.splashdam.connect.runtime.ConnectRunner;
 import io.splashdam.streams.engine.log.LogClient;
 import java.util.concurrent.CompletableFuture;
@@ -11,15 +12,17 @@ import org.jspecify.annotations.Nullable;
  * call {@link #close}; the other methods are called by the thread that waits for the pipeline.
  */
 public interface PluginRunner {
-    /** Lists the steps of an open runner, in their order. */
+    /** Lists the steps of a started runner, in their order. */
     enum Step {
-        START,
         END_SOURCES,
         DRAIN
     }
 
     /** Begins to open a worker. The result is the address of its REST API, and stays incomplete after a failure. */
     CompletableFuture<String> open(PipelineDefinition definition, LogClient connection, ConnectRunner others);
+
+    /** Begins {@link PluginWorker#start}. The result stays incomplete after a failure. */
+    CompletableFuture<?> start(PluginWorker.Load load);
 
     /** Begins a step. The result stays incomplete after a failure. */
     CompletableFuture<?> begin(Step step);

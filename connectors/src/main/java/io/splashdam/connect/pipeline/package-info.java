@@ -4,7 +4,7 @@
  * <pre>
  *   PipelineBuilder, PipelineFile ─► PipelineSettings ─► PipelineDefinition, with its PipelineParts ─► Pipeline
  *   Pipeline ─► PipelineRun: the steps ─► PipelineInstance: TopicPlan, ConnectRunner, KafkaStreams
- *                                      └► TableLoad, PipelineEnd: drains each Stage in turn
+ *                                      └► PipelineLoad: follows the LoadPlan; PipelineEnd: drains each Stage in turn
  * </pre>
  *
  * Only this package depends on all connectors.

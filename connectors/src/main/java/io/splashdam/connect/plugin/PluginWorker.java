@@ -4,6 +4,7 @@ import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.console.ConnectorReport;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Represents a distributed worker of Kafka Connect. Its methods are called one after the other, with its class loader as
@@ -27,6 +28,16 @@ public interface PluginWorker {
             Secrets secrets,
             Listener listener) {}
 
+    /**
+     * Describes the topics whose existing data a starting pipeline waits for.
+     *
+     * @param marks has each of these topics, with the keys of the empty headers that its records get meanwhile
+     * @param first the topics that are loaded for the first time
+     */
+    record Load(Map<String, List<String>> marks, Set<String> first, boolean isEnding) {
+        public static final Load NONE = new Load(Map.of(), Set.of(), false);
+    }
+
     /** Called on the worker's threads. */
     interface Listener {
         /** Receives all connectors at regular intervals. */
@@ -46,8 +57,8 @@ public interface PluginWorker {
      */
     String open(Context context) throws Exception;
 
-    /** Stores the declared connectors and joins the other workers. Returns when requests are served. */
-    void start() throws Exception;
+    /** Stores the declared connectors and joins the other workers. Returns when requests are served, and the load has ended. */
+    void start(Load load) throws Exception;
 
     /** Blocks until each declared source has been {@linkplain PluginDefinition#quietMs quiet}, and has been stopped. */
     void endSources() throws Exception;

@@ -36,9 +36,9 @@ public final class ConnectorHold {
         tasks.forEach(task -> task.setHeld(false));
     }
 
-    /** Ends a {@link #hold} for one source. The records that it finds in its first run get the headers {@code marks}. */
+    /** Ends a {@link #hold} for one source. Its records get the headers {@code marks} until it has been idle. */
     public void release(String name, List<Header> marks) {
-        if (!marks.isEmpty() && task(name) instanceof SourceTask source) {
+        if (task(name) instanceof SourceTask source) {
             source.fillTable(marks);
         }
         task(name).setHeld(false);

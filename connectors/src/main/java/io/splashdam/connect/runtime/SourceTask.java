@@ -52,7 +52,6 @@ final class SourceTask extends ConnectorTask implements SourceOutput {
     private String topicId = "";
     private volatile List<Header> initialMarks = List.of();
     private volatile boolean isLoading = true;
-    private boolean isFirstRun;
     private long pendingBytes;
     private long pendingRecords;
     private long pendingRejected;
@@ -126,7 +125,6 @@ final class SourceTask extends ConnectorTask implements SourceOutput {
         }
         topicId = logClient.topicId(topic);
         Map<String, String> valid = offsets.validFor(topic, topicId, committed);
-        isFirstRun |= valid.isEmpty();
         source = connector.open(valid);
         show(valid);
     }
@@ -236,13 +234,13 @@ final class SourceTask extends ConnectorTask implements SourceOutput {
         return true;
     }
 
-    /** Lets the rows that the source finds in its first run precede all events, also when they are read again. */
+    /** Lets the rows that the source finds until it is idle precede all events, also when they are read again. */
     void fillTable(List<Header> marks) {
         initialMarks = marks;
     }
 
     private List<Header> headersOf(SourceRecord record) {
-        boolean isInitial = !initialMarks.isEmpty() && isFirstRun && idlePolls() == 0 && record.timestampMs() < 0;
+        boolean isInitial = !initialMarks.isEmpty() && idlePolls() == 0 && record.timestampMs() < 0;
         return isInitial
                 ? Stream.concat(record.headers().stream(), initialMarks.stream())
                         .toList()

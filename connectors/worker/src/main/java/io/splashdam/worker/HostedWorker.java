@@ -43,6 +43,7 @@ public final class HostedWorker implements PluginWorker {
             Map<String, String> settings = new HashMap<>(context.settings());
             WorkerSettingsProvider.addTo(settings);
             SinkTakeover.addTo(settings);
+            InitialRows.addTo(settings);
             started.push(WorkerFile.offer(settings));
             Plugins plugins = PluginScan.load(settings);
             plugins.compareAndSwapWithDelegatingLoader();
@@ -74,8 +75,9 @@ public final class HostedWorker implements PluginWorker {
     }
 
     @Override
-    public void start() throws InterruptedException {
+    public void start(Load load) throws ExecutionException, InterruptedException {
         Parts open = Objects.requireNonNull(parts);
+        InitialRows.marks = load.marks();
         open.declared.store();
         open.herder.plugins().compareAndSwapWithDelegatingLoader();
         started.push(open.herder::stop);
@@ -86,12 +88,13 @@ public final class HostedWorker implements PluginWorker {
         }
         started.push(open.monitor::stop);
         open.monitor.start();
+        open.monitor.awaitLoad(load, open.declared);
+        InitialRows.marks = Map.of();
     }
 
     @Override
     public void endSources() throws ExecutionException, InterruptedException {
-        Parts open = Objects.requireNonNull(parts);
-        open.monitor.endSources(open.declared);
+        Objects.requireNonNull(parts).monitor.endSources();
     }
 
     @Override

@@ -54,6 +54,9 @@ final class Monitor implements AutoCloseable {
     private final Map<String, List<InstanceReport.Input>> inputs = new ConcurrentHashMap<>();
     private final Map<String, String> positions = new ConcurrentHashMap<>();
 
+    /** Used by the thread that starts and ends the worker. */
+    private final List<SourceEnd> running = new ArrayList<>();
+
     Monitor(Herder herder, DistributedConfig config, PluginWorker.Context context) {
         this.herder = herder;
         this.context = context;
@@ -77,9 +80,21 @@ final class Monitor implements AutoCloseable {
         return lags;
     }
 
-    void endSources(DeclaredConnectors declared) throws ExecutionException, InterruptedException {
-        List<SourceEnd> running = new ArrayList<>();
+    void awaitLoad(PluginWorker.Load load, DeclaredConnectors declared)
+            throws ExecutionException, InterruptedException {
         declared(true).forEach(source -> running.add(new SourceEnd(source, herder, sinks, declared, nowMs())));
+        List<SourceEnd> loading = new ArrayList<>(load.marks().isEmpty() ? List.of() : running);
+        while (!loading.isEmpty()) {
+            for (SourceEnd source : List.copyOf(loading)) {
+                if (source.hasLoaded(load, nowMs())) {
+                    loading.remove(source);
+                }
+            }
+            Thread.sleep(DRAIN_CHECK_MS);
+        }
+    }
+
+    void endSources() throws ExecutionException, InterruptedException {
         while (!running.isEmpty()) {
             Thread.sleep(DRAIN_CHECK_MS);
             for (SourceEnd source : List.copyOf(running)) {

@@ -1,7 +1,10 @@
 package io.splashdam.worker;
 
 import io.splashdam.connect.plugin.PluginDefinition;
+import io.splashdam.connect.plugin.PluginWorker;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.connect.errors.ConnectException;
@@ -9,15 +12,19 @@ import org.apache.kafka.connect.runtime.TargetState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Stops a source when its tasks have run for its quiet time, and its topics have not grown. Owned by one thread. */
+/** Detects that a source has copied its data: its tasks have run for its quiet time, and its topics have not grown. Owned by one thread. */
 final class SourceEnd {
     private static final Logger log = LoggerFactory.getLogger(SourceEnd.class);
     private static final long WARNING_INTERVAL_MS = 60_000;
+
+    /** A start waits at most for so many quiet times, because a live source may never be quiet. */
+    private static final int MAX_QUIET_TIMES = 10;
 
     private final PluginDefinition source;
     private final Herder herder;
     private final SinkLags topics;
     private final DeclaredConnectors declared;
+    private final long startMs;
     private Map<TopicPartition, Long> ends = Map.of();
     private boolean wasRunning;
     private long unchangedSinceMs;
@@ -29,6 +36,51 @@ final class SourceEnd {
         this.topics = topics;
         this.declared = declared;
         this.warnedMs = nowMs;
+        this.startMs = nowMs;
+    }
+
+    /** Returns true if the start of the pipeline need not wait for this source any longer. */
+    boolean hasLoaded(PluginWorker.Load load, long nowMs) throws ExecutionException, InterruptedException {
+        List<String> awaited =
+                source.topics().stream().filter(load.marks()::containsKey).toList();
+        TargetState state = herder.configs().targetState(source.connector());
+        if (awaited.isEmpty() || state == TargetState.PAUSED || state == TargetState.STOPPED) {
+            return true;
+        }
+        boolean isFirst = load.first().containsAll(awaited);
+        if (!isFirst && !load.isEnding()) {
+            // A service that restarts has only some changes to copy.
+            return quietMs(awaited, nowMs) >= source.quietMs() / MAX_QUIET_TIMES || nowMs - startMs >= source.quietMs();
+        }
+        if (quietMs(source.topics(), nowMs) >= source.quietMs()) {
+            return true;
+        }
+        if (isFirst
+                && wasRunning
+                && source.config().getOrDefault(PluginDefinition.CLASS, "").startsWith("io.debezium.")) {
+            var offsets = herder.offsetsOf(source.connector()).values().stream()
+                    .filter(Objects::nonNull)
+                    .toList();
+            if (!offsets.isEmpty()) {
+                return offsets.stream().noneMatch(SourceEnd::isInSnapshot);
+            }
+        }
+        if (nowMs - startMs < MAX_QUIET_TIMES * source.quietMs() || load.isEnding()) {
+            warn("start", nowMs);
+            return false;
+        }
+        log.warn(
+                "{} has not become quiet, so joins may miss the rows that it has not copied yet. A higher {}.end.quiet.ms extends the wait",
+                source,
+                source);
+        return true;
+    }
+
+    /** Reads an offset of Debezium, whose connector for MongoDB has a key of its own. */
+    private static boolean isInSnapshot(Map<String, Object> offset) {
+        return String.valueOf(offset.getOrDefault("snapshot", offset.get("initsync")))
+                        .matches("true|INITIAL")
+                && !Boolean.TRUE.equals(offset.get("snapshot_completed"));
     }
 
     /** Returns true if this call has stopped the source. */
@@ -39,8 +91,8 @@ final class SourceEnd {
                     + " and may have records left; run without --exit-at-end, and continue it with `splashdam connectors --resume "
                     + source.connector() + "`");
         }
-        if (!isQuiet(nowMs)) {
-            warn(nowMs);
+        if (quietMs(source.topics(), nowMs) < source.quietMs()) {
+            warn("end", nowMs);
             return false;
         }
         herder.end(source.connector());
@@ -53,22 +105,23 @@ final class SourceEnd {
         return true;
     }
 
-    private boolean isQuiet(long nowMs) throws ExecutionException, InterruptedException {
+    private long quietMs(List<String> watched, long nowMs) throws ExecutionException, InterruptedException {
         boolean isRunning = herder.isRunning(source.connector());
-        Map<TopicPartition, Long> present = topics.ends(source.topics());
+        Map<TopicPartition, Long> present = topics.ends(watched);
         if (!isRunning || !wasRunning || !present.equals(ends)) {
             unchangedSinceMs = nowMs;
         }
         wasRunning = isRunning;
         ends = present;
-        return nowMs - unchangedSinceMs >= source.quietMs();
+        return nowMs - unchangedSinceMs;
     }
 
-    private void warn(long nowMs) {
+    private void warn(String step, long nowMs) {
         if (nowMs - warnedMs >= WARNING_INTERVAL_MS) {
             warnedMs = nowMs;
             log.warn(
-                    "The end waits for {} to {}",
+                    "The {} waits for {} to {}",
+                    step,
                     source,
                     wasRunning ? "write nothing for " + source.quietMs() + " ms" : "start its tasks");
         }

@@ -1,9 +1,14 @@
 package io.splashdam.connect.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
+import io.splashdam.connect.PipelineException;
+import io.splashdam.connect.Source;
+import io.splashdam.connect.SourceOutput;
+import io.splashdam.connect.SourceRecord;
 import io.splashdam.connect.file.DirectoryWatch;
 import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.format.CsvLines;
@@ -13,6 +18,8 @@ import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.JoinWindows;
+import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.TimeWindows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,9 +27,11 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.apache.kafka.common.serialization.Serdes;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(120)
-class StreamLoadIT {
+class PipelineLoadIT {
     private static final int ORDERS = 10_000;
 
     @TempDir
@@ -48,7 +57,7 @@ class StreamLoadIT {
                 .source("orders", FileTail.of(orders).as(CsvLines.of("id")))
                 .source("refunds", FileTail.of(refunds).as(CsvLines.of("id")))
                 .topic("orders", 3)
-                .application("match", StreamLoadIT::match);
+                .application("match", PipelineLoadIT::match);
         for (int run = 0; run < 2; run++) {
             append(orders, run * ORDERS, 1);
             append(refunds, run * ORDERS, 100);
@@ -69,7 +78,7 @@ class StreamLoadIT {
     /** The directory needs longer than a service waits for an unavailable source. */
     @Test
     void serviceWaitsForASlowSource() throws Exception {
-        expectAllMatchesWithDirectory(11_000, StreamLoadIT::match);
+        expectAllMatchesWithDirectory(11_000, PipelineLoadIT::match);
     }
 
     @Test
@@ -131,6 +140,120 @@ class StreamLoadIT {
         }
     }
 
+    /** The second start finds new rows and new events. */
+    @ParameterizedTest
+    @CsvSource({
+        "join, table, refunds",
+        "join, global, refunds",
+        "two joins, table, refunds",
+        "windows, table, refunds",
+        "windows, table, raw",
+        "windows, global, raw refunds",
+        "join, aggregate, none"
+    })
+    void joinFindsDerivedRows(String way, String table, String timed) throws Exception {
+        Path orders = Files.writeString(directory.resolve("orders.csv"), "id,at,note\n");
+        Path refunds = Files.writeString(directory.resolve("refunds.csv"), "id,at,note\n");
+        var plain = Consumed.of(Event.class);
+        var old = plain.withEventTime(Event::at);
+        var windows = TimeWindows.ofSizeWithNoGrace(Duration.ofSeconds(1));
+        PipelineBuilder definition = Pipeline.builder("books")
+                .source("refunds", FileTail.of(refunds).as(CsvLines.of("id")))
+                .source("raw", FileTail.of(orders).as(CsvLines.of("id")))
+                .source("shops", FileTail.of(orders).as(CsvLines.of("id")))
+                .topic("raw", 3)
+                .application("match", builder -> {
+                    var stream =
+                            builder.withTypes(Event.class).stream("refunds", timed.contains("refunds") ? old : plain);
+                    KStream<String, Event> joined = switch (table) {
+                        case "global" -> stream.join(builder.globalTable("orders", plain), (id, a) -> id, (a, b) -> a);
+                        case "table" -> stream.join(builder.table("orders", plain), (a, b) -> a);
+                        default ->
+                            stream.join(
+                                    builder.stream("orders", plain).groupByKey().count(), (a, b) -> a);
+                    };
+                    joined.to("matches");
+                    joined.groupBy((id, refund) -> "all").windowedBy(windows).count();
+                })
+                .application("derive", builder -> {
+                    var raw = builder.withTypes(Event.class).stream("raw", timed.contains("raw") ? old : plain);
+                    KStream<String, Event> rows = switch (way) {
+                        case "join" -> raw.join(builder.table("shops", plain), (a, b) -> a);
+                        case "two joins" ->
+                            raw.join(builder.stream("shops", plain).toTable(), (a, b) -> a);
+                        default ->
+                            raw.groupBy((id, order) -> id.trim())
+                                    .windowedBy(windows)
+                                    .reduce((a, b) -> b)
+                                    .toStream((window, order) -> window.key());
+                    };
+                    rows.to("orders");
+                });
+        for (int run = 0; run < 2; run++) {
+            append(orders, run * ORDERS, 2);
+            append(refunds, run * ORDERS, 100);
+            expectMatches(ORDERS / 100, definition);
+        }
+    }
+
+    /** The source of the table also ends in a service, so it is never idle. */
+    @Test
+    void interruptedLoadContinuesBeforeOldEvents() throws Exception {
+        Path orders = Files.writeString(directory.resolve("orders.csv"), "id,at,note\n");
+        append(orders, ORDERS, 100);
+        Path shops = Files.writeString(directory.resolve("shops.csv"), "id,at\n1,2,3,4\n");
+        var plain = Consumed.of(Event.class);
+        PipelineBuilder definition = Pipeline.builder("books")
+                .source("orders", FileTail.of(orders).as(CsvLines.of("id")).once())
+                .source("shops", FileTail.of(shops).as(CsvLines.of("id")))
+                .application(
+                        "match",
+                        builder -> builder.withTypes(Event.class).stream("refunds", plain)
+                                .join(builder.table("orders", plain), (a, b) -> a)
+                                .leftJoin(builder.stream("shops", plain).toTable(), (a, b) -> a)
+                                .to("matches"));
+        try (var log = Splashdam.open(directory.resolve("data"));
+                var pipeline = definition.build(Embedded.on(log))) {
+            write(log, "refunds", 100);
+            assertThatThrownBy(pipeline::start)
+                    .isInstanceOf(PipelineException.class)
+                    .hasMessageContaining("shops.csv");
+        }
+        Files.writeString(shops, "id,at\n");
+        append(orders, 0, 100);
+
+        expectMatches(ORDERS / 100, definition);
+    }
+
+    @Test
+    @Tag("soak")
+    void endlessSourceInACycleOfGlobalTablesDoesNotBlockTheStart() throws Exception {
+        Source endless = new Source() {
+            @Override
+            public void poll(SourceOutput output, long maxBytes) {
+                LockSupport.parkNanos(1_000_000);
+                output.add("all", SourceRecord.of(new byte[] {'k'}, new byte[] {'{', '}'}));
+            }
+
+            @Override
+            public void close() {}
+        };
+        var plain = Consumed.of(Event.class);
+        PipelineBuilder definition = Pipeline.builder("books").source("raw", committed -> endless);
+        Map.of("left", "right", "right", "left")
+                .forEach((own, other) -> definition.application(
+                        own,
+                        builder -> builder.withTypes(Event.class).stream("raw", plain)
+                                .leftJoin(builder.globalTable(other, plain), (id, a) -> id, (a, b) -> a)
+                                .to(own)));
+        try (var log = Splashdam.open(directory.resolve("data"));
+                var pipeline = definition.build(Embedded.on(log))) {
+            pipeline.start();
+
+            assertThat(pipeline.summary().application("left").written()).isPositive();
+        }
+    }
+
     @Test
     void serviceGivesOldEventsTheRowsOfTheirTime() throws Exception {
         String lines = "id,at\ntea,2020-01-01T00:00:00Z\ntea,2020-01-02T00:00:00Z\n";
@@ -165,7 +288,7 @@ class StreamLoadIT {
                 ORDERS / 100,
                 Pipeline.builder("books")
                         .source("orders", FileTail.of(orders).as(CsvLines.of("id")))
-                        .application("match", StreamLoadIT::match));
+                        .application("match", PipelineLoadIT::match));
     }
 
     @Test

@@ -1,0 +1,124 @@
+package io.splashdam.connect.pipeline;
+
+import io.splashdam.connect.pipeline.RecordPaths.Step;
+import io.splashdam.connect.plugin.PluginDefinition;
+import io.splashdam.connect.topic.TopicSource;
+import io.splashdam.streams.engine.time.PositionHeader;
+import io.splashdam.streams.engine.time.WriterHeader;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.header.Header;
+
+/** Decides which topics the sources and plugins of a pipeline fill first, and in which order (ADR 169). Immutable. */
+final class LoadPlan {
+    /** The topics without event times on which a joined table depends. Their existing data precedes all events. */
+    final Set<String> rows = new TreeSet<>();
+
+    /** The topics that are loaded next, and that the applications have to read together, in the order of time. */
+    final Set<String> events = new TreeSet<>();
+
+    /** The topics of both sets that are read as tables themselves. */
+    final Set<String> tables = new TreeSet<>();
+
+    /** The copy of a topic keeps the timestamps, and its partitions advance at different speeds. */
+    final Set<String> copies = new TreeSet<>();
+
+    final Set<String> ofPlugins = new TreeSet<>();
+    final RecordPaths paths;
+    private final Map<String, Long> ranks = new HashMap<>();
+    private final List<String> timed;
+
+    LoadPlan(PipelineParts parts, boolean isEnding) {
+        paths = new RecordPaths(parts.applications());
+        timed = parts.readers().keySet().stream()
+                .filter(topic -> paths.readers(topic).anyMatch(Step::hasEventTime))
+                .toList();
+        parts.plugins().stream().filter(PluginDefinition::isSource).forEach(each -> ofPlugins.addAll(each.topics()));
+        parts.connectors().stream()
+                .filter(each -> each.isSource() && each.source() instanceof TopicSource)
+                .map(ConnectorDefinition::topic)
+                .filter(topic -> paths.readers(topic).findAny().isPresent())
+                .forEach(copies::add);
+        List<String> own = parts.connectors().stream()
+                .filter(ConnectorDefinition::isSource)
+                .map(ConnectorDefinition::topic)
+                .toList();
+        List<String> written = Stream.concat(own.stream(), ofPlugins.stream()).toList();
+        written.forEach(topic -> addIfJoined(topic, isEnding));
+        if (isEnding && !events.isEmpty()) {
+            events.addAll(own);
+        }
+        // The source that commits first would close the windows of the others.
+        List<String> old = written.stream()
+                .filter(topic -> timed.contains(topic) || copies.contains(topic))
+                .toList();
+        boolean hasState = parts.applications().stream()
+                .anyMatch(app -> !app.topology().storeNames().isEmpty());
+        boolean hasTimedStream =
+                timed.stream().flatMap(paths::readers).anyMatch(step -> step.hasEventTime() && !step.readsTable());
+        if ((hasState && !copies.isEmpty()) || (hasTimedStream && (old.size() > 1 || (hasState && timed.size() > 1)))) {
+            events.addAll(old);
+        }
+        events.removeAll(rows);
+    }
+
+    private void addIfJoined(String topic, boolean isEnding) {
+        long rank = paths.rank(topic);
+        List<Step> readers =
+                paths.readers(topic).filter(Step::readsTableBesideStream).toList();
+        // A join of two tables is right in any order, and does not justify the long wait for a plugin.
+        if (rank == 0 && (readers.isEmpty() || ofPlugins.contains(topic))) {
+            return;
+        }
+        boolean isTable = !readers.isEmpty();
+        boolean hasTimes = (isTable ? readers : paths.passed(topic)).stream().anyMatch(Step::hasEventTime)
+                || (copies.contains(topic) && !(isTable && isEnding));
+        (hasTimes ? events : rows).add(topic);
+        ranks.put(topic, isTable ? Long.MAX_VALUE : rank);
+        if (isTable) {
+            tables.add(topic);
+        }
+    }
+
+    boolean fillsTable(String topic) {
+        return ranks.containsKey(topic);
+    }
+
+    /** Returns true if events can be older than the rows that are loaded before them. */
+    boolean hasOldEvents() {
+        return !timed.isEmpty() || !copies.isEmpty();
+    }
+
+    /** Groups topics so that the rows of a table are written before the records that look them up. */
+    Collection<List<String>> waves(Set<String> topics) {
+        return topics.stream()
+                .collect(Collectors.groupingBy(
+                        topic -> ranks.getOrDefault(topic, 0L),
+                        () -> new TreeMap<Long, List<String>>(Comparator.reverseOrder()),
+                        Collectors.toList()))
+                .values();
+    }
+
+    /** Returns the headers that let the first load of a topic precede older events, also after a reset. */
+    List<Header> marks(String topic, Predicate<String> isFirstLoad) {
+        List<String> first = rows.stream()
+                .filter(isFirstLoad)
+                .filter(each -> !copies.contains(each))
+                .toList();
+        if (first.contains(topic) && tables.contains(topic)) {
+            return List.of(WriterHeader.INITIAL_ROW);
+        }
+        return first.contains(topic) && paths.needsOnly(topic, first)
+                ? List.of(WriterHeader.INITIAL_ROW, PositionHeader.INITIAL_RECORD)
+                : List.of();
+    }
+}

@@ -1,0 +1,309 @@
+package io.splashdam.connect.pipeline;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.connect.plugin.PluginWorker;
+import io.splashdam.connect.runtime.ConnectorHold;
+import io.splashdam.connect.runtime.ConnectorState;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.engine.app.ContinuedCatchUp;
+import io.splashdam.streams.engine.app.Lifecycle;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.ResetMarker;
+import io.splashdam.streams.engine.metrics.InputLags;
+import io.splashdam.streams.engine.topology.Reachable;
+import io.splashdam.streams.engine.topology.WritersFirst;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.kafka.common.header.Header;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets the sources of a held pipeline copy their existing data, as the {@link LoadPlan} says. The applications are paused
+ * meanwhile, because tasks can order only what is in the topics. Owned by one thread.
+ */
+final class PipelineLoad {
+    private static final Logger log = LoggerFactory.getLogger(PipelineLoad.class);
+    private static final long END_OFFSETS_TIMEOUT_MS = 1_000;
+
+    /** Limits the wait for a source that is unavailable or never idle, and for a table whose lag does not fall. */
+    private static final long MAX_WAIT_S = 10;
+
+    /** Replaces that limit in the first load of a table, because a custom source may not report its backlog. */
+    private static final long MAX_FIRST_LOAD_S = 300;
+
+    /** The lag of a whole application can rise while records pass from one stage to the next. */
+    private static final long MAX_STALL_S = 60;
+
+    private final PipelineParts parts;
+    private final PipelineInstance instance;
+    private final PipelineRun run;
+    private final boolean isEnding;
+    private final LoadPlan plan;
+    private final ConnectorHold hold;
+    private final List<String> topics;
+    private final Set<String> firstLoads = new HashSet<>();
+
+    private interface Remainder {
+        long records() throws InterruptedException;
+    }
+
+    PipelineLoad(PipelineParts parts, PipelineInstance instance, PipelineRun run, boolean isEnding) {
+        this.parts = parts;
+        this.instance = instance;
+        this.run = run;
+        this.isEnding = isEnding;
+        this.plan = new LoadPlan(parts, isEnding);
+        this.hold = instance.connectors().unwrap(ConnectorHold.class);
+        this.topics = Stream.concat(plan.rows.stream(), plan.events.stream()).toList();
+    }
+
+    /** Blocks until the pipeline can be {@linkplain PipelineInstance#release released}. */
+    void run() throws InterruptedException {
+        if (topics.isEmpty()) {
+            return;
+        }
+        // A first load that was interrupted continues, because no application has processed a record.
+        boolean isNew = parts.applications().stream().allMatch(this::isNew);
+        topics.stream()
+                .filter(topic -> isNew || !instance.logClient().hasRecords(topic))
+                .forEach(firstLoads::add);
+        copy(plan.rows);
+        List<String> unmarked =
+                plan.rows.stream().filter(topic -> marks(topic).isEmpty()).toList();
+        if (plan.events.isEmpty() || (!unmarked.isEmpty() && canReadRowsAlone())) {
+            // Rows without marks precede older events only if they have been processed when these arrive.
+            resume(plan.rows, plan.hasOldEvents() ? unmarked : List.of());
+            for (PipelineApplication app : parts.applications()) {
+                awaitRead(app, plan.tables);
+            }
+        }
+        if (!plan.events.isEmpty()) {
+            instance.apps().forEach(KafkaStreams::pause);
+            copy(plan.events);
+            resume(topics, List.of());
+        }
+    }
+
+    private boolean isNew(PipelineApplication app) {
+        LogClient logClient = lifecycle(app).context().logClient();
+        String id = app.config().applicationId();
+        return logClient.latestCommittedOffsets(id).values().stream().allMatch(offset -> offset <= 0)
+                && ResetMarker.generation(logClient, id).isEmpty();
+    }
+
+    private List<Header> marks(String topic) {
+        return plan.marks(topic, firstLoads::contains);
+    }
+
+    /** Returns false if the applications would also process records that have to wait for the events. */
+    private boolean canReadRowsAlone() {
+        if (plan.tables.containsAll(plan.rows)) {
+            return plan.rows.containsAll(plan.tables)
+                    && (Collections.disjoint(plan.ofPlugins, plan.rows)
+                            || Collections.disjoint(plan.ofPlugins, plan.events));
+        }
+        return plan.events.stream().noneMatch(plan::fillsTable)
+                && parts.readers().keySet().stream()
+                        .allMatch(topic -> plan.rows.contains(topic)
+                                || !instance.logClient().hasRecords(topic));
+    }
+
+    private void copy(Set<String> loaded) throws InterruptedException {
+        for (List<String> wave : plan.waves(loaded)) {
+            log.info("The applications wait while the sources of {} copy their existing data", wave);
+            List<ConnectorDefinition> sources = parts.connectors().stream()
+                    .filter(each -> each.isSource() && wave.contains(each.topic()))
+                    .toList();
+            sources.forEach(source -> hold.release(source.name(), marks(source.topic())));
+            long startNs = System.nanoTime();
+            while (!sources.stream().allMatch(source -> hasCopied(source, secondsSince(startNs)))) {
+                // Another process may be waiting for the tasks of this one.
+                if ((plan.rows.containsAll(wave) || secondsSince(startNs) >= MAX_WAIT_S)
+                        && isEnding
+                        && sources.stream().anyMatch(this::fillsTableElsewhere)) {
+                    instance.apps().stream().filter(KafkaStreams::isPaused).forEach(KafkaStreams::resume);
+                }
+                run.pause();
+            }
+            sources.forEach(source -> hold.release(source.name(), List.of()));
+            warnOfOtherProcesses(sources);
+            if (!Collections.disjoint(wave, plan.ofPlugins)) {
+                Map<String, List<String>> awaited = new HashMap<>();
+                topics.stream()
+                        .filter(topic -> isEnding || firstLoads.contains(topic) || plan.fillsTable(topic))
+                        .forEach(topic -> awaited.put(
+                                topic, marks(topic).stream().map(Header::key).toList()));
+                run.startPlugins(new PluginWorker.Load(awaited, firstLoads, isEnding));
+            }
+        }
+    }
+
+    private boolean hasCopied(ConnectorDefinition source, long waitedS) {
+        String topic = source.topic();
+        ConnectorState state = state(source);
+        boolean isCopy = plan.copies.contains(topic);
+        boolean isTable = plan.tables.contains(topic) && !isCopy;
+        if (state == ConnectorState.STANDBY) {
+            // Of a source in another process, only the end can be detected, by taking the source over.
+            return !(isEnding && plan.fillsTable(topic));
+        }
+        if (state == ConnectorState.EXHAUSTED || (isCopy && !hold.isLoading(source.name()))) {
+            return true;
+        }
+        if (isEnding) {
+            return false;
+        }
+        if (hold.isLoading(source.name())) {
+            boolean isNeeded = isTable || (plan.fillsTable(topic) && firstLoads.contains(topic));
+            return state != ConnectorState.RUNNING && !isNeeded && waitedS >= MAX_WAIT_S;
+        }
+        return hold.hasBeenIdle(source.name())
+                || waitedS >= (isTable && firstLoads.contains(topic) ? MAX_FIRST_LOAD_S : MAX_WAIT_S);
+    }
+
+    private void warnOfOtherProcesses(List<ConnectorDefinition> sources) {
+        var elsewhere = sources.stream().filter(this::fillsTableElsewhere).toList();
+        if (!elsewhere.isEmpty()
+                && parts.connectors().stream()
+                        .anyMatch(each ->
+                                each.isSource() && !sources.contains(each) && state(each) != ConnectorState.STANDBY)) {
+            log.warn("{} run in another process, so joins may miss the rows that they have not copied yet", elsewhere);
+        }
+    }
+
+    private boolean fillsTableElsewhere(ConnectorDefinition source) {
+        return plan.fillsTable(source.topic()) && state(source) == ConnectorState.STANDBY;
+    }
+
+    private ConnectorState state(ConnectorDefinition source) {
+        return instance.connectors().status(source.name()).state();
+    }
+
+    /**
+     * Resumes each application when its global tables are filled, because these are outside the order of records.
+     *
+     * @param awaited the topics whose records must have reached the derived tables when this method returns
+     */
+    private void resume(Collection<String> loaded, List<String> awaited) throws InterruptedException {
+        Set<String> globals = new HashSet<>();
+        Set<PipelineApplication> writers = new HashSet<>();
+        for (String topic : loaded) {
+            for (var step : plan.paths.affected(topic)) {
+                globals.addAll(step.globalTopics());
+            }
+            if (awaited.contains(topic) && !plan.tables.contains(topic)) {
+                plan.paths.passed(topic).forEach(step -> writers.add(step.app));
+            }
+        }
+        List<PipelineApplication> ordered =
+                WritersFirst.order(parts.applications(), PipelineLoad::feeds, PipelineLoad::feeds);
+        writers.addAll(Reachable.from(
+                ordered.stream()
+                        .filter(app -> !Collections.disjoint(app.writtenTopics(), globals))
+                        .toList(),
+                reader -> ordered.stream().filter(app -> feeds(app, reader))));
+        ordered.stream()
+                .filter(app -> app.topology().globals().isEmpty())
+                .forEach(app -> streams(app).resume());
+        for (PipelineApplication app : ordered) {
+            List<String> own = app.topology().globals().stream()
+                    .flatMap(part -> part.sources().get(0).topics().stream())
+                    .filter(globals::contains)
+                    .toList();
+            awaitRead(app, own);
+            streams(app).resume();
+            if (writers.contains(app)) {
+                awaitCaughtUp(app);
+                awaitRead(app, own);
+            }
+        }
+    }
+
+    private static boolean feeds(PipelineApplication writer, PipelineApplication reader) {
+        return !Collections.disjoint(writer.writtenTopics(), reader.topology().sourceTopics());
+    }
+
+    private void awaitCaughtUp(PipelineApplication app) throws InterruptedException {
+        var catchUp = new ContinuedCatchUp();
+        await(
+                app,
+                MAX_STALL_S,
+                () -> catchUp.await(lifecycle(app), Duration.ZERO, false)
+                        ? 0
+                        : Math.max(
+                                1,
+                                lags(app).values().stream()
+                                        .mapToLong(InputLags.Lag::records)
+                                        .sum()));
+    }
+
+    private void awaitRead(PipelineApplication app, Collection<String> tables) throws InterruptedException {
+        var read =
+                tables.stream().filter(app.topology().sourceTopics()::contains).toList();
+        await(app, MAX_WAIT_S, () -> read.isEmpty() ? 0 : lag(app, read));
+    }
+
+    /** Waits while the remainder falls. A task may wait for a held source, for example with {@code max.task.idle.ms}. */
+    private void await(PipelineApplication app, long maxStallS, Remainder remainder) throws InterruptedException {
+        long lowest = Long.MAX_VALUE;
+        long progressNs = 0;
+        for (long left = remainder.records(); left > 0; left = remainder.records()) {
+            if (left < lowest) {
+                lowest = left;
+                progressNs = System.nanoTime();
+            } else if (secondsSince(progressNs) >= maxStallS) {
+                log.warn("The tables of {} are still {} records behind, so joins may miss these rows", app, left);
+                return;
+            }
+            run.pause();
+        }
+    }
+
+    /** Returns the number of unprocessed records. The tasks of other processes show their progress only in commits. */
+    private long lag(PipelineApplication app, List<String> read) {
+        LogClient logClient = lifecycle(app).context().logClient();
+        Map<TopicPartition, InputLags.Lag> own = lags(app);
+        Map<TopicPartition, Long> committed =
+                logClient.latestCommittedOffsets(app.config().applicationId());
+        long records = 0;
+        for (String topic : read) {
+            for (int number = logClient.partitionCount(topic) - 1; number >= 0; number--) {
+                TopicPartition partition = new TopicPartition(topic, number);
+                InputLags.Lag lag = own.get(partition);
+                if (lag != null) {
+                    records += lag.records();
+                } else {
+                    long next = Math.max(committed.getOrDefault(partition, 0L), logClient.beginningOffset(partition));
+                    records += Math.max(0, logClient.endOffset(partition) - next);
+                }
+            }
+        }
+        return records;
+    }
+
+    private Map<TopicPartition, InputLags.Lag> lags(PipelineApplication app) {
+        var context = lifecycle(app).context();
+        return context.logClient().measure(context.metrics().meter().lags(), END_OFFSETS_TIMEOUT_MS);
+    }
+
+    private KafkaStreams streams(PipelineApplication app) {
+        return instance.apps().get(parts.applications().indexOf(app));
+    }
+
+    private Lifecycle lifecycle(PipelineApplication app) {
+        return streams(app).unwrap(Lifecycle.class);
+    }
+
+    private static long secondsSince(long startNs) {
+        return TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);
+    }
+}
