@@ -7,6 +7,7 @@ import io.splashdam.connect.runtime.ConnectorState;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.ContinuedCatchUp;
 import io.splashdam.streams.engine.app.Lifecycle;
+import io.splashdam.streams.engine.commit.EndOffsetCheck;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.ResetMarker;
 import io.splashdam.streams.engine.metrics.InputLags;
@@ -106,15 +107,30 @@ final class PipelineLoad {
 
     /** Returns false if the applications would also process records that have to wait for the events. */
     private boolean canReadRowsAlone() {
-        if (plan.tables.containsAll(plan.rows)) {
-            return plan.rows.containsAll(plan.tables)
-                    && (Collections.disjoint(plan.ofPlugins, plan.rows)
-                            || Collections.disjoint(plan.ofPlugins, plan.events));
+        Set<String> others = new HashSet<>(parts.readers().keySet());
+        others.removeAll(plan.rows);
+        if (!hasUnread(others)) {
+            return plan.events.stream()
+                    .filter(plan::fillsTable)
+                    .noneMatch(table -> plan.paths.mayLookUp(plan.rows, table));
         }
-        return plan.events.stream().noneMatch(plan::fillsTable)
-                && parts.readers().keySet().stream()
-                        .allMatch(topic -> plan.rows.contains(topic)
-                                || !instance.logClient().hasRecords(topic));
+        // The backlog can overtake the events meanwhile, but all of them would miss the new rows otherwise.
+        return plan.tables.equals(plan.rows)
+                && hasUnread(plan.rows)
+                && (Collections.disjoint(plan.ofPlugins, plan.rows)
+                        || Collections.disjoint(plan.ofPlugins, plan.events));
+    }
+
+    /** Ignores global tables, which have no commits. */
+    private boolean hasUnread(Set<String> inputs) {
+        return inputs.stream()
+                .anyMatch(topic -> plan.paths
+                        .readers(topic)
+                        .filter(step -> step.globalTopics().isEmpty())
+                        .map(step -> lifecycle(step.app).context())
+                        .anyMatch(app -> !new EndOffsetCheck(
+                                        app.settings().applicationId(), List.of(topic), app.logClient())
+                                .isCommitted()));
     }
 
     private void copy(Set<String> loaded) throws InterruptedException {

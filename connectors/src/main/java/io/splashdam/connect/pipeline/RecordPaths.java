@@ -119,6 +119,15 @@ final class RecordPaths {
                 .count();
     }
 
+    /** Returns true if the records of some topics may be joined with a table that depends on another topic. */
+    boolean mayLookUp(Collection<String> topics, String other) {
+        Set<Step> affected = affected(other);
+        return affected.stream().anyMatch(step -> step.isGlobal)
+                || topics.stream()
+                        .flatMap(topic -> passed(topic).stream())
+                        .anyMatch(step -> step.mayJoin() && affected.contains(step));
+    }
+
     /** Returns true if the records of a topic can precede everything but the rows of some tables without harm. */
     boolean needsOnly(String topic, Collection<String> tables) {
         Set<Step> passed = passed(topic);

@@ -196,6 +196,64 @@ class PipelineLoadIT {
         }
     }
 
+    /** Two inputs have event times. The second one is a stream or a table. */
+    @ParameterizedTest
+    @CsvSource({"derived, stream, true", "derived, stream, false", "derived, table, false", "direct, table, true"})
+    void laterStartAddsRowsBeforeSeveralOldInputs(String rows, String second, boolean isEnding) throws Exception {
+        Path file = Files.writeString(directory.resolve("all.csv"), "id,at,note\n");
+        var source = FileTail.of(file).as(CsvLines.of("id"));
+        var plain = Consumed.of(Event.class);
+        var old = plain.withEventTime(Event::at);
+        var window = JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofSeconds(5));
+        PipelineBuilder definition = Pipeline.builder("books")
+                .source("orders", source)
+                .source("refunds", source)
+                .source("shops", source)
+                .topic("orders", 3)
+                .application("match", builder -> {
+                    var refunds = builder.withTypes(Event.class).stream("refunds", old);
+                    var shops = rows.equals("direct")
+                            ? builder.table("shops", plain)
+                            : builder.stream("shops", plain)
+                                    .selectKey((id, shop) -> id.trim())
+                                    .toTable();
+                    var pairs = second.equals("table")
+                            ? refunds.join(builder.table("orders", old), (a, b) -> a)
+                            : refunds.join(builder.stream("orders", old), (a, b) -> a, window);
+                    pairs.join(shops, (a, b) -> a).to("matches");
+                });
+        for (int run = 1; run <= 2; run++) {
+            append(file, run * ORDERS, 100);
+            expectMatches(ORDERS / 100, definition, isEnding);
+        }
+    }
+
+    /** The refunds are in their topic before the orders, as after an interrupted load. */
+    @Test
+    void unchangedTableDoesNotLetABacklogOvertakeAFile() throws Exception {
+        Path orders = Files.writeString(directory.resolve("orders.csv"), "id,at,note\n");
+        Path shops = Files.writeString(directory.resolve("shops.csv"), "id,at,note\n");
+        append(shops, 0, 100);
+        var plain = Consumed.of(Event.class);
+        PipelineBuilder definition = Pipeline.builder("books")
+                .source("orders", FileTail.of(orders).as(CsvLines.of("id")))
+                .source("shops", FileTail.of(shops).as(CsvLines.of("id")))
+                .topic("refunds", 1)
+                .application("match", PipelineLoadIT::match)
+                .application(
+                        "enrich",
+                        builder -> builder.withTypes(Event.class).stream("matches", plain)
+                                .join(builder.table("shops", plain), (a, b) -> a)
+                                .to("enriched"));
+        expectMatches(0, definition);
+        append(orders, 0, 100);
+        try (var log = Splashdam.open(directory.resolve("data"))) {
+            writeEvents(log, "refunds", 100);
+        }
+
+        expectMatches(ORDERS / 100, definition);
+    }
+
     /** The source of the table also ends in a service, so it is never idle. */
     @Test
     void interruptedLoadContinuesBeforeOldEvents() throws Exception {
@@ -308,6 +366,10 @@ class PipelineLoadIT {
 
     private static void write(Splashdam log, String topic, int step) {
         Broker.of(log).client().createTopic(topic, 1, Map.of("retention.ms", "-1"));
+        writeEvents(log, topic, step);
+    }
+
+    private static void writeEvents(Splashdam log, String topic, int step) {
         try (var writer = TopicWriter.of(log, topic, Serdes.String(), Serdes.String())) {
             for (int id = 0; id < ORDERS; id += step) {
                 String event = "{\"at\":\"" + Instant.ofEpochSecond(id) + "\"}" + " ".repeat(1_000);
@@ -317,10 +379,18 @@ class PipelineLoadIT {
     }
 
     private void expectMatches(int count, PipelineBuilder definition) throws Exception {
+        expectMatches(count, definition, false);
+    }
+
+    private void expectMatches(int count, PipelineBuilder definition, boolean isEnding) throws Exception {
         try (var log = Splashdam.open(directory.resolve("data"));
                 var pipeline = definition.build(Embedded.on(log))) {
-            pipeline.start();
-            assertThat(pipeline.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
+            if (isEnding) {
+                pipeline.runToEnd();
+            } else {
+                pipeline.start();
+                assertThat(pipeline.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
+            }
 
             assertThat(pipeline.app("match").droppedRecords()).isEmpty();
             assertThat(pipeline.summary().application("match").written()).isEqualTo(count);
