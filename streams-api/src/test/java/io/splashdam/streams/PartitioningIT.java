@@ -551,9 +551,25 @@ class PartitioningIT {
         Rig.eventually(() -> assertThat(rig.lines.values("out").size()).isEqualTo(10_002));
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void historyThatIsReplayedBeforeARegroupingIsNotLate(Setup setup) throws Exception {
+        run(setup, builder -> countWindows(builder.stream("a").selectKey((key, value) -> key)));
+
+        for (long startMs : List.of(1_700_000_000_000L, 1_700_000_001_000L)) {
+            send(0, startMs, 5);
+            send(1, startMs, 5);
+        }
+
+        Rig.eventually(() -> assertThat(rig.lines.values("out")).hasSize(20));
+    }
+
     private static void countWindows(StreamsBuilder builder) {
-        builder.stream("a")
-                .groupByKey()
+        countWindows(builder.stream("a"));
+    }
+
+    private static void countWindows(KStream<Object, Object> stream) {
+        stream.groupByKey()
                 .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(10)))
                 .count()
                 .toStream((window, count) -> window.key())

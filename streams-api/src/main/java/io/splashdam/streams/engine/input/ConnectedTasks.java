@@ -296,8 +296,9 @@ public final class ConnectedTasks {
         blockedBy = null;
     }
 
-    boolean hasOvertaken() {
-        return !overtaken.isEmpty();
+    /** Returns true if a round is needed even if no record waits. */
+    boolean wantsRound() {
+        return !overtaken.isEmpty() || queues.stream().anyMatch(RecordQueue::needsFirstRound);
     }
 
     /** Returns {@link #awaited}, and keeps that result if possible. Must directly follow {@link #refresh}. */

@@ -41,11 +41,13 @@ public final class InputContext implements PartitionClock.WallClock {
     private final Map<String, ProducerLag> producerLags = new HashMap<>();
     private final LaterRounds shortestWait;
     private final LaterRounds longestWait;
+    private final LaterRounds startWait = new LaterRounds(ProducerLag.START_WAIT_MS);
     private final InputLags lags;
     private final DropCounts drops;
     private final long maxTaskIdleMs;
     private final long maxAheadMs;
     private final long graceMs;
+    private final long shortestGraceMs;
     private @Nullable RecordSource source;
     private long nowMs;
     private long nextRound = 1;
@@ -53,7 +55,8 @@ public final class InputContext implements PartitionClock.WallClock {
     private long reportedMs = -REPORT_INTERVAL_MS;
 
     /** @param graceMs the longest grace period of the application, and so the disorder that it expects */
-    public InputContext(EngineConfig config, long graceMs) {
+    public InputContext(EngineConfig config, long graceMs, long shortestGraceMs) {
+        this.shortestGraceMs = shortestGraceMs;
         this.graceMs = config.isBackfill() ? Long.MAX_VALUE : graceMs;
         this.drops = config.metrics().drops();
         this.lags = config.metrics().meter().lags();
@@ -191,12 +194,14 @@ public final class InputContext implements PartitionClock.WallClock {
     long beginRound() {
         shortestWait.onBegin(nextRound, nowMs);
         longestWait.onBegin(nextRound, nowMs);
+        startWait.onBegin(nextRound, nowMs);
         return nextRound++;
     }
 
     /** Returns the same object for all queues that pass the same name. */
-    ProducerLag producerLag(String merged) {
-        return producerLags.computeIfAbsent(merged, any -> new ProducerLag(shortestWait, longestWait));
+    ProducerLag producerLag(String merged, boolean isInserted) {
+        return producerLags.computeIfAbsent(
+                merged, any -> new ProducerLag(shortestWait, longestWait, startWait, shortestGraceMs, isInserted));
     }
 
     /** Returns a copy that stays valid when the source reuses a batch. */

@@ -299,6 +299,9 @@ final class Lane implements Merge.Input {
         if (isTentative) {
             lookAhead();
         }
+        if (queue.producerLag != null && !isTentative) {
+            queue.producerLag.onRead(round, position.timeMs(), queue.context().nowMs());
+        }
         if (clock != null) {
             clock.onRecord(round);
         }
@@ -436,7 +439,7 @@ final class Lane implements Merge.Input {
                 ? Position.FIRST
                 : clock != null
                         ? clock.promiseAt(addedOffset).lowerBound(ofRound)
-                        : queue.hasNoMore(this) ? Position.LAST : Position.FIRST;
+                        : !queue.mayLag(ofRound) && queue.hasNoMore(this) ? Position.LAST : Position.FIRST;
         // Records without a position that have been skipped must not be overtaken either.
         boolean isBound = rule.isMonotonic() && (!isStray || !queue.isSplit());
         return isBound && !isTentative && !queue.isIdling() ? Position.max(position, promised) : promised;

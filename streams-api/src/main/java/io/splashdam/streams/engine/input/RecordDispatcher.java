@@ -240,7 +240,7 @@ public final class RecordDispatcher {
         }
         if (roundDueInMs() == 0) {
             writerProgress.begin(groups.stream()
-                    .filter(group -> !group.isEmpty() || group.clock() != null || group.hasOvertaken())
+                    .filter(group -> !group.isEmpty() || group.clock() != null || group.wantsRound())
                     .flatMap(group -> group.queues().stream())
                     .toList());
         }
@@ -257,8 +257,10 @@ public final class RecordDispatcher {
         if (areRoundsHeld) {
             return Long.MAX_VALUE;
         }
-        boolean isWaiting = awaited.values().stream().flatMap(List::stream).anyMatch(Lane::needsPromises);
-        return isWaiting || groups.stream().anyMatch(group -> group.followsWriters() || group.hasOvertaken())
+        boolean isWaiting = awaited.values().stream()
+                .flatMap(List::stream)
+                .anyMatch(lane -> lane.needsPromises() || lane.queue().mayLag(LaterRounds.NOT_YET));
+        return isWaiting || groups.stream().anyMatch(group -> group.followsWriters() || group.wantsRound())
                 ? writerProgress.dueInMs(wasSliceFull, isWaiting)
                 : Long.MAX_VALUE;
     }

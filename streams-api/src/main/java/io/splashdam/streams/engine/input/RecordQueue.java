@@ -98,7 +98,11 @@ public final class RecordQueue {
         this.context = context;
         // An exchange in memory merges all partitions of the topic.
         String merged = order.kind() == InputOrder.Kind.PACKED ? partition().toString() : order.topic();
-        this.producerLag = awaitsProducers() ? context.producerLag(merged) : null;
+        boolean awaitsReplays =
+                !order.replayGroup().isEmpty() && order.kind() != InputOrder.Kind.TABLE && context.mayWait();
+        this.producerLag = awaitsProducers()
+                ? context.producerLag(merged, true)
+                : awaitsReplays ? context.producerLag(order.replayGroup(), false) : null;
         this.clock = new PartitionClock(order, task.id().subtopology(), watermarks, context, this::isEmpty);
         this.lanes = new Lanes(this::newLane, order.kind() == InputOrder.Kind.PACKED);
         this.isSplit = !order.writers().isEmpty();
@@ -187,6 +191,16 @@ public final class RecordQueue {
         boolean hasOneSender =
                 order.kind() == InputOrder.Kind.PACKED && order.writers().size() == 1;
         return order.awaitsProducers() && !hasOneSender && context.mayWait();
+    }
+
+    /** Returns true if the size of the input has to be read, so that a replay can be told from a backlog. */
+    boolean needsFirstRound() {
+        return producerLag != null && producerLag.lastRound() == 0;
+    }
+
+    /** Returns true if producers may still send what precedes the records of a round. */
+    boolean mayLag(long round) {
+        return producerLag != null && producerLag.mayWait() && round > producerLag.lastRound();
     }
 
     boolean isSplit() {

@@ -8,7 +8,6 @@ import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.task.CallMarks;
 import io.splashdam.streams.engine.time.Chain;
 import io.splashdam.streams.engine.time.CommitMetadata;
-import io.splashdam.streams.engine.time.InputOrder;
 import io.splashdam.streams.engine.time.Lineage;
 import io.splashdam.streams.engine.time.MergeState;
 import io.splashdam.streams.engine.time.PipelineGraph.Part;
@@ -30,7 +29,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -142,7 +140,8 @@ final class WriterProgress {
     /** Begins a round for those of the queues that need promises. */
     void begin(Collection<RecordQueue> queues) {
         List<RecordQueue> asking = queues.stream()
-                .filter(queue -> queue.lanes().stream().anyMatch(Lane::needsPromises))
+                .filter(queue ->
+                        queue.producerLag != null || queue.lanes().stream().anyMatch(Lane::needsPromises))
                 .toList();
         Set<TopicPartition> own = asking.stream().map(RecordQueue::partition).collect(Collectors.toSet());
         Set<Merged> merged = asking.stream()
@@ -169,6 +168,7 @@ final class WriterProgress {
         endedMs = context.nowMs();
         try {
             Result result = done.join();
+            Map<ProducerLag, Map<String, Long>> produced = new HashMap<>();
             for (RecordQueue queue : queues) {
                 Long end = result.ends.get(queue.partition());
                 if (end != null) {
@@ -177,10 +177,12 @@ final class WriterProgress {
                             end,
                             result.promises.getOrDefault(queue.partition().topic(), Map.of()));
                     if (queue.producerLag != null) {
-                        queue.producerLag.onRound(result.round, producedRecords(queue, result), endedMs);
+                        addProduced(queue, result, produced.computeIfAbsent(queue.producerLag, any -> new HashMap<>()));
                     }
                 }
             }
+            produced.forEach((lag, sizes) ->
+                    lag.onRound(result.round, sizes.values().stream().reduce(0L, Long::sum), endedMs));
             finishedRound = result.round;
             changedMs = result.commitsHash == lastCommitsHash ? changedMs : endedMs;
             lastCommitsHash = result.commitsHash;
@@ -193,12 +195,16 @@ final class WriterProgress {
         }
     }
 
-    /** Returns the size of the topics before the inserted exchange of a queue. */
-    private long producedRecords(RecordQueue queue, Result result) {
-        Stream<String> topics = queue.order().kind() == InputOrder.Kind.PACKED
-                ? plan.order().awaitedWriters(queue.topic()).stream().flatMap(sender -> sender.inputs().stream())
-                : Stream.of(queue.topic());
-        return topics.mapToLong(topic -> result.records.getOrDefault(topic, 0L)).sum();
+    /** Adds the sizes of the inputs before a queue that producers outside of the pipeline write. */
+    private void addProduced(RecordQueue queue, Result result, Map<String, Long> sizes) {
+        if (queue.order().writers().isEmpty()) {
+            sizes.merge(queue.topic(), queue.roundEndOffset(), Long::sum);
+        }
+        plan.order().awaitedWriters(queue.topic()).stream()
+                .flatMap(writer -> plan.order().graph().upstream(writer).stream())
+                .flatMap(part -> part.inputs().stream())
+                .filter(topic -> plan.order().graph().writers(topic).isEmpty())
+                .forEach(topic -> sizes.put(topic, result.records.getOrDefault(topic, 0L)));
     }
 
     private Result read(long round, Set<TopicPartition> own, Set<Merged> merged, long nowMs) {

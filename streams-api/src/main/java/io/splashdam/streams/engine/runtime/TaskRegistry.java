@@ -95,7 +95,13 @@ final class TaskRegistry {
                 .mapToLong(store -> topology.storeSerdes(store).graceMs())
                 .max()
                 .orElse(0);
-        this.context = new InputContext(config, graceMs);
+        long shortestGraceMs = topology.storeNames().stream()
+                .map(topology::storeSerdes)
+                .filter(store -> !store.windows().isEmpty())
+                .mapToLong(store -> Math.max(0, store.graceMs()))
+                .min()
+                .orElse(0);
+        this.context = new InputContext(config, graceMs, shortestGraceMs);
         this.dispatcher = new RecordDispatcher(
                 taskPlan,
                 config,
@@ -211,6 +217,7 @@ final class TaskRegistry {
                     taskPlan.awaitedWriters(topic),
                     taskPlan.claimant(topic, partition),
                     order().awaitsProducers(topic),
+                    order().replayGroup(part.id(), source, partition),
                     source.timestampExtractor() != null,
                     order().applicationNumber(),
                     order().level(part.id()),
@@ -272,7 +279,8 @@ final class TaskRegistry {
         Task task = Objects.requireNonNull(queues.get(known)).task();
         task.addTopic(known.topic(), topic);
         TopicPartition added = new TopicPartition(topic, known.partition());
-        var order = new InputOrder(topic, added, InputOrder.Kind.STREAM, false, List.of(), 0, false, false, 0, 0, -1);
+        var order =
+                new InputOrder(topic, added, InputOrder.Kind.STREAM, false, List.of(), 0, false, "", false, 0, 0, -1);
         queues.put(added, new RecordQueue(task, order, context, null));
     }
 

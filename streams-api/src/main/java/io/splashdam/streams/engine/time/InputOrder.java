@@ -12,6 +12,7 @@ import java.util.function.LongPredicate;
  * @param writers the tasks whose records are merged; empty if the partition is read like a source
  * @param claimant the writer that owns the records without a {@link WriterHeader}, or {@link PositionHeader#NO_WRITER}
  * @param awaitsProducers see {@link OrderPlan#awaitsProducers}
+ * @param replayGroup see {@link OrderPlan#replayGroup}
  * @param application see {@link OrderPlan#applicationNumber}
  * @param level see {@link OrderPlan#level}
  */
@@ -23,6 +24,7 @@ public record InputOrder(
         List<Long> writers,
         long claimant,
         boolean awaitsProducers,
+        String replayGroup,
         boolean extractsTimestamps,
         int application,
         int level,

@@ -391,6 +391,34 @@ public final class OrderPlan {
                                 && observers.isBeforeWindows(part, source.name())));
     }
 
+    /** Names the tasks that merge a partition with others before windows without watermarks, or returns "" (ADR 170). */
+    public String replayGroup(int subTopology, SourceNode source, int partition) {
+        Part part = parts.get(subTopology);
+        if (part == null || !observers.isBeforeWindows(part, source.name()) || graph.watermarkBoundMs(part) >= 0) {
+            return "";
+        }
+        if (part.application().isLocal() && graph.connected(part).stream().anyMatch(this::repartitionsForWindows)) {
+            return graph.connected(part).stream()
+                    .map(each -> each.subTopology().id())
+                    .sorted()
+                    .toList()
+                    .toString();
+        }
+        return merges(part) ? subTopology + " " + partition : "";
+    }
+
+    private boolean repartitionsForWindows(Part part) {
+        return part.subTopology().sinks().stream()
+                .anyMatch(sink -> part.application().topology().isRepartition(sink.topic())
+                        && observers.isBeforeWindows(part, sink.name()));
+    }
+
+    private boolean merges(Part part) {
+        return part.subTopology().sources().stream()
+                .flatMap(source -> source.topics().stream())
+                .anyMatch(awaitedWriters::containsKey);
+    }
+
     /** Returns the topics whose readers wait for their writers. */
     public Set<String> mergedTopics() {
         return Collections.unmodifiableSet(awaitedWriters.keySet());
@@ -507,9 +535,7 @@ public final class OrderPlan {
     /** Returns the sub-topologies whose records are merged with those of other tasks, here or later. */
     public Set<Part> merged() {
         return parts.values().stream()
-                .filter(part -> part.subTopology().sources().stream()
-                        .flatMap(source -> source.topics().stream())
-                        .anyMatch(awaitedWriters::containsKey))
+                .filter(this::merges)
                 .flatMap(part -> graph.upstream(part).stream())
                 .filter(part -> !isFound(part))
                 .collect(Collectors.toSet());
