@@ -29,6 +29,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serde;
@@ -139,6 +140,17 @@ class DeclaredTypesIT {
             // The missing class could have been a key that is now renamed.
             assertThatThrownBy(() -> run(shop(Total.class, Buyer.class), config("second"), log))
                     .hasMessageContaining("types from Buyer,Order,Total,Unused to Buyer,Total");
+        }
+    }
+
+    @Test
+    void declaredClassesThatCannotBeWrittenDoNotPreventTheStart() throws Exception {
+        record Odd(
+                Thread thread, Random random, Runnable task, Exception failure, StreamsConfig config, Odd[] others) {}
+        try (Splashdam log = Splashdam.inMemory(Map.of())) {
+            write(log);
+            run(shop(Total.class, Buyer.class, Odd.class), config("first"), log);
+            assertBuyers(log, 1);
         }
     }
 

@@ -8,6 +8,7 @@ import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.access.Permissions;
 import io.splashdam.broker.backup.remote.BackupSessions;
 import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.SecurityImage;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.DynamicBrokerConfig;
@@ -53,12 +54,15 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -142,8 +146,8 @@ public final class Broker implements AutoCloseable {
 
         clusterClient = startup.createClusterClient(loaded, this::image);
         client = startup.createClient(this::image, ring, topics, coordinators, security, clusterClient);
-        startup.startLogCleaner(storage, groups().admin()::lowestPermanentOffset, monitoring);
-        maintenance = startup.startMaintenance(storage, groups().admin()::lowestPermanentOffset);
+        startup.startLogCleaner(storage, this::unreadFrom, monitoring);
+        maintenance = startup.startMaintenance(storage, this::unreadFrom);
         backups = new BackupSessions(
                 new BackupSessions.Source(directory, partitions, ring, this::image, controller::producerIdsEnd),
                 maintenance);
@@ -208,6 +212,27 @@ public final class Broker implements AutoCloseable {
     private @Nullable SecurityImage loadedSecurity() {
         ClusterImage loaded = image;
         return loaded == null ? null : loaded.security();
+    }
+
+    /** Asks all group coordinators for the first offset that an application has not read. It is 0 if one of them fails. */
+    private CompletionStage<Long> unreadFrom(String topic, int partition) {
+        ClusterImage now = image;
+        TopicImage offsets = now.topic(ClusterImage.OFFSETS_TOPIC);
+        CompletionStage<Long> lowest = CompletableFuture.completedFuture(Long.MAX_VALUE);
+        if (offsets == null) {
+            return lowest;
+        }
+        var byLeader = IntStream.range(0, offsets.partitions())
+                .boxed()
+                .collect(Collectors.groupingBy(
+                        shard -> now.partition(offsets, shard).leader()));
+        for (var shards : byLeader.entrySet()) {
+            CompletionStage<Long> part = peers == null || shards.getKey() == now.nodeId()
+                    ? groups().admin().lowestPermanentOffset(shards.getValue(), topic, partition)
+                    : peers.lowestPermanentOffset(shards.getKey(), shards.getValue(), topic, partition);
+            lowest = lowest.thenCombine(part, Math::min);
+        }
+        return lowest.exceptionally(failure -> 0L);
     }
 
     private void publish(ClusterImage changed) {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -35,13 +36,31 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CopiedReplicasIT {
     private static final ConditionFactory SOON =
             await().pollInterval(Duration.ofMillis(10)).atMost(Duration.ofSeconds(60));
+    private static final Map<String, String> COMPACTED = Map.of(
+            "cleanup.policy",
+            "compact",
+            "delete.retention.ms",
+            "0",
+            "internal.segment.bytes",
+            "300",
+            "min.cleanable.dirty.ratio",
+            "0");
     private static LocalCluster cluster;
     private static Admin admin;
     private static KafkaProducer<String, String> producer;
 
     @BeforeAll
     static void start(@TempDir Path root) {
-        cluster = new LocalCluster(root, 1, Map.of("log.cleaner.backoff.ms", "20", "min.insync.replicas", "1"));
+        cluster = new LocalCluster(
+                root,
+                1,
+                Map.of(
+                        "offsets.topic.num.partitions",
+                        "3",
+                        "log.cleaner.backoff.ms",
+                        "20",
+                        "min.insync.replicas",
+                        "1"));
         // Nothing expires unless another broker confirms the time.
         cluster.start(1, 2, 3);
         Map<String, Object> client = Map.of("bootstrap.servers", cluster.address(1));
@@ -58,17 +77,8 @@ class CopiedReplicasIT {
 
     @Test
     void aReturningNodeCopiesOnlyThePartitionInWhichItHasMissedATombstone() throws Exception {
-        var settings = Map.of(
-                "cleanup.policy",
-                "compact",
-                "delete.retention.ms",
-                "0",
-                "internal.segment.bytes",
-                "300",
-                "min.cleanable.dirty.ratio",
-                "0");
         for (String topic : List.of("updated", "deleted")) {
-            create(topic, settings);
+            create(topic, COMPACTED);
             send(topic, "key", "old");
         }
         cluster.stop(2);
@@ -90,6 +100,28 @@ class CopiedReplicasIT {
         assertThat(log(2, "updated").truncator().count()).isZero();
         assertThat(log(2, "deleted").truncator().count()).isPositive();
         assertThat(log(2, "deleted").deletions().current().expiredTo()).isEqualTo(2);
+    }
+
+    /** At most one of the two replicas is on the coordinator of the group. */
+    @Test
+    void allReplicasKeepATombstoneUntilAnApplicationHasReadIt() throws Exception {
+        create("customers", COMPACTED);
+        send("customers", "read", null);
+        send("customers", "unread", null);
+        for (long position : List.of(1L, 2L)) {
+            var offsets = Map.of(new TopicPartition("customers", 0), new OffsetAndMetadata(position, "Av//////////"));
+            admin.alterConsumerGroupOffsets("application", offsets).all().get();
+            for (int node : List.of(1, 2, 1, 2, 1, 2)) {
+                PartitionLog replica = log(node, "customers");
+                long cleanedTo = replica.cleanedTo();
+                SOON.until(() -> {
+                    send("customers", "other", "value");
+                    return replica.cleanedTo() > cleanedTo
+                            && replica.deletions().current().expiredTo() >= position;
+                });
+                assertThat(replica.deletions().current().expiredTo()).isEqualTo(position);
+            }
+        }
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.splashdam.streams.serde;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
@@ -14,6 +15,11 @@ import io.splashdam.streams.engine.serde.CodecSerde;
 import io.splashdam.streams.engine.serde.Codecs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
 import org.apache.kafka.common.errors.SerializationException;
 import org.jspecify.annotations.Nullable;
 
@@ -160,6 +166,36 @@ final class JsonCodec<T> implements CodecSerde<T> {
     private SerializationException unreadable(@Nullable String reason, @Nullable IOException cause) {
         return new SerializationException(
                 "Expected the JSON of a " + type.getName() + ", but it cannot be read: " + reason, cause);
+    }
+
+    @Override
+    public Map<String, String> fields() {
+        try {
+            return Map.of(
+                    "", fields(mapper.constructType(type), new HashSet<>()).strip());
+        } catch (JsonMappingException | RuntimeException e) {
+            // A class that cannot be written is in no key.
+            return Map.of();
+        }
+    }
+
+    /** Returns a text such as {@code (city, shop (id integer))}. Definitions of stores contain it, so it must not change. */
+    private String fields(JavaType of, Set<JavaType> seen) throws JsonMappingException {
+        Class<?> raw = of.isPrimitive() ? ClassUtil.wrapperType(of.getRawClass()) : of.getRawClass();
+        if (Number.class.isAssignableFrom(raw)) {
+            return raw == Double.class || raw == Float.class || raw == BigDecimal.class ? " decimal" : " integer";
+        } else if (of.getContentType() != null) {
+            return fields(of.getContentType(), seen);
+        }
+        var text = new StringJoiner(", ", " (", ")").setEmptyValue("");
+        if (seen.add(of)) {
+            var serializer = mapper.getSerializerProviderInstance().findValueSerializer(of);
+            for (var all = serializer.properties(); all.hasNext(); ) {
+                var field = all.next();
+                text.add(field.getName() + fields(field.getType(), seen));
+            }
+        }
+        return text.toString();
     }
 
     /** Returns a text with the full name of the class, which is the same in every run. */

@@ -96,7 +96,12 @@ class TopicReaderIT extends OwnLogFixture {
         open();
 
         assertThat(values(toEnd(reader()))).containsExactly("only read");
-        assertThat(Broker.of(splashdam).groups().admin().lowestPermanentOffset("t", 0))
+        int shards = Broker.of(splashdam).config().group().offsetsTopicPartitions();
+        assertThat(Broker.of(splashdam)
+                        .groups()
+                        .admin()
+                        .lowestPermanentOffset(
+                                IntStream.range(0, shards).boxed().toList(), "t", 0))
                 .succeedsWithin(LIMIT)
                 .isEqualTo(1L);
     }

@@ -9,6 +9,7 @@ import io.splashdam.broker.local.BrokerRequests;
 import io.splashdam.broker.log.TopicIdPartition;
 import io.splashdam.broker.replication.ReplicaLog;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -28,6 +29,9 @@ public interface Peers extends TransactionPeers, AutoCloseable {
 
     /** The tagged field of a partition in a Fetch response that has the two offsets of its deletions (ADR 105). */
     int DELETIONS_TAG = 21_319;
+
+    /** The tagged field of ListGroups for {@link #lowestPermanentOffset}, and for its response (ADR 172). */
+    int READERS_TAG = 21_322;
 
     /**
      * Returns a new connection on which this broker fetches as a follower.
@@ -49,6 +53,15 @@ public interface Peers extends TransactionPeers, AutoCloseable {
     /** Calls the web console of a broker. The result is empty if it has none, like Apache Kafka. */
     default CompletableFuture<Optional<byte[]>> callConsole(int brokerId, byte[] call) {
         return CompletableFuture.completedFuture(Optional.empty());
+    }
+
+    /**
+     * Returns the lowest offset of a partition among the permanent groups in some partitions of the offsets topic. It is
+     * {@link Long#MAX_VALUE} if there is none, or if the broker does not support the request, like Apache Kafka.
+     */
+    default CompletableFuture<Long> lowestPermanentOffset(
+            int brokerId, List<Integer> shards, String topic, int partition) {
+        return CompletableFuture.completedFuture(Long.MAX_VALUE);
     }
 
     /** Returns the requests of the in-process client. */

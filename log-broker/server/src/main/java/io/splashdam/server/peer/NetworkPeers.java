@@ -31,6 +31,7 @@ import io.splashdam.server.wire.TaggedFields;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,6 +48,7 @@ import org.apache.kafka.common.message.AddPartitionsToTxnResponseData;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
 import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -56,6 +58,7 @@ import org.jspecify.annotations.Nullable;
 public final class NetworkPeers implements Peers, Supervised {
     private static final int CONNECT_TIMEOUT_MS = 5_000;
     private static final short DESCRIBE_LOG_DIRS_VERSION = 3;
+    private static final short LIST_GROUPS_VERSION = 4;
 
     private final int nodeId;
     private final ReplicationConfig replication;
@@ -161,6 +164,26 @@ public final class NetworkPeers implements Peers, Supervised {
         TaggedFields.add(request, CONSOLE_TAG, call);
         return send(brokerId, request, DESCRIBE_LOG_DIRS_VERSION)
                 .thenApply(response -> TaggedFields.find(response, CONSOLE_TAG));
+    }
+
+    @Override
+    public CompletableFuture<Long> lowestPermanentOffset(
+            int brokerId, List<Integer> shards, String topic, int partition) {
+        // A broker that ignores the tag finds no group in this state.
+        var request = new ListGroupsRequestData().setStatesFilter(List.of("Dead"));
+        var field = ByteBuffer.allocate(Integer.BYTES * (2 + shards.size()) + topic.length())
+                .putInt(shards.size());
+        shards.forEach(field::putInt);
+        TaggedFields.add(
+                request,
+                READERS_TAG,
+                field.putInt(partition)
+                        .put(topic.getBytes(StandardCharsets.US_ASCII))
+                        .array());
+        return send(brokerId, request, LIST_GROUPS_VERSION)
+                .thenApply(response -> TaggedFields.find(response, READERS_TAG)
+                        .map(offset -> ByteBuffer.wrap(offset).getLong())
+                        .orElse(Long.MAX_VALUE));
     }
 
     @Override

@@ -150,6 +150,8 @@ public final class AppThreads {
         TopicWatch watch = new TopicWatch(planning, context, start.separate(), this::usePlan);
         topicWatch = watch;
         changes.onTopicsCreated(context.clock().millis());
+        StartChecks.checkTombstones(
+                topology, config.applicationId(), logClient, context.clock().millis());
         if (isInGroup) {
             Members sharing = new Members(watch, context, opened, openStores, server);
             members = sharing;

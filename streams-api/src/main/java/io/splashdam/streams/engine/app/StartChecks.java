@@ -1,7 +1,11 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.state.StateException;
 import io.splashdam.state.StoreSpec;
+import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.engine.dsl.GeneratedNames;
+import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.StartFailure;
@@ -11,6 +15,7 @@ import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.errors.TopologyException;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -25,6 +30,8 @@ public final class StartChecks {
 
     /** The maximum length of a topic name. */
     private static final int MAX_TOPIC_CHARACTERS = 249;
+
+    private static final int SAMPLED_RECORDS = 10_000;
 
     private StartChecks() {}
 
@@ -101,6 +108,52 @@ public final class StartChecks {
                     + topology.connectors().get(0).topic()
                     + ", which an application alone does not run; start a Pipeline of splashdam-connectors instead,"
                     + " or bin/splashdam run");
+        }
+    }
+
+    /** Warns if brokers of Apache Kafka may have removed tombstones that the stores have not received (ADR 172). */
+    static void checkTombstones(ProcessorTopology topology, String applicationId, LogClient logClient, long nowMs) {
+        try {
+            for (String topic : topology.storeNames().isEmpty() ? Set.<String>of() : topology.sourceTopics()) {
+                Map<String, String> settings =
+                        topology.isRepartition(topic) ? Map.of() : logClient.topicSettings(topic);
+                if (settings.containsKey("durability")) {
+                    // Only our brokers have this setting, and they keep unread tombstones.
+                    return;
+                } else if (settings.getOrDefault("cleanup.policy", "").contains("compact")) {
+                    long keptMs = Long.parseLong(settings.getOrDefault("delete.retention.ms", "86400000"));
+                    logClient.latestCommittedOffsets(applicationId).entrySet().stream()
+                            .filter(at -> at.getKey().topic().equals(topic) && at.getValue() > 0 && keptMs < nowMs)
+                            .filter(at -> hasOldGap(logClient, at.getKey(), at.getValue(), nowMs - keptMs))
+                            .findFirst()
+                            .ifPresent(at -> log.warn(
+                                    "Application {} may keep deleted rows: the unread records of the compacted partition {} have gaps,"
+                                            + " and are older than delete.retention.ms={}. Let this setting cover the longest stop."
+                                            + " To rebuild the tables, use {}",
+                                    applicationId,
+                                    at.getKey(),
+                                    keptMs,
+                                    StateException.RESET));
+                }
+            }
+        } catch (LogAccessFailure e) {
+            log.warn("Application {} cannot check for missed tombstones: {}", applicationId, e.getMessage());
+        }
+    }
+
+    /** Returns true if the first unread offsets have a gap and an old record. A consumer also sees markers as gaps. */
+    private static boolean hasOldGap(LogClient logClient, TopicPartition partition, long from, long oldMs) {
+        if (logClient.offsetForTime(partition, oldMs) <= from) {
+            return false;
+        }
+        try (ChangelogReader reader = logClient.sample(partition.topic(), partition.partition())) {
+            var times = new LongSummaryStatistics();
+            long at = from;
+            while (at < reader.endOffset() && times.getCount() < SAMPLED_RECORDS) {
+                at = reader.read(at, (timeMs, key, keyAt, keyLength, value, valueAt, length) -> times.accept(timeMs));
+                at = Math.max(at, reader.beginningOffset());
+            }
+            return times.getCount() < at - from && times.getMin() < oldMs;
         }
     }
 

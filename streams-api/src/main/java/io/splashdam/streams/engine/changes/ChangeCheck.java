@@ -96,6 +96,7 @@ public final class ChangeCheck {
                         any -> false,
                         any -> false,
                         any -> 0,
+                        any -> Set.of(),
                         (store, before, now) -> false)
                 : new StateReader(logClient, applicationId)
                         .read(topics, definitions, schemas, Comparison.storedNames(declared, names));

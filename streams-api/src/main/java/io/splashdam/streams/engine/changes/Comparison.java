@@ -56,6 +56,16 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
                 : List.of();
     }
 
+    /** Only the changelog shows which of the declared types are keys. It is read only if one of them has changed. */
+    Stream<String> changedKeyFields(DeclaredState.Store store) {
+        String name = names.storedName(store.name());
+        return store.definition().fields().keySet().stream()
+                .filter(field -> field.startsWith(StoreDefinition.KEY_FIELDS))
+                .filter(field -> store.definition().differs(field, stored.definition(name)))
+                .filter(field -> field.equals(StoreDefinition.KEY_FIELDS)
+                        || stored.keyFields().apply(name).contains(field));
+    }
+
     /** Returns the changes of all stores whose entries another number of tasks has written. */
     Stream<TaskCountChange> taskCountChanges() {
         return declared.stores().stream().flatMap(store -> taskCountChange(store).stream());
@@ -119,7 +129,8 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
                         .changesSince(
                                 before,
                                 GeneratedNames.isGenerated(store.name()),
-                                movedKeys(store),
+                                Stream.concat(movedKeys(store).stream(), changedKeyFields(store))
+                                        .toList(),
                                 stored.definitions().values())
                 : List.of();
         StateChange unreadable = ofSchemas(store, before, changes);

@@ -5,6 +5,7 @@ import io.splashdam.state.StoreType;
 import io.splashdam.streams.engine.dsl.TaggedCodec;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.ExecutionPlan;
+import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.RowSerde;
 import io.splashdam.streams.engine.settings.AppSettings;
@@ -180,6 +181,12 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
                 && part.storesByKey().contains(spec.name())) {
             int tasks = plan.tasks().partitions().getOrDefault(part.id(), 0);
             fields.put(StoreDefinition.TASKS, tasks == 0 ? "" : String.valueOf(tasks));
+        }
+        Serde<?> keys =
+                settings.serdes().keyOrDefault(topology.storeSerdes(spec.name()).key());
+        if (keys != null && part.storesByKey().contains(spec.name())) {
+            Codec<?> codec = Codecs.withoutWindow(Codecs.forStore(keys, "")).format();
+            codec.fields().forEach((tag, text) -> fields.put(StoreDefinition.keyFields(tag), text));
         }
         fields.put(StoreDefinition.METHOD, call == null ? "" : call.method());
         fields.put(StoreDefinition.POSITION, String.valueOf(position));

@@ -1,5 +1,8 @@
 package io.splashdam.streams.engine.changes;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.engine.changes.Placement.Keys;
@@ -7,13 +10,16 @@ import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.task.PartitionHash;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntSupplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Finds out how the keys of topics are partitioned, by reading both ends of each partition. Used by one thread. */
 final class KeySamples {
@@ -25,9 +31,12 @@ final class KeySamples {
     /** The methods whose stores have the keys of their input records. */
     private static final Set<String> BY_RECORD_KEY = Set.of("count", "reduce", "aggregate", "table", "toTable");
 
+    private static final Pattern TAG = Pattern.compile(PartitionHash.KEY_TAG + "([\\w$.\\x80-\\xf4]+):");
+
     private final LogClient logClient;
     private final Set<String> topics;
     private final Map<String, Set<Keys>> samples = new HashMap<>();
+    private final Map<String, Set<String>> keyFields = new HashMap<>();
 
     /** @param topics all topics of the log */
     KeySamples(LogClient logClient, Set<String> topics) {
@@ -54,6 +63,26 @@ final class KeySamples {
                         hashes.add(ByteBuffer.wrap(key, keyAt, Math.max(0, keyLength - suffixBytes(stored)))
                                 .hashCode()));
         return hashes.size() >= CONCLUSIVE_KEYS;
+    }
+
+    /** Returns {@link StoreDefinition#keyFields} for the tags in a sample of the keys of a changelog. */
+    Set<String> keyFields(String changelog) {
+        return keyFields.computeIfAbsent(changelog, any -> {
+            List<String> keys = new ArrayList<>();
+            int count = topics.contains(changelog) ? logClient.partitionCount(changelog) : 0;
+            for (int partition = 0; partition < count && keys.size() < SAMPLED_OFFSETS; partition++) {
+                readEnds(
+                        changelog,
+                        partition,
+                        (timestampMs, key, keyAt, keyLength, value, valueAt, valueLength) ->
+                                keys.add(new String(key, keyAt, keyLength, ISO_8859_1)));
+            }
+            return keys.stream()
+                    .flatMap(key -> TAG.matcher(key).results())
+                    .map(tag ->
+                            StoreDefinition.keyFields(new String(tag.group(1).getBytes(ISO_8859_1), UTF_8)))
+                    .collect(Collectors.toSet());
+        });
     }
 
     private static int suffixBytes(StoreDefinition stored) {

@@ -122,7 +122,11 @@ public record StatePlan(
             comparison.declared().stores().stream()
                     .filter(store -> store.name().equals(change.name())
                             && change.confirmation().contains("@"))
-                    .flatMap(store -> store.definition().effectsSince(before))
+                    .flatMap(store -> Stream.concat(
+                            store.definition().effectsSince(before),
+                            comparison
+                                    .changedKeyFields(store)
+                                    .map(field -> "Keys with other fields do not find the existing entries.")))
                     .forEach(effects::add);
         }
         return effects;

@@ -74,6 +74,7 @@ final class StateReader {
                 this::hasUnread,
                 this::isProcessed,
                 tasks,
+                store -> samples.keyFields(EngineConfig.changelogTopic(applicationId, store)),
                 (store, before, now) -> {
                     String changelog = EngineConfig.changelogTopic(applicationId, store);
                     StoreDefinition stored = definitions.getOrDefault(store, StoreDefinition.UNKNOWN);

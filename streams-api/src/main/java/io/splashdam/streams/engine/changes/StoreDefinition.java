@@ -32,6 +32,9 @@ public record StoreDefinition(Map<String, String> fields) {
     /** The declared records and enums, if the keys have their names as tags (ADR 150). */
     static final String TYPES = "types";
 
+    /** The fields of JSON keys. With declared types, each class has {@link #keyFields its own entry}, also if it is no key. */
+    static final String KEY_FIELDS = "key.fields";
+
     /** The class of the serde of the values. */
     public static final String VALUES = "values";
 
@@ -129,6 +132,10 @@ public record StoreDefinition(Map<String, String> fields) {
         return new StoreDefinition(changed);
     }
 
+    static String keyFields(String tag) {
+        return tag.isEmpty() ? KEY_FIELDS : KEY_FIELDS + ".of." + tag;
+    }
+
     List<String> inputs() {
         return List.of(get(INPUTS).split(","));
     }
@@ -176,7 +183,7 @@ public record StoreDefinition(Map<String, String> fields) {
      * Returns the changes since {@code stored} that can make results wrong, in words.
      *
      * @param isGenerated true if the name of the store may have belonged to another operator
-     * @param movedKeys see {@link Comparison#movedKeys}
+     * @param movedKeys the fields by which keys no longer find their entries
      * @param all the recorded definitions of all stores
      */
     List<String> changesSince(

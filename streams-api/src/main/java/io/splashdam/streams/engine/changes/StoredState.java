@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  * @param hasUnread tests whether a repartition topic has records that the application has not processed
  * @param isProcessed tests whether the application has processed records of a topic, given by its name in the log
  * @param changelogTasks returns the number of tasks that have written the changelog of a store
+ * @param keyFields returns {@link StoreDefinition#keyFields} for the tags in the keys of a store
  * @param keyMoves compares two {@linkplain Placement placements} of a store
  */
 record StoredState(
@@ -32,6 +34,7 @@ record StoredState(
         Predicate<String> hasUnread,
         Predicate<String> isProcessed,
         ToIntFunction<String> changelogTasks,
+        Function<String, Set<String>> keyFields,
         KeyMoves keyMoves) {
     interface KeyMoves {
         boolean movesKeys(String store, String before, String now);

@@ -107,9 +107,13 @@ final class DeclaredTypes {
         return names.containsKey(type);
     }
 
+    Stream<Class<?>> declared() {
+        return names.keySet().stream().filter(type -> !BUILT_IN.contains(type));
+    }
+
     String namesOfRecords() {
-        return names.keySet().stream()
-                .filter(type -> !BUILT_IN.contains(type) && (type.isRecord() || type.isEnum()))
+        return declared()
+                .filter(type -> type.isRecord() || type.isEnum())
                 .map(this::nameOf)
                 .sorted()
                 .collect(Collectors.joining(","));

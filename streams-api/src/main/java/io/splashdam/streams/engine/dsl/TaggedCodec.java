@@ -19,6 +19,7 @@ import io.splashdam.streams.kstream.internals.WindowSize;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -164,6 +165,15 @@ public final class TaggedCodec implements CodecSerde<Object> {
     @Override
     public boolean readsOwnType() {
         return true;
+    }
+
+    @Override
+    public Map<String, String> fields() {
+        Map<String, String> fields = new HashMap<>();
+        types.declared()
+                .forEach(type ->
+                        form(type).plain.fields().values().forEach(text -> fields.put(types.nameOf(type), text)));
+        return fields;
     }
 
     @Override

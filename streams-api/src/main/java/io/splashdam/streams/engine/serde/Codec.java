@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.serde;
 
 import io.splashdam.state.ByteSink;
+import java.util.Map;
 import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +63,11 @@ public interface Codec<T> {
     /** Returns the codec for the topics that other programs read. Each call has the same result. */
     default Codec<T> forOutput() {
         return this;
+    }
+
+    /** Returns the JSON fields that this codec writes, by the tags of their classes. A class without a tag has "". */
+    default Map<String, String> fields() {
+        return Map.of();
     }
 
     /** Returns the name for error messages. */

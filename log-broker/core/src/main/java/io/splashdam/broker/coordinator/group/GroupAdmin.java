@@ -132,15 +132,18 @@ public final class GroupAdmin {
         return list((shard, pendingRequest, now) -> shard.list(pendingRequest));
     }
 
-    /** Returns {@link PermanentGroups#lowestOffset} for the groups on the heap of this broker, or 0 while it is unknown. */
-    public CompletionStage<Long> lowestPermanentOffset(String topic, int partition) {
-        List<CompletionStage<Long>> parts = requests.runtime()
-                .submitToAll(
-                        RequestSize.BASE_BYTES,
-                        (shard, pendingRequest, now) -> Decision.respond(
-                                pendingRequest, PermanentGroups.lowestOffset(shard.store(), topic, partition)),
-                        error -> 0L);
-        return Slices.gather(new ArrayList<Long>(), parts)
+    /** Returns {@link PermanentGroups#lowestOffset} for the groups on the heap of these shards, or 0 unless all are loaded here. */
+    public CompletionStage<Long> lowestPermanentOffset(List<Integer> shards, String topic, int partition) {
+        return Slices.map(
+                        shards,
+                        number -> requests.runtime()
+                                .<Long>submit(
+                                        number,
+                                        RequestSize.BASE_BYTES,
+                                        (shard, pendingRequest, now) -> Decision.respond(
+                                                pendingRequest,
+                                                PermanentGroups.lowestOffset(shard.store(), topic, partition)),
+                                        error -> 0L))
                 .thenApply(offsets -> offsets.stream().reduce(Long.MAX_VALUE, Math::min));
     }
 
