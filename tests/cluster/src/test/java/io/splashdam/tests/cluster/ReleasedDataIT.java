@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -80,6 +81,28 @@ class ReleasedDataIT {
         String log = ReleasedPipeline.verify(directory);
 
         assertThat(log).containsPattern("Store windows, .*" + SumPrograms.REBUILT);
+    }
+
+    @ParameterizedTest
+    @MethodSource("releasesWithShop")
+    void declaredTypesAndRankingsContinue(Path release) throws Exception {
+        unpack(release.resolve(ReleasedShop.ARCHIVE));
+
+        ReleasedShop.verify(directory);
+    }
+
+    @ParameterizedTest
+    @MethodSource("releasesWithShop")
+    void pipelineReturnsToItsSavepoint(Path release) throws Exception {
+        unpack(release.resolve(ReleasedShop.ARCHIVE));
+
+        ReleasedPipeline.complete(directory, UnaryOperator.identity(), "reset", "--to-savepoint=saved", "--execute");
+
+        ReleasedShop.verify(directory);
+    }
+
+    static Stream<Path> releasesWithShop() throws IOException {
+        return releases().stream().filter(release -> !release.endsWith("0.1.0"));
     }
 
     private void unpack(Path archive) throws IOException {

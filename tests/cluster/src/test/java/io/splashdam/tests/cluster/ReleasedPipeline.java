@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
  * Writes and checks the directory of a killed pipeline: its file, data directory, state directory, input and output.
@@ -76,7 +77,7 @@ final class ReleasedPipeline {
         Files.writeString(directory.resolve("pipeline.properties"), FILE);
         Files.writeString(directory.resolve("input.csv"), "key,number\n");
         append(directory, IntStream.rangeClosed(1, FLUSHED));
-        Process first = start(directory, launcher, "--set=custom.outage=true");
+        Process first = start(directory, launcher, "run", "--set=custom.outage=true");
         try {
             awaitResults(directory, first, FLUSHED);
             first.destroy();
@@ -86,8 +87,8 @@ final class ReleasedPipeline {
         }
 
         append(directory, IntStream.rangeClosed(FLUSHED + 1, COMMITTED));
-        Process second =
-                start(directory, launcher, "--set=custom.outage=true", "--set=custom.halt.at=" + (COMMITTED + 1));
+        Process second = start(
+                directory, launcher, "run", "--set=custom.outage=true", "--set=custom.halt.at=" + (COMMITTED + 1));
         try {
             awaitResults(directory, second, COMMITTED);
             append(directory, IntStream.rangeClosed(COMMITTED + 1, COMMITTED + 5));
@@ -102,11 +103,18 @@ final class ReleasedPipeline {
     static String verify(Path directory) throws Exception {
         append(directory, IntStream.concat(IntStream.of(LATE), IntStream.rangeClosed(COMMITTED + 6, LAST)));
 
-        int exitCode = exitCode(start(directory, UnaryOperator.identity(), "--exit-at-end"));
+        String log = complete(directory, UnaryOperator.identity(), "run", "--exit-at-end");
 
+        assertThat(results(directory)).containsExactlyInAnyOrderElementsOf(expectedResults());
+        return log;
+    }
+
+    /** Expects a command on the pipeline of a directory to succeed, and returns the log. */
+    static String complete(Path directory, UnaryOperator<List<String>> launcher, String name, String... options)
+            throws Exception {
+        int exitCode = exitCode(start(directory, launcher, name, options));
         String log = Files.readString(directory.resolve("run.log"));
         assertThat(exitCode).as(log).isZero();
-        assertThat(results(directory)).containsExactlyInAnyOrderElementsOf(expectedResults());
         return log;
     }
 
@@ -168,10 +176,11 @@ final class ReleasedPipeline {
         });
     }
 
-    private static List<String> results(Path directory) throws IOException {
+    static List<String> results(Path directory) throws IOException {
         List<String> lines = new ArrayList<>();
         try (var files = Files.newDirectoryStream(directory.resolve("out"), "results-*")) {
-            for (Path file : files) {
+            for (Path file :
+                    StreamSupport.stream(files.spliterator(), false).sorted().toList()) {
                 lines.addAll(Files.readAllLines(file));
             }
         }
@@ -185,9 +194,9 @@ final class ReleasedPipeline {
     }
 
     /** The process runs in the directory, so that the pipeline file needs no absolute paths. */
-    private static Process start(Path directory, UnaryOperator<List<String>> launcher, String... options)
+    private static Process start(Path directory, UnaryOperator<List<String>> launcher, String name, String... options)
             throws IOException {
-        List<String> command = SumPrograms.command(Main.class, "run", "pipeline.properties");
+        List<String> command = SumPrograms.command(Main.class, name, "pipeline.properties");
         command.addAll(List.of(options));
         return new ProcessBuilder(launcher.apply(command))
                 .directory(directory.toFile())

@@ -44,6 +44,7 @@ class WriteReleasedDataIT {
         UnaryOperator<List<String>> launcher = fiveYearsAgo();
 
         Map<String, byte[]> archives = Map.of(
+                ReleasedShop.ARCHIVE, pack(ReleasedShop.write(create("shop"), launcher)),
                 ReleasedNode.ARCHIVE, pack(ReleasedNode.write(create("node"), launcher)),
                 ReleasedCluster.ARCHIVE, pack(ReleasedCluster.write(create("cluster"), launcher)),
                 ReleasedPipeline.ARCHIVE, pack(ReleasedPipeline.write(create("pipeline"), launcher)));
