@@ -37,7 +37,7 @@ class NexmarkCommandIT {
         assertThat(lines.get(1).get("events_per_s").asDouble()).isPositive();
     }
 
-    /** Fetches Kafka Streams unless Maven's local repository has it. */
+    /** Kafka Streams is on the class path of the tests. {@code CompareSoakIT} tests its download. */
     @Test
     @Tag("soak")
     void allQueriesAreRightOnBothLibraries() throws IOException {

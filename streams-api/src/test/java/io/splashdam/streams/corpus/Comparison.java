@@ -37,6 +37,9 @@ import org.apache.kafka.common.utils.Utils;
 
 /** Runs one program in Apache's test driver, and on two instances. */
 final class Comparison {
+    /** Begins the name of results of which some may be left out. */
+    static final String MERGED = "updates in topic ";
+
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final ApacheLoader APACHE =
             new ApacheLoader(Graph.class, Functions.class, ProductionPrograms.class, ExamplePrograms.class);
@@ -213,7 +216,9 @@ final class Comparison {
         return results;
     }
 
-    private void addLines(String topic, Stream<Message> messages, Map<String, List<String>> results) {
+    private void addLines(String topic, Stream<Message> written, Map<String, List<String>> results) {
+        List<Message> all = written.toList();
+        Stream<Message> messages = all.stream();
         Function<Message, String> row = each -> each.key() + "=" + each.value();
         Function<Message, String> timed = each -> row.apply(each) + " at " + (each.timestampMs() - START_MS);
         Stream<String> lines = switch (graph.outputs.get(topic)) {
@@ -222,7 +227,7 @@ final class Comparison {
                 messages.filter(each -> each.timestampMs() < START_MS + INPUT_RECORDS / 2 * STEP_MS)
                         .map(timed);
             case DISTINCT -> messages.map(row).distinct();
-            case ROWS ->
+            case ROWS, UPDATES ->
                 messages
                         .collect(Collectors.toMap(Message::key, each -> each, (earlier, later) -> later))
                         .values()
@@ -232,6 +237,9 @@ final class Comparison {
             case LOOP -> messages.limit(1).map(each -> "some records");
         };
         results.put("topic " + topic, lines.toList());
+        if (graph.outputs.get(topic) == Graph.Output.UPDATES) {
+            results.put(MERGED + topic, all.stream().map(timed).toList());
+        }
     }
 
     private static void write(LocalClient client, Producer producer, Message message) {

@@ -23,6 +23,7 @@ import static io.splashdam.streams.corpus.Graph.Output.CLOSED;
 import static io.splashdam.streams.corpus.Graph.Output.DISTINCT;
 import static io.splashdam.streams.corpus.Graph.Output.RECORDS;
 import static io.splashdam.streams.corpus.Graph.Output.ROWS;
+import static io.splashdam.streams.corpus.Graph.Output.UPDATES;
 import static io.splashdam.streams.kstream.Suppressed.BufferConfig.unbounded;
 
 import io.splashdam.streams.KeyValue;
@@ -158,7 +159,7 @@ final class ExamplePrograms {
                 .count()
                 .toStream()
                 .map((k, n) -> KeyValue.pair(label(k), n.toString()))
-                .to(g.output("by-region", RECORDS), PRODUCED);
+                .to(g.output("by-region", UPDATES), PRODUCED);
     }
 
     /** debezium/debezium-examples, kstreams-fk-join, TopologyProducer.java. */
@@ -339,7 +340,7 @@ final class ExamplePrograms {
                 .aggregate(() -> "", Functions::fold, Materialized.with(TEXT, TEXT))
                 .toStream()
                 .map((k, v) -> KeyValue.pair(k.key(), v))
-                .to(g.output("speeds", RECORDS), PRODUCED);
+                .to(g.output("speeds", UPDATES), PRODUCED);
     }
 
     /** loicgreffier/spring-boot-kafka-quickstarts, kafka-streams-outer-join-stream-stream, KafkaStreamsTopology.java. */

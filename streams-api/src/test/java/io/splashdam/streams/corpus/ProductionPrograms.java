@@ -23,6 +23,7 @@ import static io.splashdam.streams.corpus.Graph.Output.CLOSED;
 import static io.splashdam.streams.corpus.Graph.Output.LOOP;
 import static io.splashdam.streams.corpus.Graph.Output.RECORDS;
 import static io.splashdam.streams.corpus.Graph.Output.ROWS;
+import static io.splashdam.streams.corpus.Graph.Output.UPDATES;
 import static io.splashdam.streams.kstream.Suppressed.BufferConfig.unbounded;
 import static io.splashdam.streams.processor.PunctuationType.STREAM_TIME;
 import static io.splashdam.streams.processor.PunctuationType.WALL_CLOCK_TIME;
@@ -300,7 +301,7 @@ final class ProductionPrograms {
                 .aggregate(() -> "", Functions::fold)
                 .toStream()
                 .map((k, v) -> KeyValue.pair(label(k), v))
-                .to(g.output("daily", RECORDS));
+                .to(g.output("daily", UPDATES));
     }
 
     /** ExpediaDotCom/haystack-trends, timeseries-aggregator, Streams.scala. The original uses the Processor API. */

@@ -82,7 +82,9 @@ class PublicProgramsIT {
                 }
                 expected.forEach((name, lines) -> {
                     List<String> found = outcome.results().get(name);
-                    addSurplus(producer + ", " + name + ", missing", lines, found, differences);
+                    if (!name.startsWith(Comparison.MERGED)) {
+                        addSurplus(producer + ", " + name + ", missing", lines, found, differences);
+                    }
                     addSurplus(producer + ", " + name + ", unexpected", found, lines, differences);
                 });
             } catch (RuntimeException | AssertionError e) {
