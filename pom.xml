@@ -5,7 +5,7 @@
 
   <groupId>io.splashdam</groupId>
   <artifactId>splashdam-parent</artifactId>
-  <version>0.2.0-SNAPSHOT</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>Splashdam</name>
   <description>A durable log and stream processing in one JVM, which also speaks Apache Kafka's protocol.</description>
@@ -117,7 +117,7 @@
 
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-02T00:00:00Z</project.build.outputTimestamp>
 
     <kafka.version>4.4.0</kafka.version>
     <!-- The version whose output docs/reference/compatibility.md describes. -->

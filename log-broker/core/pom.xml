@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.splashdam</groupId>
     <artifactId>splashdam-log-broker</artifactId>
-    <version>0.2.0-SNAPSHOT</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>splashdam-core</artifactId>
   <name>Splashdam :: log-broker :: core</name>
