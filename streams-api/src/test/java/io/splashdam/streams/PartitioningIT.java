@@ -556,12 +556,43 @@ class PartitioningIT {
     void historyThatIsReplayedBeforeARegroupingIsNotLate(Setup setup) throws Exception {
         run(setup, builder -> countWindows(builder.stream("a").selectKey((key, value) -> key)));
 
-        for (long startMs : List.of(1_700_000_000_000L, 1_700_000_001_000L)) {
-            send(0, startMs, 5);
-            send(1, startMs, 5);
+        // Generators begin in 1970, or run ahead of the clock.
+        int results = 0;
+        for (long startMs : List.of(0L, 1_700_000_000_000L, System.currentTimeMillis() + 600_000)) {
+            send(0, startMs, 50);
+            send(1, startMs, 50);
+            int expected = results += 100;
+            Rig.eventually(() -> assertThat(rig.lines.values("out").size()).isEqualTo(expected));
         }
+    }
 
-        Rig.eventually(() -> assertThat(rig.lines.values("out")).hasSize(20));
+    /** The first run ends with rows, so the tasks have committed a later time than that of the next events. */
+    @ParameterizedTest
+    @CsvSource({"false, false", "true, false", "true, true"})
+    void newerRowsDoNotMakeABacklogLate(boolean hasUnreadRows, boolean isRegrouped) throws Exception {
+        Consumer<StreamsBuilder> topology = builder -> {
+            KStream<Object, Object> events = builder.stream("a");
+            countWindows((isRegrouped ? events.repartition() : events)
+                    .leftJoin(builder.table("b"), (event, row) -> event)
+                    // Task 1 is slow.
+.peek((key, event) -> LockSupport.parkNanos(3_000_000L * (Utils.murmur2(TEXT.serializer().serialize("a", (String) key)) & 1)))
+                    .selectKey((key, event) -> "all"));
+        };
+        likeJava("a", 1);
+        likeJava("b", 1_000);
+        try (KafkaStreams first = rig.start(Rig.Mode.MEMBER, topology)) {
+Rig.catchUp(first);
+}
+
+IntStream.range(1, 20).forEach(window -> likeJava("a", 10 * window));
+if (hasUnreadRows) {
+    likeJava("b", 2_000);
+}
+KafkaStreams app = rig.start(Rig.Mode.MEMBER, topology);
+Rig.catchUp(app);
+
+assertThat(app.droppedRecords()).isEmpty();
+        assertThat(rig.lines.values("out")).filteredOn("24"::equals).hasSize(20);
     }
 
     private static void countWindows(StreamsBuilder builder) {

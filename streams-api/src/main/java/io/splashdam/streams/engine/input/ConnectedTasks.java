@@ -244,7 +244,11 @@ public final class ConnectedTasks {
         isWaiting &= isOrdered || tasks.stream().anyMatch(Task::dependsOnStreamTime);
     }
 
-    /** Returns true if workers may run the stateless tasks. */
+    boolean hasSeveralInputs() {
+return hasSeveralInputs;
+}
+
+/** Returns true if workers may run the stateless tasks. */
     boolean allowsWorkers() {
         return isExchanging
                 && !hasSeveralInputs

@@ -3,7 +3,8 @@ package io.splashdam.streams.engine.input;
 /**
  * Decides how long the records before windows wait for empty partitions (ADR 170). They wait a second, which begins again
  * whenever the producers turn out to be behind: earlier records still arrive, or history is still being loaded.
- * Behind an inserted exchange, all records wait. Elsewhere, only a replay does: old records of an input that grows.
+ * Behind an inserted exchange, all records wait. Elsewhere, only a replay does: old or future records of an input
+ * that grows.
  *
  * <p>Pure. Owned by the stream thread, and shared by queues that are merged together.
  */
@@ -19,8 +20,13 @@ final class ProducerLag {
     /** Exceeds the longest wait, so that waiting does not turn live records into a replay. */
     private static final long REPLAY_AGE_MS = 60_000;
 
-    /** Times in 1970 are no dates, but mark initial rows or count the steps of a test. */
-    private static final long FIRST_DATE_MS = 365 * 86_400_000L;
+    /** The clock of a thread stands still during a poll. */
+private static final long FUTURE_MS = 250;
+
+/** Tests send times in 1970 step by step, so these are a replay only if {@link #BURST_RECORDS} arrive in one round. */
+private static final long FIRST_DATE_MS = 365 * 86_400_000L;
+
+private static final long BURST_RECORDS = 10;
 
     /** Younger records may be live, and do not wait for the end of a load. */
     private static final long HISTORY_AGE_MS = 3_600_000;
@@ -44,7 +50,8 @@ final class ProducerLag {
 
     private long inputRecords = Long.MAX_VALUE;
     private long loadRound;
-    private long growthRound;
+    private long burstRound;
+private long growthRound;
     private long firstRound;
     private long lastRound;
     private long replayEndMs;
@@ -64,7 +71,7 @@ final class ProducerLag {
         if (logicalTimeMs >= latestTimeMs) {
             latestRound = round;
             latestTimeMs = logicalTimeMs;
-            boolean isOld = logicalTimeMs >= FIRST_DATE_MS && logicalTimeMs < nowMs - REPLAY_AGE_MS;
+            boolean isOld = logicalTimeMs > 0 && logicalTimeMs < nowMs - REPLAY_AGE_MS;
             // The last records of a replay may reach the present.
             replayEndMs = isOld ? Long.MAX_VALUE : Math.min(replayEndMs, nowMs + 2 * MIN_WAIT_MS);
         }
@@ -84,7 +91,8 @@ final class ProducerLag {
         lastRound = round;
         growthRound = records > inputRecords ? round + 1 : growthRound;
         loadRound = records - inputRecords >= LOAD_RECORDS ? round + 1 : loadRound;
-        inputRecords = records;
+        burstRound = records - inputRecords >= BURST_RECORDS ? round + 1 : burstRound;
+inputRecords = records;
     }
 
     /** Returns the last finished round, or 0. */
@@ -93,15 +101,24 @@ final class ProducerLag {
     }
 
     boolean mayWait() {
-        return isInserted || nowMs < replayEndMs;
-    }
+        return mayWait(latestTimeMs);
+}
+
+private boolean mayWait(long logicalTimeMs) {
+return isInserted || nowMs < replayEndMs || isFuture(logicalTimeMs);
+}
+
+private boolean isFuture(long logicalTimeMs) {
+return logicalTimeMs > nowMs + FUTURE_MS;
+}
 
     /** Returns the round whose promises a record needs to pass an empty lane, or {@link LaterRounds#NOT_YET}. */
     long neededRound(long round, long logicalTimeMs) {
-        if (!mayWait() || lastRound == 0) {
+        if (!mayWait() || !mayWait(logicalTimeMs) || lastRound == 0) {
             return round;
         }
-        if (!isInserted && growthRound == 0) {
+        long replayRound = latestTimeMs < FIRST_DATE_MS ? burstRound : growthRound;
+if (!isInserted && replayRound == 0) {
             return Math.max(round, atStart.after(firstRound));
         }
         // A later record waits behind this one, so its wait counts too.
@@ -109,8 +126,9 @@ final class ProducerLag {
         long since = latestTimeMs - logicalTimeMs < graceMs ? oldest : round;
         since = logicalTimeMs - arrivalTimeMs > graceMs ? Math.max(since, arrivalRound) : since;
         // The time 0 only puts the rows of a table before all events.
-        since = logicalTimeMs > 0 && logicalTimeMs < nowMs - HISTORY_AGE_MS ? Math.max(since, loadRound) : since;
-        since = isInserted ? since : Math.min(since, growthRound);
+        boolean isHistory = logicalTimeMs > 0 && logicalTimeMs < nowMs - HISTORY_AGE_MS;
+since = isHistory || isFuture(logicalTimeMs) ? Math.max(since, loadRound) : since;
+        since = isInserted ? since : Math.min(since, replayRound);
         return Math.max(round, Math.min(shortest.after(since), longest.after(oldest)));
     }
 }

@@ -270,8 +270,15 @@ public final class RecordQueue {
         // ahead.
         Position lowerBound =
                 task.isAtResumed() ? MergeState.decode(committed.order()).lowerBound() : task.lowerBound();
-        return metadata.withOrder(new MergeState(lowerBound, clock.outputTimes(), writers).encode());
-    }
+        long reachedMs = reachedMs();
+metadata = isOrdered() && reachedMs < lowerBound.timeMs() ? metadata.with(MergeState.BEHIND, reachedMs) : metadata;
+return metadata.withOrder(new MergeState(lowerBound, clock.outputTimes(), writers).encode());
+}
+
+/** Returns the greatest logical time that has been read, including that of a waiting record. */
+private long reachedMs() {
+return lanes.all().stream().mapToLong(lane -> lane.position().timeMs()).filter(timeMs -> timeMs >= 0).max().orElseGet(() -> MergeState.reachedBy(committed).timeMs());
+}
 
     /** Returns the offset to commit. */
     public long position() {

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.input;
 
+import io.splashdam.streams.engine.time.Position;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.Fills;
 import io.splashdam.streams.engine.log.LogClient;
@@ -225,7 +226,7 @@ final class WriterProgress {
                         new Committed(
                                 commit.offset(),
                                 metadata.partitionTimeMs(),
-                                MergeState.promisedBy(metadata),
+                                MergeState.promisedBy(metadata), MergeState.reachedBy(metadata),
                                 Lineage.of(metadata),
                                 (calls != null
                                                 && (calls.isOrdered()
@@ -267,7 +268,7 @@ final class WriterProgress {
                 input, new Stall(commit.offset(), nowMs), (old, now) -> old.offset == now.offset ? old : now);
         return nowMs - stall.sinceMs < Chain.MAX_WAIT_MS
                 ? commit
-                : new Committed(end, commit.partitionTimeMs(), commit.state(), commit.lineage(), false);
+                : new Committed(end, commit.partitionTimeMs(), commit.state(), commit.reached(), commit.lineage(), false);
     }
 
     private Map<TopicPartition, Long> readEnds(Set<TopicPartition> own, Set<String> upstreamTopics) {
@@ -299,7 +300,7 @@ final class WriterProgress {
         return new Committed(
                 beginningOffsets.computeIfAbsent(partition, logClient::beginningOffset),
                 WatermarkInput.NONE,
-                MergeState.NONE,
+                MergeState.NONE, Position.FIRST,
                 Lineage.NONE,
                 false);
     }

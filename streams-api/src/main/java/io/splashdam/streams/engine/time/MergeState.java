@@ -26,6 +26,9 @@ public record MergeState(Position lowerBound, Map<Long, WriterTime> times, Sorte
     /** The entry in the metadata for a lower bound that promises nothing, because it may be that of an outlier (ADR 134). */
     public static final String TENTATIVE = CommitMetadata.OF_INPUT + "tentative";
 
+    /** The entry in the metadata for the logical time of an input that is behind the lower bound of its task. */
+    public static final String BEHIND = CommitMetadata.OF_INPUT + "behind";
+
     /** Is added to the topic of a second entry, which has the passed time in place of the hold. 0.1.0 ignores it. */
     private static final long PASSED = 1L << 32;
 
@@ -95,6 +98,12 @@ public record MergeState(Position lowerBound, Map<Long, WriterTime> times, Sorte
     public static MergeState promisedBy(CommitMetadata metadata) {
         MergeState state = decodeOfTask(metadata.order());
         return isTentative(metadata) ? new MergeState(Position.FIRST, state.times, state.writers) : state;
+    }
+
+    /** Returns a position that the unread records of the committed input do not precede. */
+    public static Position reachedBy(CommitMetadata metadata) {
+        Long timeMs = metadata.emittedMs().get(BEHIND);
+        return timeMs != null ? new Position().append(timeMs) : promisedBy(metadata).lowerBound;
     }
 
     private static MergeState readOfTask(ByteBuffer bytes) {

@@ -16,8 +16,9 @@ import java.util.stream.Stream;
  * Derives the promises of writers from what they have committed. A writer sends no messages for that, and one that has
  * nothing to do need not run, except to commit its times after a change (ADR 126).
  *
- * <p>A task promises the position of the last record that it has committed. If it has committed all records of its
- * inputs, it also promises what their writers promise. Producers outside of the pipeline promise everything.
+ * <p>A task promises the position of the last record that it has committed, as far as each input with unread records has
+ * reached it. If it has committed all records of its inputs, it also promises what their writers promise. 
+ * Producers outside of the pipeline promise everything.
  *
  * <pre>
  *   orders-0  committed 70 of 900, last at 12:03 ─► task 0_0 promises 12:03 ─┐
@@ -46,10 +47,11 @@ public final class UpstreamProgress {
     /**
      * A committed offset and its metadata.
      *
+     * @param reached see {@link MergeState#reachedBy}
      * @param lineage see {@link Lineage#of}
      * @param isUnfinished true if records before the offset wait for asynchronous calls that need order, or have left steps
      */
-    public record Committed(long offset, long partitionTimeMs, MergeState state, long lineage, boolean isUnfinished) {}
+    public record Committed(long offset, long partitionTimeMs, MergeState state, Position reached, long lineage, boolean isUnfinished) {}
 
     /**
      * What the log has answered. The ends must have been read after the commits, so that they include all results of
@@ -216,7 +218,7 @@ public final class UpstreamProgress {
 
     private Committed committed(Input input) {
         return round.commits.getOrDefault(
-                input, new Committed(0, WatermarkInput.NONE, MergeState.NONE, Lineage.NONE, false));
+                input, new Committed(0, WatermarkInput.NONE, MergeState.NONE, Position.FIRST, Lineage.NONE, false));
     }
 
     private List<Task> tasksOf(Part part) {
@@ -243,6 +245,8 @@ public final class UpstreamProgress {
     private Task task(Part part, int number, Map<String, Promise> ofWriters, boolean isRelay) {
         Promise promise = Promise.ofProducers(round.number);
         Position position = Position.FIRST;
+// An input that was empty can continue before the last record, as old events do after new rows.
+Position limit = Position.LAST;
         Map<String, Long> heldMs = new HashMap<>();
         Map<Long, WriterTime> times = new HashMap<>();
         for (Map.Entry<String, Promise> each : ofWriters.entrySet()) {
@@ -252,6 +256,7 @@ public final class UpstreamProgress {
             promise = promise.and(unread);
             heldMs.put(each.getKey(), unread.time().heldMs());
             position = Position.max(position, commit.state.lowerBound());
+limit = commit.isUnfinished ? limit : Position.min(limit, Position.max(commit.reached, unread.position()));
             commit.state.times().forEach((topic, time) -> times.merge(topic, time, WriterTime::and));
         }
         if (isRelay) {
@@ -261,7 +266,7 @@ public final class UpstreamProgress {
                     .orElse(WatermarkInput.NONE);
             promise = promise.and(ofWatermark(part, number, committedMs, ofWriters));
         }
-        position = Position.max(position, promise.position());
+        position = Position.max(Position.min(position, limit), promise.position());
         return new Task(new Promise(round.number, position, promise.completedRound(), promise.time()), times, heldMs);
     }
 

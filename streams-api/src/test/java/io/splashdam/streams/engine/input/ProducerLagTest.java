@@ -20,7 +20,10 @@ class ProducerLagTest {
         "wrong clock,       true,  0,         0,      9000,    1, 999, 20000",
         "endless load,      true,  0,      9000,      8999, 9000, 999, 20000",
         "regrouped live,    false, 0,         0,      9000, 9000, 999,     0",
-        "regrouped steps,   false, 0,  99999999,  99999998,    1, 999,     0",
+        "regrouped steps,   false, 0,  99999999,  99999998,    1, 999,   100",
+        "generator in 1970, false, 0,  99999999,  99999998,   50, 999,  1000",
+        "generator ahead,   false, 0,       -90,       -91,   10, 999,  1000",
+        "clock ahead,       false, 0,        -2,         0, 9000, 999,  1800",
         "regrouped backlog, false, 0,      9000,      9001,    0, 999,   100",
         "regrouped replay,  false, 0,      9000,      8999,   10, 999,  1000",
         "regrouped load,    false, 0,      9000,      8999, 9000,  50,  6000"
