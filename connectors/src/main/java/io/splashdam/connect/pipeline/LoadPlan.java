@@ -1,5 +1,6 @@
 package io.splashdam.connect.pipeline;
 
+import io.splashdam.streams.engine.time.LoadHeader;
 import io.splashdam.connect.pipeline.RecordPaths.Step;
 import io.splashdam.connect.plugin.PluginDefinition;
 import io.splashdam.connect.topic.TopicSource;
@@ -32,7 +33,10 @@ final class LoadPlan {
     /** The copy of a topic keeps the timestamps, and its partitions advance at different speeds. */
     final Set<String> copies = new TreeSet<>();
 
-    final Set<String> ofPlugins = new TreeSet<>();
+    /** The inputs that look up {@link #rows}, and whose unread records can be older than the start. */
+final Set<String> oldEvents = new TreeSet<>();
+
+final Set<String> ofPlugins = new TreeSet<>();
     final RecordPaths paths;
     private final Map<String, Long> ranks = new HashMap<>();
     private final List<String> timed;
@@ -69,6 +73,14 @@ final class LoadPlan {
             events.addAll(old);
         }
         events.removeAll(rows);
+parts.readers().keySet().stream()
+.filter(topic -> timed.contains(topic) || copies.contains(topic) || !(written.contains(topic) || isOutput(parts, topic)))
+.filter(topic -> rows.stream().anyMatch(table -> paths.isLookedUp(table, topic)))
+.forEach(oldEvents::add);
+}
+
+private static boolean isOutput(PipelineParts parts, String topic) {
+return parts.applications().stream().anyMatch(app -> app.writtenTopics().contains(topic));
     }
 
     private void addIfJoined(String topic, boolean isEnding) {
@@ -108,17 +120,37 @@ final class LoadPlan {
                 .values();
     }
 
-    /** Returns the headers that let the first load of a topic precede older events, also after a reset. */
-    List<Header> marks(String topic, Predicate<String> isFirstLoad) {
-        List<String> first = rows.stream()
-                .filter(isFirstLoad)
-                .filter(each -> !copies.contains(each))
-                .toList();
-        if (first.contains(topic) && tables.contains(topic)) {
-            return List.of(WriterHeader.INITIAL_ROW);
-        }
-        return first.contains(topic) && paths.needsOnly(topic, first)
-                ? List.of(WriterHeader.INITIAL_ROW, PositionHeader.INITIAL_RECORD)
-                : List.of();
-    }
+    /**
+ * Returns the header that lets the existing rows of a topic precede the unread events, also after a reset.
+ *
+ * @param firstLoads the topics whose rows precede all events
+ * @param reachedMs the time of the other rows, or {@link LoadHeader#NONE}
+ */
+List<Header> marks(String topic, Set<String> firstLoads, long reachedMs) {
+long timeMs = firstLoads.contains(topic) ? 0 : reachedMs;
+long earliestMs = earliestMs(topic, firstLoads);
+return timeMs == LoadHeader.NONE || earliestMs == LoadHeader.NONE ? List.of() : List.of(LoadHeader.of(Math.max(timeMs, earliestMs), tables.contains(topic)));
+}
+
+/** Returns the first logical time behind all rows that a topic looks up, or {@link LoadHeader#NONE} if it needs its timestamps. */
+private long earliestMs(String topic, Set<String> firstLoads) {
+boolean isTable = tables.contains(topic);
+if (!rows.contains(topic) || copies.contains(topic) || (!isTable && paths.passed(topic).stream().anyMatch(Step::hasWindows))) {
+return LoadHeader.NONE;
+}
+long earliestMs = 0;
+for (Step input : isTable ? List.<Step>of() : paths.lookedUp(topic)) {
+long otherMs = firstLoads.stream()
+.filter(other -> input.reads(other) && (input.readsTable() || !tables.contains(other)))
+.filter(other -> ranks.getOrDefault(other, 0L) > ranks.getOrDefault(topic, 0L))
+.mapToLong(other -> earliestMs(other, firstLoads))
+.min().orElse(LoadHeader.NONE);
+if (otherMs == LoadHeader.NONE) {
+return otherMs;
+}
+// At equal times, tables precede streams.
+earliestMs = Math.max(earliestMs, input.readsTable() ? otherMs : otherMs + 1);
+}
+return earliestMs;
+}
 }

@@ -1,5 +1,8 @@
 package io.splashdam.connect.pipeline;
 
+import io.splashdam.streams.engine.time.CommitMetadata;
+import io.splashdam.streams.engine.time.LoadHeader;
+import java.util.stream.Collectors;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.plugin.PluginWorker;
 import io.splashdam.connect.runtime.ConnectorHold;
@@ -52,6 +55,7 @@ final class PipelineLoad {
     private final ConnectorHold hold;
     private final List<String> topics;
     private final Set<String> firstLoads = new HashSet<>();
+private long reachedMs;
 
     private interface Remainder {
         long records() throws InterruptedException;
@@ -77,12 +81,12 @@ final class PipelineLoad {
         topics.stream()
                 .filter(topic -> isNew || !instance.logClient().hasRecords(topic))
                 .forEach(firstLoads::add);
-        copy(plan.rows);
-        List<String> unmarked =
-                plan.rows.stream().filter(topic -> marks(topic).isEmpty()).toList();
-        if (plan.events.isEmpty() || (!unmarked.isEmpty() && canReadRowsAlone())) {
-            // Rows without marks precede older events only if they have been processed when these arrive.
-            resume(plan.rows, plan.hasOldEvents() ? unmarked : List.of());
+        reachedMs = readReachedMs();
+copy(plan.rows);
+List<String> later = plan.rows.stream().filter(topic -> !firstLoads.contains(topic) || marks(topic).isEmpty()).toList();
+if (plan.events.isEmpty() || (!later.isEmpty() && canReadRowsAlone())) {
+// These rows precede even older events only if they have been processed when the events arrive.
+resume(plan.rows, plan.hasOldEvents() ? later : List.of());
             for (PipelineApplication app : parts.applications()) {
                 awaitRead(app, plan.tables);
             }
@@ -95,31 +99,46 @@ final class PipelineLoad {
     }
 
     private boolean isNew(PipelineApplication app) {
-        LogClient logClient = lifecycle(app).context().logClient();
-        String id = app.config().applicationId();
-        return logClient.latestCommittedOffsets(id).values().stream().allMatch(offset -> offset <= 0)
-                && ResetMarker.generation(logClient, id).isEmpty();
-    }
+return commits(app).values().stream().allMatch(commit -> commit.offset() <= 0) && !wasReset(app);
+}
 
-    private List<Header> marks(String topic) {
-        return plan.marks(topic, firstLoads::contains);
-    }
+private boolean wasReset(PipelineApplication app) {
+return !ResetMarker.generation(lifecycle(app).context().logClient(), app.config().applicationId()).isEmpty();
+}
+
+private Map<TopicPartition, LogClient.Commit> commits(PipelineApplication app) {
+return lifecycle(app).context().logClient().latestCommits(app.config().applicationId());
+}
+
+/** Returns the time that follows the processed events of the slowest input. After a reset, the history keeps its earlier rows. */
+private long readReachedMs() {
+boolean isUnknown = plan.oldEvents.isEmpty() || parts.applications().stream().anyMatch(this::wasReset);
+return parts.applications().stream()
+.map(this::commits)
+.flatMapToLong(commits -> plan.oldEvents.stream().mapToLong(topic -> latestMs(commits, topic)))
+.filter(timeMs -> timeMs >= 0)
+.map(timeMs -> Math.min(timeMs, System.currentTimeMillis()) + 1)
+.min()
+.orElse(isUnknown ? LoadHeader.NONE : 0);
+}
+
+private static long latestMs(Map<TopicPartition, LogClient.Commit> commits, String topic) {
+return commits.entrySet().stream()
+.filter(each -> each.getKey().topic().equals(topic))
+.mapToLong(each -> CommitMetadata.decode(each.getValue().metadata()).partitionTimeMs())
+.reduce(-1, Math::max);
+}
+
+private List<Header> marks(String topic) {
+return plan.marks(topic, firstLoads, reachedMs);
+}
 
     /** Returns false if the applications would also process records that have to wait for the events. */
     private boolean canReadRowsAlone() {
         Set<String> others = new HashSet<>(parts.readers().keySet());
         others.removeAll(plan.rows);
-        if (!hasUnread(others)) {
-            return plan.events.stream()
-                    .filter(plan::fillsTable)
-                    .noneMatch(table -> plan.paths.mayLookUp(plan.rows, table));
-        }
-        // The backlog can overtake the events meanwhile, but all of them would miss the new rows otherwise.
-        return plan.tables.equals(plan.rows)
-                && hasUnread(plan.rows)
-                && (Collections.disjoint(plan.ofPlugins, plan.rows)
-                        || Collections.disjoint(plan.ofPlugins, plan.events));
-    }
+        return !hasUnread(others) && plan.events.stream().filter(plan::fillsTable).noneMatch(table -> plan.paths.mayLookUp(plan.rows, table));
+}
 
     /** Ignores global tables, which have no commits. */
     private boolean hasUnread(Set<String> inputs) {
@@ -153,11 +172,11 @@ final class PipelineLoad {
             sources.forEach(source -> hold.release(source.name(), List.of()));
             warnOfOtherProcesses(sources);
             if (!Collections.disjoint(wave, plan.ofPlugins)) {
-                Map<String, List<String>> awaited = new HashMap<>();
+                Map<String, Map<String, byte[]>> awaited = new HashMap<>();
                 topics.stream()
                         .filter(topic -> isEnding || firstLoads.contains(topic) || plan.fillsTable(topic))
                         .forEach(topic -> awaited.put(
-                                topic, marks(topic).stream().map(Header::key).toList()));
+                                topic, marks(topic).stream().collect(Collectors.toMap(Header::key, Header::value))));
                 run.startPlugins(new PluginWorker.Load(awaited, firstLoads, isEnding));
             }
         }

@@ -1,5 +1,6 @@
 package io.splashdam.connect.pipeline;
 
+import java.util.Collections;
 import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.Reachable;
@@ -50,7 +51,7 @@ final class RecordPaths {
             return isGlobal || (readsTable() && !part.sources().stream().allMatch(part::isReadAsTable));
         }
 
-        private boolean reads(String topic) {
+        boolean reads(String topic) {
             return node instanceof SourceNode source && source.topics().contains(topic);
         }
 
@@ -75,10 +76,9 @@ final class RecordPaths {
             return node instanceof ProcessorNode join && join.mayJoinWithTable();
         }
 
-        private boolean mayUseTime() {
-            return new Upstream(app.topology()).hasWindows(node)
-                    || (mayJoin() && ((ProcessorNode) node).operator().isCustom());
-        }
+        boolean hasWindows() {
+return new Upstream(app.topology()).hasWindows(node);
+}
     }
 
     RecordPaths(List<PipelineApplication> applications) {
@@ -103,8 +103,11 @@ final class RecordPaths {
 
     /** Returns the steps whose results depend on a topic, also through the tables that they look up. */
     Set<Step> affected(String topic) {
-        return Reachable.from(
-                readers(topic).toList(),
+return affected(readers(topic).toList());
+}
+
+private Set<Step> affected(List<Step> inputs) {
+return Reachable.from(inputs,
                 step -> steps.stream().filter(next -> step.sendsTo(next) || step.fillsTableOf(next)));
     }
 
@@ -121,21 +124,22 @@ final class RecordPaths {
 
     /** Returns true if the records of some topics may be joined with a table that depends on another topic. */
     boolean mayLookUp(Collection<String> topics, String other) {
-        Set<Step> affected = affected(other);
-        return affected.stream().anyMatch(step -> step.isGlobal)
-                || topics.stream()
-                        .flatMap(topic -> passed(topic).stream())
-                        .anyMatch(step -> step.mayJoin() && affected.contains(step));
-    }
+        return affected(other).stream().anyMatch(step -> step.isGlobal) || topics.stream().anyMatch(topic -> isLookedUp(other, topic));
+}
 
-    /** Returns true if the records of a topic can precede everything but the rows of some tables without harm. */
-    boolean needsOnly(String topic, Collection<String> tables) {
-        Set<Step> passed = passed(topic);
-        List<Step> joins = passed.stream().filter(Step::mayJoin).toList();
-        return passed.stream().noneMatch(Step::mayUseTime)
-                && steps.stream()
-                        .filter(step -> step.node instanceof SourceNode && !passed.contains(step))
-                        .filter(input -> joins.stream().anyMatch(join -> join.part.equals(input.part)))
-                        .allMatch(input -> input.readsTable() && tables.stream().anyMatch(input::reads));
-    }
+/** Does the same without global tables. */
+boolean isLookedUp(String table, String byTopic) {
+Set<Step> affected = affected(table);
+return passed(byTopic).stream().anyMatch(step -> step.mayJoin() && affected.contains(step));
+}
+
+    /** Returns the other inputs of the pipeline on which the joins and processors that a topic passes depend. */
+List<Step> lookedUp(String topic) {
+List<Step> joins = passed(topic).stream().filter(Step::mayJoin).toList();
+return steps.stream()
+.filter(step -> step.node instanceof SourceNode && !step.reads(topic))
+.filter(input -> steps.stream().noneMatch(writer -> writer.sendsTo(input)))
+.filter(input -> !Collections.disjoint(affected(List.of(input)), joins))
+.toList();
+}
 }

@@ -31,10 +31,10 @@ public interface PluginWorker {
     /**
      * Describes the topics whose existing data a starting pipeline waits for.
      *
-     * @param marks has each of these topics, with the keys of the empty headers that its records get meanwhile
+     * @param marks has each of these topics, with the headers that its records get meanwhile
      * @param first the topics that are loaded for the first time
      */
-    record Load(Map<String, List<String>> marks, Set<String> first, boolean isEnding) {
+    record Load(Map<String, Map<String, byte[]>> marks, Set<String> first, boolean isEnding) {
         public static final Load NONE = new Load(Map.of(), Set.of(), false);
     }
 

@@ -234,7 +234,7 @@ final class SourceTask extends ConnectorTask implements SourceOutput {
         return true;
     }
 
-    /** Lets the rows that the source finds until it is idle precede all events, also when they are read again. */
+    /** Lets the rows that the source finds until it is idle precede the unread events, also when they are read again. */
     void fillTable(List<Header> marks) {
         initialMarks = marks;
     }

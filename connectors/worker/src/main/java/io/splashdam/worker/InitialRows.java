@@ -6,10 +6,10 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerInterceptor;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
-/** Marks the records with which a source first fills a table, so that they precede all events. Thread-safe. */
+/** Marks the records with which a starting source fills a table, so that they precede the unread events. Thread-safe. */
 public final class InitialRows implements ProducerInterceptor<byte[], byte[]> {
-    /** The keys of the headers by topic, while a pipeline starts. Kafka creates the interceptors by reflection. */
-    static volatile Map<String, List<String>> marks = Map.of();
+    /** The headers by topic, while a pipeline starts. Kafka creates the interceptors by reflection. */
+    static volatile Map<String, Map<String, byte[]>> marks = Map.of();
 
     static void addTo(Map<String, String> worker) {
         worker.merge(
@@ -20,9 +20,7 @@ public final class InitialRows implements ProducerInterceptor<byte[], byte[]> {
 
     @Override
     public ProducerRecord<byte[], byte[]> onSend(ProducerRecord<byte[], byte[]> record) {
-        for (String key : marks.getOrDefault(record.topic(), List.of())) {
-            record.headers().add(key, new byte[0]);
-        }
+        marks.getOrDefault(record.topic(), Map.of()).forEach(record.headers()::add);
         return record;
     }
 

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.input;
 
+import io.splashdam.streams.engine.time.LoadHeader;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.TaskProgress;
@@ -39,8 +40,8 @@ final class Lane implements Merge.Input {
 
     private final boolean needsTimedPositions;
     private final boolean isStray;
-    private final boolean mayHaveInitialRows;
-    private final Header initialMark;
+    private final boolean isTable;
+private final boolean mayHaveLoadedRows;
 
     private final Deque<Part> parts = new ArrayDeque<>();
     private final @Nullable PackedInput packed;
@@ -145,10 +146,8 @@ final class Lane implements Merge.Input {
         this.needsTimedPositions = rule.needsTimedPositions();
         this.packed = packed;
         this.isStray = queue.order().isStray(writer);
-        boolean isTable = queue.order().kind() == InputOrder.Kind.TABLE;
-        this.mayHaveInitialRows =
-                (isTable || !needsTimedPositions) && !queue.order().extractsTimestamps();
-        this.initialMark = isTable ? WriterHeader.INITIAL_ROW : PositionHeader.INITIAL_RECORD;
+        this.isTable = queue.order().kind() == InputOrder.Kind.TABLE;
+this.mayHaveLoadedRows = (isTable || !needsTimedPositions) && !queue.order().extractsTimestamps();
     }
 
     RecordQueue queue() {
@@ -292,9 +291,9 @@ final class Lane implements Merge.Input {
             throw new IllegalStateException("Expected a position at offset "
                     + part.batch().offset(index) + " of " + queue.partition() + ", but found none");
         }
-        boolean isInitial =
-                mayHaveInitialRows && part.batch().records().headers(index).contains(initialMark);
-        rule.locate(nextRow, isInitial ? 0 : nextTimestampMs, previousMs, timedPosition);
+        long loadMs = mayHaveLoadedRows ? LoadHeader.timeMs(part.batch().records().headers(index), isTable) : LoadHeader.NONE;
+boolean isLoaded = loadMs >= 0;
+rule.locate(nextRow, isLoaded ? loadMs : nextTimestampMs, isLoaded ? 0 : previousMs, timedPosition);
         isTentative = isAheadOf(logicalTimeMs) && queue.isOrdered();
         if (isTentative) {
             lookAhead();

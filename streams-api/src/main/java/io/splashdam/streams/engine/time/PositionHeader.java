@@ -21,11 +21,10 @@ public final class PositionHeader {
     /** The writer of records that do not name one. */
     public static final long NO_WRITER = 0;
 
-    private static final String KEY = "splashdam.position";
+    static final String KEY = "splashdam.position";
     private static final byte VERSION = 2;
 
-    /** Is like {@link WriterHeader#INITIAL_ROW}, for a record that is read as a stream and later becomes a row. */
-    public static final Header INITIAL_RECORD = new RecordHeader(KEY, new byte[0]);
+    
 
     private PositionHeader() {}
 
@@ -84,7 +83,7 @@ public final class PositionHeader {
     }
 
     /** Interceptors of the producer may have added headers behind it. */
-    private static @Nullable Header find(List<Header> headers) {
+    static @Nullable Header find(List<Header> headers) {
         for (int i = headers.size() - 1; i >= 0; i--) {
             if (isOwn(headers.get(i))) {
                 return headers.get(i);

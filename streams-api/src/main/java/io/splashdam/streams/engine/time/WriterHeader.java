@@ -21,8 +21,7 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 public final class WriterHeader {
     static final String KEY = "_sd";
 
-    /** Marks a row that existed before its pipeline first ran. In a table, it precedes the records of all streams. */
-    public static final Header INITIAL_ROW = new RecordHeader(KEY, new byte[0]);
+    
 
     private final long writer;
     private final boolean hasClaim;
