@@ -61,6 +61,7 @@ import io.splashdam.broker.supervision.Supervised;
 import io.splashdam.broker.supervision.SupervisedExecutor;
 import io.splashdam.broker.supervision.Supervisor;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -402,8 +403,20 @@ final class BrokerStartup {
         Runnable expire = () ->
                 storage.directory().removal().expire(initial.storage().setAsideRetentionMs(), expiryClock.earliestMs());
         var unused = timer.scheduleWithFixedDelay(expire, intervalMs, intervalMs, TimeUnit.MILLISECONDS);
+        if (!disk.isDurable() && storage.ring() instanceof InlineRing ring) {
+            // Segments are compacted and freed only after a checkpoint. In memory, no full journal causes one.
+            var unusedToo = timer.scheduleWithFixedDelay(() -> checkpoint(ring), 1, 1, TimeUnit.SECONDS);
+        }
         mode.serveBackups(storage, timer);
         return timer;
+    }
+
+    private static void checkpoint(InlineRing ring) {
+        try {
+            ring.stepCheckpoint();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     void compareClocks(

@@ -92,7 +92,10 @@ public final class Splashdam implements AutoCloseable {
         return new NodeBuilder(directory);
     }
 
-    /** Opens a log that keeps all data in memory and loses it when it is closed. Intended for tests and experiments. */
+    /**
+     * Opens a log that keeps all data in memory and loses it when it is closed. Intended for tests and experiments.
+     * As on disk, the active segment is not compacted; give your own topics a small {@code segment.bytes} to see compaction.
+     */
     public static Splashdam inMemory() {
         return inMemory(Map.of());
     }
