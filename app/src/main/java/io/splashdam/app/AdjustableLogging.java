@@ -65,16 +65,6 @@ public final class AdjustableLogging extends SimpleServiceProvider {
             super(name);
         }
 
-        /** Kafka's consumer logs this for all assignors but its own while the tasks of a topic move (KIP-429). */
-        @Override
-        public void warn(String format, @Nullable Object argument) {
-            if (name.endsWith(".ConsumerCoordinator") && format.contains("subscribed topics are not assigned")) {
-                info(format, argument);
-            } else {
-                super.warn(format, argument);
-            }
-        }
-
         @Override
         protected boolean isLevelEnabled(int wanted) {
             Level lowest = level;

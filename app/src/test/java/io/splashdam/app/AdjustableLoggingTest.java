@@ -3,9 +3,6 @@ package io.splashdam.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.server.api.config.LogLevels;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.Logger;
@@ -14,25 +11,6 @@ import org.slf4j.event.Level;
 class AdjustableLoggingTest {
     private final ILoggerFactory factory = new AdjustableLogging().getLoggerFactory();
     private final LogLevels levels = (LogLevels) factory;
-
-    @Test
-    void movingTasksAreNoWarning() {
-        Logger logger = factory.getLogger("org.apache.kafka.clients.consumer.internals.ConsumerCoordinator");
-        levels.set(logger.getName(), Level.WARN);
-        PrintStream original = System.err;
-        var logged = new ByteArrayOutputStream();
-        System.setErr(new PrintStream(logged));
-        try {
-            logger.warn("[Consumer] The following subscribed topics are not assigned to any members: {} ", "in");
-            logger.warn("[Consumer] Offset commit failed: {}", "timeout");
-        } finally {
-            System.setErr(original);
-        }
-
-        assertThat(logged.toString(StandardCharsets.UTF_8))
-                .contains("commit failed")
-                .doesNotContain("not assigned");
-    }
 
     @Test
     void theNearestLevelAppliesToOldAndNewLoggers() {

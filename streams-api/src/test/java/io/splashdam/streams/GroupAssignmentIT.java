@@ -115,6 +115,24 @@ class GroupAssignmentIT {
     }
 
     @Test
+    void movingTheOnlyTaskOfATopicIsNoWarning() {
+        StreamsBuilder builder = new StreamsBuilder();
+        for (String topic : List.of("left", "right")) {
+            splashdam.client().createTopicIfAbsent(topic, 1, Map.of());
+            builder.stream(topic).foreach((key, value) -> {});
+        }
+        try (var logged = new LogCapture();
+                KafkaStreams one = instance("a", builder, Map.of());
+                KafkaStreams two = instance("b", builder, Map.of())) {
+            one.start();
+            awaitActive(one, 2);
+            two.start();
+            awaitActive(two, 1);
+            assertThat(logged.text()).doesNotContain("are not assigned");
+        }
+    }
+
+    @Test
     void patternFindsTopicsThatAreCreatedLater() {
         StreamsBuilder builder = new StreamsBuilder();
         builder.<String, String>stream(Pattern.compile("orders-.*")).foreach((key, value) -> events.add(key));

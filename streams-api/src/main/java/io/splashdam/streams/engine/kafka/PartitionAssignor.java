@@ -1,13 +1,17 @@
 package io.splashdam.streams.engine.kafka;
 
 import java.nio.ByteBuffer;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor;
 import org.apache.kafka.common.Cluster;
 import org.apache.kafka.common.Configurable;
+import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +58,19 @@ public final class PartitionAssignor implements ConsumerPartitionAssignor, Confi
 
     @Override
     public GroupAssignment assign(Cluster metadata, GroupSubscription group) {
-        return member().lead(group);
+        var subscribed = new Assignment(group.groupSubscription().values().stream()
+                .flatMap(each -> each.topics().stream())
+                .map(topic -> new TopicPartition(topic, 0))
+                .toList());
+        // A topic has no owner while all its tasks move (KIP-429). The consumer warns of that for all assignors but
+        // its own. It uses the values of the map only for this warning, and sends the entries.
+        return new GroupAssignment(new HashMap<>(member().lead(group).groupAssignment()) {
+            @Override
+            public Collection<Assignment> values() {
+                return Stream.concat(super.values().stream(), Stream.of(subscribed))
+                        .toList();
+            }
+        });
     }
 
     @Override
