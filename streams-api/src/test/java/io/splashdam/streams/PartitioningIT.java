@@ -595,6 +595,22 @@ assertThat(app.droppedRecords()).isEmpty();
         assertThat(rig.lines.values("out")).filteredOn("24"::equals).hasSize(20);
     }
 
+    @Test
+    void instanceDoesNotOvertakeTheFirstMisplacedKeyOfAnother() throws Exception {
+        send(0, 0, 1);
+        start(Setup.TWO_INSTANCES, PartitioningIT::countWindows, "heartbeat.interval.ms", 1_000);
+        Rig.eventually(() -> assertThat(apps)
+                .allMatch(app -> app.metadataForLocalThreads().stream()
+                        .anyMatch(thread -> thread.activeTasks().size() == 1)));
+        Rig.eventually(() -> assertThat(rig.lines.values("out")).hasSize(1));
+        IntStream.range(1, 5).forEach(window -> send(0, 10L * window, 1));
+
+        send(1, 50, 1);
+        IntStream.range(6, 10).forEach(window -> send(0, 10L * window, 1));
+
+        Rig.eventually(() -> assertThat(rig.lines.values("out")).hasSize(10));
+    }
+
     private static void countWindows(StreamsBuilder builder) {
         countWindows(builder.stream("a"));
     }
@@ -790,7 +806,7 @@ assertThat(app.droppedRecords()).isEmpty();
             Properties settings = rig.settings(more);
             settings.put("state.dir", temp.resolve("instance" + apps.size()).toString());
             settings.put("num.stream.threads", setup == Setup.TWO_THREADS ? 2 : 1);
-            settings.put("heartbeat.interval.ms", 50);
+            settings.putIfAbsent("heartbeat.interval.ms", 50);
             var builder = new StreamsBuilder();
             topology.accept(builder);
             apps.add(rig.start(isGroup ? Rig.Mode.MEMBER : Rig.Mode.EMBEDDED, builder.build(settings), settings));

@@ -178,6 +178,8 @@ final class TopicWatch implements AutoCloseable {
             for (SourceNode source : part.sources()) {
                 if (source.route() instanceof KeyRoute.Checked checked
                         && source.topics().contains(batch.partition().topic())
+                        && (isLoad(batch)
+                                || (logClient.hasGroups() && planning.keys().isUndecided(source.name())))
                         && part.stores().stream()
                                 .anyMatch(store -> store.shape().kind() != StoreShape.Kind.KEY_VALUE)) {
                     sampleAgain(source.name(), checked.hash(), batch);
@@ -186,14 +188,21 @@ final class TopicWatch implements AutoCloseable {
         }
     }
 
+    /** Returns true if a batch more than doubles its partition. A trickle does so only once. */
+    private static boolean isLoad(SourceBatch batch) {
+        return batch.records().count() > batch.offset(0);
+    }
+
     /** The lock lets the other stream threads wait for the new plan. */
     private synchronized void sampleAgain(String source, KeyRoute.Hash hash, SourceBatch batch) {
-        if (!planning.keys().needsSample(source, hash, batch)) {
+        // In a trickle, another instance may have read a misplaced key. Only the next rebalance would show that.
+        if (!planning.keys().needsSample(source, hash, batch)
+                || !(isLoad(batch) || planning.keys().hasGrownBeside(batch.partition()))) {
             return;
         }
         isPlacingKeys = true;
         try {
-            for (long waitMs : List.of(0L, FIRST_BATCHES_MS)) {
+            for (long waitMs : isLoad(batch) ? List.of(0L, FIRST_BATCHES_MS) : List.of(0L)) {
                 if (planning.keys().isUndecided(source) && !closed.await(waitMs, TimeUnit.MILLISECONDS)) {
                     planning.keys().forgetSample(source);
                     check();

@@ -4,6 +4,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.changelog.ChangelogReader;
+import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.operator.Field;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32;
 import org.apache.kafka.common.serialization.Serde;
 
@@ -37,6 +39,7 @@ public final class SampledKeys implements KeyFacts {
     private static final int MAX_PARTITIONS = 8;
 
     private static final int RECORDS_PER_END = 500;
+    private static final int ENDS_TIMEOUT_MS = 1_000;
 
     private final ProcessorTopology topology;
     private final EarlierRuns earlier;
@@ -99,6 +102,24 @@ public final class SampledKeys implements KeyFacts {
             }
         }
         return isUndecided(source) && batch.offset(count - 1) >= sampledEnds.getOrDefault(batch.partition(), 0L);
+    }
+
+    /** Returns true if another partition of the topic is known to have grown since the last sample. */
+    public synchronized boolean hasGrownBeside(TopicPartition partition) {
+        try {
+            Set<TopicPartition> others = sampledEnds.keySet().stream()
+                    .filter(each -> each.topic().equals(partition.topic()) && !each.equals(partition))
+                    .collect(Collectors.toSet());
+            return !others.isEmpty()
+                    && !sampledEnds
+                            .entrySet()
+                            .containsAll(logClient
+                                    .logEndOffsets(others, ENDS_TIMEOUT_MS)
+                                    .entrySet());
+        } catch (LogAccessFailure e) {
+            // The regular check of the topics reports this.
+            return false;
+        }
     }
 
     /** Returns true if no sample of a source has had a misplaced key, but its producers may have another partitioner. */

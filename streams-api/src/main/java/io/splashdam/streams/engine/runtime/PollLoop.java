@@ -21,6 +21,9 @@ import org.slf4j.LoggerFactory;
  * <p>Owned by the stream thread. It is replaced together with its engine.
  */
 final class PollLoop {
+    /** Limits the samples of a partition whose few keys never show the partitioner of their producer. */
+    private static final int FIRST_RECORDS = 100;
+
     static final long MAX_WAIT_MS = 100;
 
     private static final Logger log = LoggerFactory.getLogger(PollLoop.class);
@@ -104,8 +107,9 @@ final class PollLoop {
         int records = 0;
         for (; batch != null; batch = source.hasFetched() ? source.poll(0) : null) {
             records += batch.records().count();
-            // A load may follow a few trial records. A trickle passes this test only once.
-            if (batch.records().count() > 0 && batch.records().count() > batch.offset(0)) {
+            // A load may follow a few trial records.
+            if (batch.records().count() > 0
+                    && batch.offset(0) < Math.max(FIRST_RECORDS, batch.records().count())) {
                 onFirstRecords.accept(batch);
             }
             engine.add(batch);

@@ -104,7 +104,7 @@ public final class StreamThread {
             return true;
         }
 
-        /** Called before a batch that more than doubles its partition is processed. May wait, and replace the plan. */
+        /** Called before the first batches of a partition, and before a batch that more than doubles it. May wait, and replace the plan. */
         default void onFirstRecords(SourceBatch batch) {}
 
         /** Called when a source has read a key of another task. The next engine must have a plan that accepts the record. */
