@@ -103,11 +103,11 @@ class DumpLogIT {
         Path copy = copyOfKept(logs);
         try (var index = FileChannel.open(copy.resolve(INDEX), StandardOpenOption.WRITE)) {
             index.write(ByteBuffer.allocate(4).putInt(0, 3), index.size() - 4);
-}
-try (var segment = FileChannel.open(copy.resolve(SEGMENT), StandardOpenOption.WRITE)) {
-// In one of 256 batches, this byte of the checksum looks like the magic byte of a batch at position 3.
-segment.write(ByteBuffer.wrap(new byte[] {2}), 19);
-}
+        }
+        try (var segment = FileChannel.open(copy.resolve(SEGMENT), StandardOpenOption.WRITE)) {
+            // In one of 256 batches, this byte of the checksum looks like the magic byte of a batch at position 3.
+            segment.write(ByteBuffer.wrap(new byte[] {2}), 19);
+        }
 
         var run = CommandRun.of("dump-log", "--verify-index-only", copy.toString());
 

@@ -575,23 +575,24 @@ class PartitioningIT {
             countWindows((isRegrouped ? events.repartition() : events)
                     .leftJoin(builder.table("b"), (event, row) -> event)
                     // Task 1 is slow.
-.peek((key, event) -> LockSupport.parkNanos(3_000_000L * (Utils.murmur2(TEXT.serializer().serialize("a", (String) key)) & 1)))
+                    .peek((key, event) -> LockSupport.parkNanos(
+                            3_000_000L * (Utils.murmur2(TEXT.serializer().serialize("a", (String) key)) & 1)))
                     .selectKey((key, event) -> "all"));
         };
         likeJava("a", 1);
         likeJava("b", 1_000);
         try (KafkaStreams first = rig.start(Rig.Mode.MEMBER, topology)) {
-Rig.catchUp(first);
-}
+            Rig.catchUp(first);
+        }
 
-IntStream.range(1, 20).forEach(window -> likeJava("a", 10 * window));
-if (hasUnreadRows) {
-    likeJava("b", 2_000);
-}
-KafkaStreams app = rig.start(Rig.Mode.MEMBER, topology);
-Rig.catchUp(app);
+        IntStream.range(1, 20).forEach(window -> likeJava("a", 10 * window));
+        if (hasUnreadRows) {
+            likeJava("b", 2_000);
+        }
+        KafkaStreams app = rig.start(Rig.Mode.MEMBER, topology);
+        Rig.catchUp(app);
 
-assertThat(app.droppedRecords()).isEmpty();
+        assertThat(app.droppedRecords()).isEmpty();
         assertThat(rig.lines.values("out")).filteredOn("24"::equals).hasSize(20);
     }
 
@@ -609,6 +610,31 @@ assertThat(app.droppedRecords()).isEmpty();
         IntStream.range(6, 10).forEach(window -> send(0, 10L * window, 1));
 
         Rig.eventually(() -> assertThat(rig.lines.values("out")).hasSize(10));
+    }
+
+    /** The last results of the join have the time of the customers. Payments must still wait for their older orders. */
+    @Test
+    void oldEventsWaitForOldRowsThatFollowNewerOnes() throws Exception {
+        likeJava("b", 1);
+        rig.lines.writeByKey("wide", "customer", "row", 1_000);
+        KafkaStreams app = rig.start(Rig.Mode.MEMBER, builder -> {
+            var orders = builder.<String, String>table("b")
+                    .join(
+                            builder.<String, String>table("wide"),
+                            order -> "customer",
+                            (order, customer) -> order,
+                            Materialized.as("orders"));
+            builder.<String, String>stream("a")
+                    .join(orders, (payment, order) -> order)
+                    .to("out");
+        });
+        Rig.catchUp(app);
+
+        likeJava("b", 10);
+        likeJava("a", 11);
+        Rig.catchUp(app);
+
+        assertThat(rig.lines.values("out")).hasSameSizeAs(KEYS).containsOnly("10");
     }
 
     private static void countWindows(StreamsBuilder builder) {

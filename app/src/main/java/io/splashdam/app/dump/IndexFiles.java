@@ -65,8 +65,10 @@ final class IndexFiles {
         header.flip();
         BatchView batch = new BatchView().wrap(header, 0);
         // Within a batch, the magic byte and the offsets can fit by chance.
-boolean isBatch = batch.magic() == BatchView.MAGIC && batch.sizeBytes() >= BatchView.HEADER_BYTES && batch.sizeBytes() <= segment.size() - position;
-if (!isBatch || offset < batch.baseOffset() || offset > batch.lastOffset()) {
+        boolean isBatch = batch.magic() == BatchView.MAGIC
+                && batch.sizeBytes() >= BatchView.HEADER_BYTES
+                && batch.sizeBytes() <= segment.size() - position;
+        if (!isBatch || offset < batch.baseOffset() || offset > batch.lastOffset()) {
             dumpReport.problem(
                     at, "no batch with offset " + offset + " begins at position " + position + " of the segment");
         }

@@ -1,11 +1,9 @@
 package io.splashdam.connect.pipeline;
 
-import io.splashdam.streams.engine.time.LoadHeader;
 import io.splashdam.connect.pipeline.RecordPaths.Step;
 import io.splashdam.connect.plugin.PluginDefinition;
 import io.splashdam.connect.topic.TopicSource;
-import io.splashdam.streams.engine.time.PositionHeader;
-import io.splashdam.streams.engine.time.WriterHeader;
+import io.splashdam.streams.engine.time.LoadHeader;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -14,7 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.header.Header;
@@ -34,9 +31,12 @@ final class LoadPlan {
     final Set<String> copies = new TreeSet<>();
 
     /** The inputs that look up {@link #rows}, and whose unread records can be older than the start. */
-final Set<String> oldEvents = new TreeSet<>();
+    final Set<String> oldEvents = new TreeSet<>();
 
-final Set<String> ofPlugins = new TreeSet<>();
+    /** The topics of all sources and plugins. */
+    final List<String> written;
+
+    final Set<String> ofPlugins = new TreeSet<>();
     final RecordPaths paths;
     private final Map<String, Long> ranks = new HashMap<>();
     private final List<String> timed;
@@ -56,7 +56,7 @@ final Set<String> ofPlugins = new TreeSet<>();
                 .filter(ConnectorDefinition::isSource)
                 .map(ConnectorDefinition::topic)
                 .toList();
-        List<String> written = Stream.concat(own.stream(), ofPlugins.stream()).toList();
+        written = Stream.concat(own.stream(), ofPlugins.stream()).toList();
         written.forEach(topic -> addIfJoined(topic, isEnding));
         if (isEnding && !events.isEmpty()) {
             events.addAll(own);
@@ -73,14 +73,16 @@ final Set<String> ofPlugins = new TreeSet<>();
             events.addAll(old);
         }
         events.removeAll(rows);
-parts.readers().keySet().stream()
-.filter(topic -> timed.contains(topic) || copies.contains(topic) || !(written.contains(topic) || isOutput(parts, topic)))
-.filter(topic -> rows.stream().anyMatch(table -> paths.isLookedUp(table, topic)))
-.forEach(oldEvents::add);
-}
+        parts.readers().keySet().stream()
+                .filter(topic -> timed.contains(topic)
+                        || copies.contains(topic)
+                        || !(written.contains(topic) || isOutput(parts, topic)))
+                .filter(topic -> rows.stream().anyMatch(table -> paths.isLookedUp(table, topic)))
+                .forEach(oldEvents::add);
+    }
 
-private static boolean isOutput(PipelineParts parts, String topic) {
-return parts.applications().stream().anyMatch(app -> app.writtenTopics().contains(topic));
+    private static boolean isOutput(PipelineParts parts, String topic) {
+        return parts.applications().stream().anyMatch(app -> app.writtenTopics().contains(topic));
     }
 
     private void addIfJoined(String topic, boolean isEnding) {
@@ -121,36 +123,41 @@ return parts.applications().stream().anyMatch(app -> app.writtenTopics().contain
     }
 
     /**
- * Returns the header that lets the existing rows of a topic precede the unread events, also after a reset.
- *
- * @param firstLoads the topics whose rows precede all events
- * @param reachedMs the time of the other rows, or {@link LoadHeader#NONE}
- */
-List<Header> marks(String topic, Set<String> firstLoads, long reachedMs) {
-long timeMs = firstLoads.contains(topic) ? 0 : reachedMs;
-long earliestMs = earliestMs(topic, firstLoads);
-return timeMs == LoadHeader.NONE || earliestMs == LoadHeader.NONE ? List.of() : List.of(LoadHeader.of(Math.max(timeMs, earliestMs), tables.contains(topic)));
-}
+     * Returns the header that lets the existing rows of a topic precede the unread events, also after a reset.
+     *
+     * @param firstLoads the topics whose rows precede all events
+     * @param reachedMs the time of the other rows, or {@link LoadHeader#NONE}
+     */
+    List<Header> marks(String topic, Set<String> firstLoads, long reachedMs) {
+        long timeMs = firstLoads.contains(topic) ? 0 : reachedMs;
+        long earliestMs = earliestMs(topic, firstLoads);
+        return timeMs == LoadHeader.NONE || earliestMs == LoadHeader.NONE
+                ? List.of()
+                : List.of(LoadHeader.of(Math.max(timeMs, earliestMs), tables.contains(topic)));
+    }
 
-/** Returns the first logical time behind all rows that a topic looks up, or {@link LoadHeader#NONE} if it needs its timestamps. */
-private long earliestMs(String topic, Set<String> firstLoads) {
-boolean isTable = tables.contains(topic);
-if (!rows.contains(topic) || copies.contains(topic) || (!isTable && paths.passed(topic).stream().anyMatch(Step::hasWindows))) {
-return LoadHeader.NONE;
-}
-long earliestMs = 0;
-for (Step input : isTable ? List.<Step>of() : paths.lookedUp(topic)) {
-long otherMs = firstLoads.stream()
-.filter(other -> input.reads(other) && (input.readsTable() || !tables.contains(other)))
-.filter(other -> ranks.getOrDefault(other, 0L) > ranks.getOrDefault(topic, 0L))
-.mapToLong(other -> earliestMs(other, firstLoads))
-.min().orElse(LoadHeader.NONE);
-if (otherMs == LoadHeader.NONE) {
-return otherMs;
-}
-// At equal times, tables precede streams.
-earliestMs = Math.max(earliestMs, input.readsTable() ? otherMs : otherMs + 1);
-}
-return earliestMs;
-}
+    /** Returns the first logical time behind all rows that a topic looks up, or {@link LoadHeader#NONE} if it needs its timestamps. */
+    private long earliestMs(String topic, Set<String> firstLoads) {
+        boolean isTable = tables.contains(topic);
+        if (!rows.contains(topic)
+                || copies.contains(topic)
+                || (!isTable && paths.passed(topic).stream().anyMatch(Step::hasWindows))) {
+            return LoadHeader.NONE;
+        }
+        long earliestMs = 0;
+        for (Step input : isTable ? List.<Step>of() : paths.lookedUp(topic)) {
+            long otherMs = firstLoads.stream()
+                    .filter(other -> input.reads(other) && (input.readsTable() || !tables.contains(other)))
+                    .filter(other -> ranks.getOrDefault(other, 0L) > ranks.getOrDefault(topic, 0L))
+                    .mapToLong(other -> earliestMs(other, firstLoads))
+                    .min()
+                    .orElse(LoadHeader.NONE);
+            if (otherMs == LoadHeader.NONE) {
+                return otherMs;
+            }
+            // At equal times, tables precede streams.
+            earliestMs = Math.max(earliestMs, input.readsTable() ? otherMs : otherMs + 1);
+        }
+        return earliestMs;
+    }
 }

@@ -1,8 +1,5 @@
 package io.splashdam.connect.pipeline;
 
-import io.splashdam.streams.engine.time.CommitMetadata;
-import io.splashdam.streams.engine.time.LoadHeader;
-import java.util.stream.Collectors;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.plugin.PluginWorker;
 import io.splashdam.connect.runtime.ConnectorHold;
@@ -14,6 +11,8 @@ import io.splashdam.streams.engine.commit.EndOffsetCheck;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.ResetMarker;
 import io.splashdam.streams.engine.metrics.InputLags;
+import io.splashdam.streams.engine.time.CommitMetadata;
+import io.splashdam.streams.engine.time.LoadHeader;
 import io.splashdam.streams.engine.topology.Reachable;
 import io.splashdam.streams.engine.topology.WritersFirst;
 import java.time.Duration;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.header.Header;
 import org.slf4j.Logger;
@@ -55,7 +55,7 @@ final class PipelineLoad {
     private final ConnectorHold hold;
     private final List<String> topics;
     private final Set<String> firstLoads = new HashSet<>();
-private long reachedMs;
+    private long reachedMs;
 
     private interface Remainder {
         long records() throws InterruptedException;
@@ -82,11 +82,13 @@ private long reachedMs;
                 .filter(topic -> isNew || !instance.logClient().hasRecords(topic))
                 .forEach(firstLoads::add);
         reachedMs = readReachedMs();
-copy(plan.rows);
-List<String> later = plan.rows.stream().filter(topic -> !firstLoads.contains(topic) || marks(topic).isEmpty()).toList();
-if (plan.events.isEmpty() || (!later.isEmpty() && canReadRowsAlone())) {
-// These rows precede even older events only if they have been processed when the events arrive.
-resume(plan.rows, plan.hasOldEvents() ? later : List.of());
+        copy(plan.rows);
+        List<String> later = plan.rows.stream()
+                .filter(topic -> !firstLoads.contains(topic) || marks(topic).isEmpty())
+                .toList();
+        if (plan.events.isEmpty() || (!later.isEmpty() && canReadRowsAlone())) {
+            // These rows precede even older events only if they have been processed when the events arrive.
+            resume(plan.rows, plan.hasOldEvents() ? later : List.of());
             for (PipelineApplication app : parts.applications()) {
                 awaitRead(app, plan.tables);
             }
@@ -99,46 +101,53 @@ resume(plan.rows, plan.hasOldEvents() ? later : List.of());
     }
 
     private boolean isNew(PipelineApplication app) {
-return commits(app).values().stream().allMatch(commit -> commit.offset() <= 0) && !wasReset(app);
-}
+        return commits(app).values().stream().allMatch(commit -> commit.offset() <= 0) && !wasReset(app);
+    }
 
-private boolean wasReset(PipelineApplication app) {
-return !ResetMarker.generation(lifecycle(app).context().logClient(), app.config().applicationId()).isEmpty();
-}
+    private boolean wasReset(PipelineApplication app) {
+        return !ResetMarker.generation(
+                        lifecycle(app).context().logClient(), app.config().applicationId())
+                .isEmpty();
+    }
 
-private Map<TopicPartition, LogClient.Commit> commits(PipelineApplication app) {
-return lifecycle(app).context().logClient().latestCommits(app.config().applicationId());
-}
+    private Map<TopicPartition, LogClient.Commit> commits(PipelineApplication app) {
+        return lifecycle(app).context().logClient().latestCommits(app.config().applicationId());
+    }
 
-/** Returns the time that follows the processed events of the slowest input. After a reset, the history keeps its earlier rows. */
-private long readReachedMs() {
-boolean isUnknown = plan.oldEvents.isEmpty() || parts.applications().stream().anyMatch(this::wasReset);
-return parts.applications().stream()
-.map(this::commits)
-.flatMapToLong(commits -> plan.oldEvents.stream().mapToLong(topic -> latestMs(commits, topic)))
-.filter(timeMs -> timeMs >= 0)
-.map(timeMs -> Math.min(timeMs, System.currentTimeMillis()) + 1)
-.min()
-.orElse(isUnknown ? LoadHeader.NONE : 0);
-}
+    /** Returns the time that follows the processed events. After a reset, the history keeps its earlier rows. */
+    private long readReachedMs() {
+        // A file of yesterday has to find its rows beside the live events of producers.
+        long ofSourcesMs =
+                latestMs(plan.oldEvents.stream().filter(plan.written::contains).toList());
+        long timeMs = ofSourcesMs >= 0 ? ofSourcesMs : latestMs(plan.oldEvents);
+        boolean isUnknown = timeMs < 0
+                && (plan.oldEvents.isEmpty() || parts.applications().stream().anyMatch(this::wasReset));
+        return isUnknown ? LoadHeader.NONE : Math.min(timeMs, System.currentTimeMillis()) + 1;
+    }
 
-private static long latestMs(Map<TopicPartition, LogClient.Commit> commits, String topic) {
-return commits.entrySet().stream()
-.filter(each -> each.getKey().topic().equals(topic))
-.mapToLong(each -> CommitMetadata.decode(each.getValue().metadata()).partitionTimeMs())
-.reduce(-1, Math::max);
-}
+    /** Returns the time of the newest processed record of some topics, or -1. */
+    private long latestMs(Collection<String> inputs) {
+        return parts.applications().stream()
+                .flatMap(app -> commits(app).entrySet().stream())
+                .filter(each -> inputs.contains(each.getKey().topic()))
+                .mapToLong(each ->
+                        CommitMetadata.decode(each.getValue().metadata()).partitionTimeMs())
+                .reduce(-1, Math::max);
+    }
 
-private List<Header> marks(String topic) {
-return plan.marks(topic, firstLoads, reachedMs);
-}
+    private List<Header> marks(String topic) {
+        return plan.marks(topic, firstLoads, reachedMs);
+    }
 
     /** Returns false if the applications would also process records that have to wait for the events. */
     private boolean canReadRowsAlone() {
         Set<String> others = new HashSet<>(parts.readers().keySet());
         others.removeAll(plan.rows);
-        return !hasUnread(others) && plan.events.stream().filter(plan::fillsTable).noneMatch(table -> plan.paths.mayLookUp(plan.rows, table));
-}
+        return !hasUnread(others)
+                && plan.events.stream()
+                        .filter(plan::fillsTable)
+                        .noneMatch(table -> plan.paths.mayLookUp(plan.rows, table));
+    }
 
     /** Ignores global tables, which have no commits. */
     private boolean hasUnread(Set<String> inputs) {

@@ -1,6 +1,5 @@
 package io.splashdam.connect.pipeline;
 
-import java.util.Collections;
 import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.Reachable;
@@ -10,6 +9,7 @@ import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -77,8 +77,8 @@ final class RecordPaths {
         }
 
         boolean hasWindows() {
-return new Upstream(app.topology()).hasWindows(node);
-}
+            return new Upstream(app.topology()).hasWindows(node);
+        }
     }
 
     RecordPaths(List<PipelineApplication> applications) {
@@ -103,12 +103,12 @@ return new Upstream(app.topology()).hasWindows(node);
 
     /** Returns the steps whose results depend on a topic, also through the tables that they look up. */
     Set<Step> affected(String topic) {
-return affected(readers(topic).toList());
-}
+        return affected(readers(topic).toList());
+    }
 
-private Set<Step> affected(List<Step> inputs) {
-return Reachable.from(inputs,
-                step -> steps.stream().filter(next -> step.sendsTo(next) || step.fillsTableOf(next)));
+    private Set<Step> affected(List<Step> inputs) {
+        return Reachable.from(
+                inputs, step -> steps.stream().filter(next -> step.sendsTo(next) || step.fillsTableOf(next)));
     }
 
     /**
@@ -124,22 +124,23 @@ return Reachable.from(inputs,
 
     /** Returns true if the records of some topics may be joined with a table that depends on another topic. */
     boolean mayLookUp(Collection<String> topics, String other) {
-        return affected(other).stream().anyMatch(step -> step.isGlobal) || topics.stream().anyMatch(topic -> isLookedUp(other, topic));
-}
+        return affected(other).stream().anyMatch(step -> step.isGlobal)
+                || topics.stream().anyMatch(topic -> isLookedUp(other, topic));
+    }
 
-/** Does the same without global tables. */
-boolean isLookedUp(String table, String byTopic) {
-Set<Step> affected = affected(table);
-return passed(byTopic).stream().anyMatch(step -> step.mayJoin() && affected.contains(step));
-}
+    /** Does the same without global tables. */
+    boolean isLookedUp(String table, String byTopic) {
+        Set<Step> affected = affected(table);
+        return passed(byTopic).stream().anyMatch(step -> step.mayJoin() && affected.contains(step));
+    }
 
     /** Returns the other inputs of the pipeline on which the joins and processors that a topic passes depend. */
-List<Step> lookedUp(String topic) {
-List<Step> joins = passed(topic).stream().filter(Step::mayJoin).toList();
-return steps.stream()
-.filter(step -> step.node instanceof SourceNode && !step.reads(topic))
-.filter(input -> steps.stream().noneMatch(writer -> writer.sendsTo(input)))
-.filter(input -> !Collections.disjoint(affected(List.of(input)), joins))
-.toList();
-}
+    List<Step> lookedUp(String topic) {
+        List<Step> joins = passed(topic).stream().filter(Step::mayJoin).toList();
+        return steps.stream()
+                .filter(step -> step.node instanceof SourceNode && !step.reads(topic))
+                .filter(input -> steps.stream().noneMatch(writer -> writer.sendsTo(input)))
+                .filter(input -> !Collections.disjoint(affected(List.of(input)), joins))
+                .toList();
+    }
 }

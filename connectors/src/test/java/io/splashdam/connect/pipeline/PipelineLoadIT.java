@@ -1,9 +1,5 @@
 package io.splashdam.connect.pipeline;
 
-import io.splashdam.streams.processor.api.FixedKeyRecord;
-import io.splashdam.streams.processor.api.ContextualFixedKeyProcessor;
-import io.splashdam.streams.state.Stores;
-import io.splashdam.streams.kstream.KTable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,7 +19,11 @@ import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.processor.api.ContextualFixedKeyProcessor;
+import io.splashdam.streams.processor.api.FixedKeyRecord;
+import io.splashdam.streams.state.Stores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -195,7 +195,7 @@ class PipelineLoadIT {
                 });
         for (int run = 0; run < 2; run++) {
             append(orders, run * ORDERS, 2);
-append(refunds, run * ORDERS, 100);
+            append(refunds, run * ORDERS, 100);
             expectMatches(ORDERS / 100, definition);
         }
     }
@@ -233,65 +233,79 @@ append(refunds, run * ORDERS, 100);
     }
 
     /**
- * Each start finds new rows for all shops, a backlog of refunds, and a file of orders. Only the rows of the same start
- * match. A reset must repeat that.
- */
-@ParameterizedTest
-@CsvSource({"direct, true, 3", "direct, false, 3", "processor, true, 3", "two joins, true, 1"})
-void rowsOfAStartPrecedeTheUnreadEvents(String way, boolean hasOrders, int starts) throws Exception {
-Path orders = Files.writeString(directory.resolve("orders.csv"), "id,at,note\n");
-Path shops = Files.writeString(directory.resolve("shops.csv"), "id,at\n");
-var plain = Consumed.of(Event.class);
-var old = plain.withEventTime(Event::at);
-var window = JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofSeconds(5));
-PipelineBuilder definition = Pipeline.builder("books")
-.source("orders", FileTail.of(orders).as(CsvLines.of("id")))
-.source("shops", FileTail.of(shops).as(CsvLines.of("id")))
-.source("owners", FileTail.of(shops).as(CsvLines.of("id")))
-.topic("shops", 3)
-.application("match", builder -> {
-var refunds = builder.withTypes(Event.class).stream("refunds", hasOrders ? old : plain);
-(hasOrders ? refunds.join(builder.stream("orders", old), (a, b) -> a, window) : refunds)
-.selectKey((id, refund) -> String.valueOf(Integer.parseInt(id) % ORDERS))
-.join(shops(builder, way), (refund, shop) -> refund.equals(shop) ? refund : null)
-.filter((id, refund) -> refund != null)
-.to("matches");
-});
-for (int first = ORDERS; first <= starts * ORDERS; first += ORDERS) {
-append(orders, first, 100);
-for (int id = 0; id < ORDERS; id += 100) {
-Files.writeString(shops, id + "," + Instant.ofEpochSecond(first + id) + "\n", StandardOpenOption.APPEND);
-}
-try (var log = Splashdam.open(directory.resolve("data"))) {
-write(log, "refunds", first, 100);
-}
-expectMatches(ORDERS / 100, definition);
-}
+     * Each start finds new rows for all shops, a backlog of refunds, and a file of orders. Only the rows of the same start
+     * match. A reset must repeat that.
+     */
+    @ParameterizedTest
+    @CsvSource({"direct, true, 3", "direct, false, 3", "processor, true, 3", "two joins, true, 1"})
+    void rowsOfAStartPrecedeTheUnreadEvents(String way, boolean hasOrders, int starts) throws Exception {
+        Path orders = Files.writeString(directory.resolve("orders.csv"), "id,at,note\n");
+        Path shops = Files.writeString(directory.resolve("shops.csv"), "id,at\n");
+        var plain = Consumed.of(Event.class);
+        var old = plain.withEventTime(Event::at);
+        var window = JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofSeconds(5));
+        PipelineBuilder definition = Pipeline.builder("books")
+                .source("orders", FileTail.of(orders).as(CsvLines.of("id")))
+                .source("shops", FileTail.of(shops).as(CsvLines.of("id")))
+                .source("owners", FileTail.of(shops).as(CsvLines.of("id")))
+                .topic("shops", 3)
+                .application("match", builder -> {
+                    var refunds = builder.withTypes(Event.class).stream("refunds", hasOrders ? old : plain)
+                            .merge(builder.stream("quiet", plain));
+                    (hasOrders ? refunds.join(builder.stream("orders", old), (a, b) -> a, window) : refunds)
+                            .selectKey((id, refund) -> String.valueOf(Integer.parseInt(id) % ORDERS))
+                            .join(shops(builder, way), (refund, shop) -> refund.equals(shop) ? refund : null)
+                            .filter((id, refund) -> refund != null)
+                            .to("matches");
+                });
+        for (int first = ORDERS; first <= starts * ORDERS; first += ORDERS) {
+            append(orders, first, 100);
+            for (int id = 0; id < ORDERS; id += 100) {
+                Files.writeString(
+                        shops, id + "," + Instant.ofEpochSecond(first + id) + "\n", StandardOpenOption.APPEND);
+            }
+            try (var log = Splashdam.open(directory.resolve("data"))) {
+                write(log, "refunds", first, 100);
+                if (first == ORDERS) {
+                    write(log, "quiet", 1, ORDERS);
+                }
+            }
+            expectMatches(ORDERS / 100, definition);
+        }
 
-try (var log = Splashdam.open(directory.resolve("data"));
-var pipeline = definition.build(Embedded.on(log))) {
-pipeline.reset();
-assertThat(pipeline.runToEnd().application("match").written()).isEqualTo(starts * ORDERS / 100);
-}
-}
+        try (var log = Splashdam.open(directory.resolve("data"));
+                var pipeline = definition.build(Embedded.on(log))) {
+            pipeline.reset();
+            assertThat(pipeline.runToEnd().application("match").written()).isEqualTo(starts * ORDERS / 100);
+        }
+    }
 
-private static KTable<String, Event> shops(StreamsBuilder builder, String way) {
-var plain = Consumed.of(Event.class);
-return switch (way) {
-case "direct" -> builder.table("shops", plain);
-case "two joins" -> builder.stream("shops", plain).join(builder.stream("owners", plain).toTable(), (a, b) -> a).toTable();
-default -> builder.addStateStore(Stores.keyValueStoreBuilder(Stores.inMemoryKeyValueStore("seen"), Serdes.String(), Serdes.String()))
-.stream("shops", plain)
-.processValues(() -> new ContextualFixedKeyProcessor<String, Event, Event>() {
-@Override
-public void process(FixedKeyRecord<String, Event> shop) {
-context().forward(shop);
-}
-}, "seen").toTable();
-};
-}
+    private static KTable<String, Event> shops(StreamsBuilder builder, String way) {
+        var plain = Consumed.of(Event.class);
+        return switch (way) {
+            case "direct" -> builder.table("shops", plain);
+            case "two joins" ->
+                builder.stream("shops", plain)
+                        .join(builder.stream("owners", plain).toTable(), (a, b) -> a)
+                        .toTable();
+            default ->
+                builder
+                        .addStateStore(Stores.keyValueStoreBuilder(
+                                Stores.inMemoryKeyValueStore("seen"), Serdes.String(), Serdes.String()))
+                        .stream("shops", plain)
+                        .processValues(
+                                () -> new ContextualFixedKeyProcessor<String, Event, Event>() {
+                                    @Override
+                                    public void process(FixedKeyRecord<String, Event> shop) {
+                                        context().forward(shop);
+                                    }
+                                },
+                                "seen")
+                        .toTable();
+        };
+    }
 
-/** The refunds are in their topic before the orders, as after an interrupted load. */
+    /** The refunds are in their topic before the orders, as after an interrupted load. */
     @Test
     void unchangedTableDoesNotLetABacklogOvertakeAFile() throws Exception {
         Path orders = Files.writeString(directory.resolve("orders.csv"), "id,at,note\n");
@@ -429,10 +443,10 @@ context().forward(shop);
 
     private static void write(Splashdam log, String topic, int step) {
         write(log, topic, 0, step);
-}
+    }
 
-private static void write(Splashdam log, String topic, int first, int step) {
-Broker.of(log).client().createTopicIfAbsent(topic, 1, Map.of("retention.ms", "-1"));
+    private static void write(Splashdam log, String topic, int first, int step) {
+        Broker.of(log).client().createTopicIfAbsent(topic, 1, Map.of("retention.ms", "-1"));
         try (var writer = TopicWriter.of(log, topic, Serdes.String(), Serdes.String())) {
             for (int id = first; id < first + ORDERS; id += step) {
                 String event = "{\"at\":\"" + Instant.ofEpochSecond(id) + "\"}" + " ".repeat(1_000);

@@ -245,10 +245,10 @@ public final class ConnectedTasks {
     }
 
     boolean hasSeveralInputs() {
-return hasSeveralInputs;
-}
+        return hasSeveralInputs;
+    }
 
-/** Returns true if workers may run the stateless tasks. */
+    /** Returns true if workers may run the stateless tasks. */
     boolean allowsWorkers() {
         return isExchanging
                 && !hasSeveralInputs

@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.input;
 
-import io.splashdam.streams.engine.time.LoadHeader;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.task.TaskInput;
 import io.splashdam.streams.engine.time.InputOrder;
+import io.splashdam.streams.engine.time.LoadHeader;
 import io.splashdam.streams.engine.time.Merge;
 import io.splashdam.streams.engine.time.MergeState;
 import io.splashdam.streams.engine.time.Outliers;
@@ -15,11 +15,9 @@ import io.splashdam.streams.engine.time.PositionHeader;
 import io.splashdam.streams.engine.time.PositionRule;
 import io.splashdam.streams.engine.time.TimedPosition;
 import io.splashdam.streams.engine.time.WriterClock;
-import io.splashdam.streams.engine.time.WriterHeader;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
-import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +39,7 @@ final class Lane implements Merge.Input {
     private final boolean needsTimedPositions;
     private final boolean isStray;
     private final boolean isTable;
-private final boolean mayHaveLoadedRows;
+    private final boolean mayHaveLoadedRows;
 
     private final Deque<Part> parts = new ArrayDeque<>();
     private final @Nullable PackedInput packed;
@@ -147,7 +145,8 @@ private final boolean mayHaveLoadedRows;
         this.packed = packed;
         this.isStray = queue.order().isStray(writer);
         this.isTable = queue.order().kind() == InputOrder.Kind.TABLE;
-this.mayHaveLoadedRows = (isTable || !needsTimedPositions) && !queue.order().extractsTimestamps();
+        this.mayHaveLoadedRows =
+                (isTable || !needsTimedPositions) && !queue.order().extractsTimestamps();
     }
 
     RecordQueue queue() {
@@ -291,9 +290,10 @@ this.mayHaveLoadedRows = (isTable || !needsTimedPositions) && !queue.order().ext
             throw new IllegalStateException("Expected a position at offset "
                     + part.batch().offset(index) + " of " + queue.partition() + ", but found none");
         }
-        long loadMs = mayHaveLoadedRows ? LoadHeader.timeMs(part.batch().records().headers(index), isTable) : LoadHeader.NONE;
-boolean isLoaded = loadMs >= 0;
-rule.locate(nextRow, isLoaded ? loadMs : nextTimestampMs, isLoaded ? 0 : previousMs, timedPosition);
+        long loadMs =
+                mayHaveLoadedRows ? LoadHeader.timeMs(part.batch().records().headers(index), isTable) : LoadHeader.NONE;
+        boolean isLoaded = loadMs >= 0;
+        rule.locate(nextRow, isLoaded ? loadMs : nextTimestampMs, isLoaded ? 0 : previousMs, timedPosition);
         isTentative = isAheadOf(logicalTimeMs) && queue.isOrdered();
         if (isTentative) {
             lookAhead();
@@ -441,6 +441,9 @@ rule.locate(nextRow, isLoaded ? loadMs : nextTimestampMs, isLoaded ? 0 : previou
                         : !queue.mayLag(ofRound) && queue.hasNoMore(this) ? Position.LAST : Position.FIRST;
         // Records without a position that have been skipped must not be overtaken either.
         boolean isBound = rule.isMonotonic() && (!isStray || !queue.isSplit());
+        // Like a promise, a writer's position covers only records that were there: old input may reach the writer
+        // later.
+        isBound &= !sharesInput || ofRound <= round;
         return isBound && !isTentative && !queue.isIdling() ? Position.max(position, promised) : promised;
     }
 

@@ -20,13 +20,13 @@ final class ProducerLag {
     /** Exceeds the longest wait, so that waiting does not turn live records into a replay. */
     private static final long REPLAY_AGE_MS = 60_000;
 
-    /** The clock of a thread stands still during a poll. */
-private static final long FUTURE_MS = 250;
+    /** Live records can be so far ahead, because clocks differ. */
+    private static final long FUTURE_MS = 1_000;
 
-/** Tests send times in 1970 step by step, so these are a replay only if {@link #BURST_RECORDS} arrive in one round. */
-private static final long FIRST_DATE_MS = 365 * 86_400_000L;
+    /** Tests send times in 1970 step by step, so these are a replay only if {@link #BURST_RECORDS} arrive in one round. */
+    private static final long FIRST_DATE_MS = 365 * 86_400_000L;
 
-private static final long BURST_RECORDS = 10;
+    private static final long BURST_RECORDS = 10;
 
     /** Younger records may be live, and do not wait for the end of a load. */
     private static final long HISTORY_AGE_MS = 3_600_000;
@@ -51,7 +51,7 @@ private static final long BURST_RECORDS = 10;
     private long inputRecords = Long.MAX_VALUE;
     private long loadRound;
     private long burstRound;
-private long growthRound;
+    private long growthRound;
     private long firstRound;
     private long lastRound;
     private long replayEndMs;
@@ -92,7 +92,7 @@ private long growthRound;
         growthRound = records > inputRecords ? round + 1 : growthRound;
         loadRound = records - inputRecords >= LOAD_RECORDS ? round + 1 : loadRound;
         burstRound = records - inputRecords >= BURST_RECORDS ? round + 1 : burstRound;
-inputRecords = records;
+        inputRecords = records;
     }
 
     /** Returns the last finished round, or 0. */
@@ -102,15 +102,15 @@ inputRecords = records;
 
     boolean mayWait() {
         return mayWait(latestTimeMs);
-}
+    }
 
-private boolean mayWait(long logicalTimeMs) {
-return isInserted || nowMs < replayEndMs || isFuture(logicalTimeMs);
-}
+    private boolean mayWait(long logicalTimeMs) {
+        return isInserted || nowMs < replayEndMs || isFuture(logicalTimeMs);
+    }
 
-private boolean isFuture(long logicalTimeMs) {
-return logicalTimeMs > nowMs + FUTURE_MS;
-}
+    private boolean isFuture(long logicalTimeMs) {
+        return logicalTimeMs > nowMs + FUTURE_MS;
+    }
 
     /** Returns the round whose promises a record needs to pass an empty lane, or {@link LaterRounds#NOT_YET}. */
     long neededRound(long round, long logicalTimeMs) {
@@ -118,7 +118,7 @@ return logicalTimeMs > nowMs + FUTURE_MS;
             return round;
         }
         long replayRound = latestTimeMs < FIRST_DATE_MS ? burstRound : growthRound;
-if (!isInserted && replayRound == 0) {
+        if (!isInserted && replayRound == 0) {
             return Math.max(round, atStart.after(firstRound));
         }
         // A later record waits behind this one, so its wait counts too.
@@ -127,7 +127,7 @@ if (!isInserted && replayRound == 0) {
         since = logicalTimeMs - arrivalTimeMs > graceMs ? Math.max(since, arrivalRound) : since;
         // The time 0 only puts the rows of a table before all events.
         boolean isHistory = logicalTimeMs > 0 && logicalTimeMs < nowMs - HISTORY_AGE_MS;
-since = isHistory || isFuture(logicalTimeMs) ? Math.max(since, loadRound) : since;
+        since = isHistory || isFuture(logicalTimeMs) ? Math.max(since, loadRound) : since;
         since = isInserted ? since : Math.min(since, replayRound);
         return Math.max(round, Math.min(shortest.after(since), longest.after(oldest)));
     }

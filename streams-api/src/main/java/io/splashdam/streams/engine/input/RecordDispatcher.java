@@ -378,11 +378,11 @@ public final class RecordDispatcher {
         }
         for (RecordQueue queue : group.queues()) {
             report(queue, nowMs);
-if (records > 0 && group.hasSeveralInputs() && queue.isOrdered() && !queue.isEmpty()) {
-// The commit shows later tasks that the waiting records follow the processed ones.
-nextOffsets.put(queue.partition(), queue.position());
-}
-}
+            if (records > 0 && group.hasSeveralInputs() && queue.isOrdered() && !queue.isEmpty()) {
+                // The commit shows later tasks that the waiting records follow the processed ones.
+                nextOffsets.put(queue.partition(), queue.position());
+            }
+        }
         return records;
     }
 

@@ -271,14 +271,19 @@ public final class RecordQueue {
         Position lowerBound =
                 task.isAtResumed() ? MergeState.decode(committed.order()).lowerBound() : task.lowerBound();
         long reachedMs = reachedMs();
-metadata = isOrdered() && reachedMs < lowerBound.timeMs() ? metadata.with(MergeState.BEHIND, reachedMs) : metadata;
-return metadata.withOrder(new MergeState(lowerBound, clock.outputTimes(), writers).encode());
-}
+        metadata =
+                isOrdered() && reachedMs < lowerBound.timeMs() ? metadata.with(MergeState.BEHIND, reachedMs) : metadata;
+        return metadata.withOrder(new MergeState(lowerBound, clock.outputTimes(), writers).encode());
+    }
 
-/** Returns the greatest logical time that has been read, including that of a waiting record. */
-private long reachedMs() {
-return lanes.all().stream().mapToLong(lane -> lane.position().timeMs()).filter(timeMs -> timeMs >= 0).max().orElseGet(() -> MergeState.reachedBy(committed).timeMs());
-}
+    /** Returns the greatest logical time that has been read, including that of a waiting record. */
+    private long reachedMs() {
+        return lanes.all().stream()
+                .mapToLong(lane -> lane.position().timeMs())
+                .filter(timeMs -> timeMs >= 0)
+                .max()
+                .orElseGet(() -> MergeState.reachedBy(committed).timeMs());
+    }
 
     /** Returns the offset to commit. */
     public long position() {

@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.input;
 
-import io.splashdam.streams.engine.time.Position;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.Fills;
 import io.splashdam.streams.engine.log.LogClient;
@@ -12,6 +11,7 @@ import io.splashdam.streams.engine.time.CommitMetadata;
 import io.splashdam.streams.engine.time.Lineage;
 import io.splashdam.streams.engine.time.MergeState;
 import io.splashdam.streams.engine.time.PipelineGraph.Part;
+import io.splashdam.streams.engine.time.Position;
 import io.splashdam.streams.engine.time.PostponedSteps;
 import io.splashdam.streams.engine.time.Promise;
 import io.splashdam.streams.engine.time.PromiseQueue;
@@ -226,7 +226,8 @@ final class WriterProgress {
                         new Committed(
                                 commit.offset(),
                                 metadata.partitionTimeMs(),
-                                MergeState.promisedBy(metadata), MergeState.reachedBy(metadata),
+                                MergeState.promisedBy(metadata),
+                                MergeState.reachedBy(metadata),
                                 Lineage.of(metadata),
                                 (calls != null
                                                 && (calls.isOrdered()
@@ -268,7 +269,8 @@ final class WriterProgress {
                 input, new Stall(commit.offset(), nowMs), (old, now) -> old.offset == now.offset ? old : now);
         return nowMs - stall.sinceMs < Chain.MAX_WAIT_MS
                 ? commit
-                : new Committed(end, commit.partitionTimeMs(), commit.state(), commit.reached(), commit.lineage(), false);
+                : new Committed(
+                        end, commit.partitionTimeMs(), commit.state(), commit.reached(), commit.lineage(), false);
     }
 
     private Map<TopicPartition, Long> readEnds(Set<TopicPartition> own, Set<String> upstreamTopics) {
@@ -300,7 +302,8 @@ final class WriterProgress {
         return new Committed(
                 beginningOffsets.computeIfAbsent(partition, logClient::beginningOffset),
                 WatermarkInput.NONE,
-                MergeState.NONE, Position.FIRST,
+                MergeState.NONE,
+                Position.FIRST,
                 Lineage.NONE,
                 false);
     }

@@ -24,7 +24,9 @@ public final class LoadHeader {
 
     /** @param isOnlyForTables true if streams that read the same topic keep the order of its timestamps */
     public static Header of(long timeMs, boolean isOnlyForTables) {
-        ByteBuffer value = ByteBuffer.allocate(BYTES).put(isOnlyForTables ? FOR_TABLES : FOR_ALL).putLong(timeMs);
+        ByteBuffer value = ByteBuffer.allocate(BYTES)
+                .put(isOnlyForTables ? FOR_TABLES : FOR_ALL)
+                .putLong(timeMs);
         return new RecordHeader(PositionHeader.KEY, value.array());
     }
 

@@ -24,8 +24,6 @@ public final class PositionHeader {
     static final String KEY = "splashdam.position";
     private static final byte VERSION = 2;
 
-    
-
     private PositionHeader() {}
 
     /** Returns the headers with that of a position. */

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * nothing to do need not run, except to commit its times after a change (ADR 126).
  *
  * <p>A task promises the position of the last record that it has committed, as far as each input with unread records has
- * reached it. If it has committed all records of its inputs, it also promises what their writers promise. 
+ * reached it. If it has committed all records of its inputs, it also promises what their writers promise.
  * Producers outside of the pipeline promise everything.
  *
  * <pre>
@@ -51,7 +51,13 @@ public final class UpstreamProgress {
      * @param lineage see {@link Lineage#of}
      * @param isUnfinished true if records before the offset wait for asynchronous calls that need order, or have left steps
      */
-    public record Committed(long offset, long partitionTimeMs, MergeState state, Position reached, long lineage, boolean isUnfinished) {}
+    public record Committed(
+            long offset,
+            long partitionTimeMs,
+            MergeState state,
+            Position reached,
+            long lineage,
+            boolean isUnfinished) {}
 
     /**
      * What the log has answered. The ends must have been read after the commits, so that they include all results of
@@ -245,8 +251,8 @@ public final class UpstreamProgress {
     private Task task(Part part, int number, Map<String, Promise> ofWriters, boolean isRelay) {
         Promise promise = Promise.ofProducers(round.number);
         Position position = Position.FIRST;
-// An input that was empty can continue before the last record, as old events do after new rows.
-Position limit = Position.LAST;
+        // An input that was empty can continue before the last record, as old events do after new rows.
+        Position limit = Position.LAST;
         Map<String, Long> heldMs = new HashMap<>();
         Map<Long, WriterTime> times = new HashMap<>();
         for (Map.Entry<String, Promise> each : ofWriters.entrySet()) {
@@ -256,7 +262,7 @@ Position limit = Position.LAST;
             promise = promise.and(unread);
             heldMs.put(each.getKey(), unread.time().heldMs());
             position = Position.max(position, commit.state.lowerBound());
-limit = commit.isUnfinished ? limit : Position.min(limit, Position.max(commit.reached, unread.position()));
+            limit = commit.isUnfinished ? limit : Position.min(limit, Position.max(commit.reached, unread.position()));
             commit.state.times().forEach((topic, time) -> times.merge(topic, time, WriterTime::and));
         }
         if (isRelay) {

@@ -21,8 +21,6 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 public final class WriterHeader {
     static final String KEY = "_sd";
 
-    
-
     private final long writer;
     private final boolean hasClaim;
     private final List<EventClock> sinks;

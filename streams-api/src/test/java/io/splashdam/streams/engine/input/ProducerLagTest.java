@@ -23,7 +23,7 @@ class ProducerLagTest {
         "regrouped steps,   false, 0,  99999999,  99999998,    1, 999,   100",
         "generator in 1970, false, 0,  99999999,  99999998,   50, 999,  1000",
         "generator ahead,   false, 0,       -90,       -91,   10, 999,  1000",
-        "clock ahead,       false, 0,        -2,         0, 9000, 999,  1800",
+        "clock ahead,       false, 0,        -3,         0, 9000, 999,  2000",
         "regrouped backlog, false, 0,      9000,      9001,    0, 999,   100",
         "regrouped replay,  false, 0,      9000,      8999,   10, 999,  1000",
         "regrouped load,    false, 0,      9000,      8999, 9000,  50,  6000"
