@@ -42,7 +42,7 @@
         <executions>
           <execution>
             <id>fixtures</id><goals><goal>test-jar</goal></goals>
-            <configuration><includes><include>**/simulation/**</include><include>**/PlannedJoins*</include></includes></configuration>
+            <configuration><includes><include>**/simulation/**</include><include>**/PlannedJoins*</include><include>**/LogCapture*</include></includes></configuration>
           </execution>
         </executions>
       </plugin>

@@ -270,7 +270,8 @@ public final class Pipeline implements AutoCloseable {
                 name -> parts.applications().get(parts.indexOf(name)).config().applicationId();
         // A consumer waits for its last fetch when it is closed.
         try (LogClient own = instance.logClient().withSettings(Map.of("fetch.max.wait.ms", 10))) {
-            return command.apply(own, new Request(parts.id(), parts.topics(), idOf, options));
+            var request = new Request(parts.id(), parts.topics(), idOf, options);
+            return request.logNotes(command.apply(own, request));
         } catch (RuntimeException e) {
             throw PipelineRun.failure(e);
         }

@@ -27,6 +27,7 @@ public final class ResetOptions {
     Path savepoint;
 
     Consumer<String> progress = LoggerFactory.getLogger(Reset.class)::info;
+    boolean logsNotes = true;
     Start start = Start.BEGINNING;
     boolean rereadsSources;
     boolean isDryRun;
@@ -80,8 +81,12 @@ public final class ResetOptions {
         return this;
     }
 
-    /** Sets the receiver of the lines that report how far state has been copied. It runs in the calling thread. By default, they are logged. */
+    /**
+     * Sets the receiver of the lines that report how far state has been copied. It runs in the calling thread. Without a
+     * receiver, these lines are logged, and so are the {@linkplain ResetReport#notes notes}, as warnings.
+     */
     public ResetOptions onProgress(Consumer<String> receiver) {
+        logsNotes = false;
         progress = receiver;
         return this;
     }

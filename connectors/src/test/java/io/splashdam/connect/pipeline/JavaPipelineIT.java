@@ -3,6 +3,7 @@ package io.splashdam.connect.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.PipelineException;
 import io.splashdam.connect.PipelineException.Reason;
@@ -13,6 +14,7 @@ import io.splashdam.connect.reset.ResetOptions;
 import io.splashdam.connect.reset.ResetReport;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KeyValue;
+import io.splashdam.streams.LogCapture;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
@@ -281,6 +283,20 @@ class JavaPipelineIT {
             pipeline.reset();
             pipeline.runToEnd();
             assertThat(pipeline.app().store("totals").get("Bern")).isEqualTo("Bern".repeat(45));
+        }
+    }
+
+    @Test
+    void resetWarnsOfDeletedInput() throws Exception {
+        Pipeline pipeline = sales().build(Embedded.on(splashdam));
+        try (pipeline) {
+            pipeline.runToEnd();
+        }
+        Broker.of(splashdam).client().deleteRecordsBefore("orders", 0, 1).join();
+
+        try (var log = new LogCapture()) {
+            pipeline.reset();
+            assertThat(log.text()).containsPattern("WARN.*topic orders no longer has its records");
         }
     }
 
