@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Repartitioned;
+import io.splashdam.streams.state.KeyValueStore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.apache.kafka.common.utils.Bytes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -112,7 +114,11 @@ class ManyWritersIT {
     }
 
     private static void join(StreamsBuilder builder, boolean isByForeignKey) {
-        var names = builder.<String, String>table("names", Materialized.as("names"));
+        // A cache would forward a name after a row has found it, which repeats the result as in Kafka Streams.
+        var names = builder.table(
+                "names",
+                Materialized.<String, String, KeyValueStore<Bytes, byte[]>>as("names")
+                        .withCachingDisabled());
         if (isByForeignKey) {
             builder.<String, String>table("wide")
                     .join(names, word -> word, (word, name) -> name)
