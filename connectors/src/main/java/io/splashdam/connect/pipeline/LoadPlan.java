@@ -112,6 +112,15 @@ final class LoadPlan {
         return !timed.isEmpty() || !copies.isEmpty();
     }
 
+    /** Returns the {@link #rows} of sources that an application looks up, and that precede all events if they are loaded again. */
+    Set<String> reloadableRows(PipelineApplication app) {
+        Set<String> own = new TreeSet<>(rows);
+        own.removeIf(topic -> ofPlugins.contains(topic) || !paths.isLookedUpBy(topic, app));
+        return own.stream()
+                .filter(topic -> earliestMs(topic, own) != LoadHeader.NONE)
+                .collect(Collectors.toSet());
+    }
+
     /** Groups topics so that the rows of a table are written before the records that look them up. */
     Collection<List<String>> waves(Set<String> topics) {
         return topics.stream()

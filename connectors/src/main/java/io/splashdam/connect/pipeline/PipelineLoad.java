@@ -11,7 +11,6 @@ import io.splashdam.streams.engine.commit.EndOffsetCheck;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.ResetMarker;
 import io.splashdam.streams.engine.metrics.InputLags;
-import io.splashdam.streams.engine.time.CommitMetadata;
 import io.splashdam.streams.engine.time.LoadHeader;
 import io.splashdam.streams.engine.topology.Reachable;
 import io.splashdam.streams.engine.topology.WritersFirst;
@@ -101,17 +100,17 @@ final class PipelineLoad {
     }
 
     private boolean isNew(PipelineApplication app) {
-        return commits(app).values().stream().allMatch(commit -> commit.offset() <= 0) && !wasReset(app);
+        var offsets = lifecycle(app)
+                .context()
+                .logClient()
+                .latestCommittedOffsets(app.config().applicationId());
+        return offsets.values().stream().allMatch(offset -> offset <= 0) && !wasReset(app);
     }
 
     private boolean wasReset(PipelineApplication app) {
         return !ResetMarker.generation(
                         lifecycle(app).context().logClient(), app.config().applicationId())
                 .isEmpty();
-    }
-
-    private Map<TopicPartition, LogClient.Commit> commits(PipelineApplication app) {
-        return lifecycle(app).context().logClient().latestCommits(app.config().applicationId());
     }
 
     /** Returns the time that follows the processed events. After a reset, the history keeps its earlier rows. */
@@ -128,10 +127,9 @@ final class PipelineLoad {
     /** Returns the time of the newest processed record of some topics, or -1. */
     private long latestMs(Collection<String> inputs) {
         return parts.applications().stream()
-                .flatMap(app -> commits(app).entrySet().stream())
-                .filter(each -> inputs.contains(each.getKey().topic()))
-                .mapToLong(each ->
-                        CommitMetadata.decode(each.getValue().metadata()).partitionTimeMs())
+                .map(app -> ResetMarker.reachedMs(
+                        lifecycle(app).context().logClient(), app.config().applicationId()))
+                .flatMapToLong(times -> inputs.stream().mapToLong(topic -> times.getOrDefault(topic, -1L)))
                 .reduce(-1, Math::max);
     }
 

@@ -42,7 +42,8 @@ final class ResetStages {
         List<ResetStage> stages = new ArrayList<>();
         parts.connectors().forEach(connector -> stages.add(of(connector)));
         parts.plugins().forEach(plugin -> stages.add(of(plugin, topics)));
-        parts.applications().forEach(application -> stages.add(of(application, topics, logClient)));
+        var load = new LoadPlan(parts, false);
+        parts.applications().forEach(application -> stages.add(of(application, load, topics, logClient)));
         stages.sort(Comparator.comparing(ResetStage::kind));
         return stages;
     }
@@ -111,7 +112,8 @@ final class ResetStages {
                         plugin);
     }
 
-    private static ResetStage of(PipelineApplication application, Set<String> topics, LogClient logClient) {
+    private static ResetStage of(
+            PipelineApplication application, LoadPlan load, Set<String> topics, LogClient logClient) {
         String id = application.config().applicationId();
         ProcessorTopology topology = application.topology();
         Set<String> internal = new TreeSet<>();
@@ -153,7 +155,7 @@ final class ResetStages {
                 writes,
                 application.deadLetterTopic(),
                 advice,
-                new StageApplication(tables, globals, internal, state));
+                new StageApplication(tables, globals, load.reloadableRows(application), internal, state));
     }
 
     private static Stream<String> inputs(SourceNode source, String id, Set<String> topics) {

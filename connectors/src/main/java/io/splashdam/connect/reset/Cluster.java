@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -103,8 +104,7 @@ record Cluster(LogClient logClient) {
 
     /** Returns the value of an application's {@link ResetMarker}, which may be empty. */
     String marker(String id) {
-        String topic = ResetMarker.topicOf(id);
-        return topics().contains(topic) ? values(topic).getOrDefault(ResetMarker.KEY, "") : "";
+        return ResetMarker.read(logClient, id).getOrDefault(ResetMarker.KEY, "");
     }
 
     /** Sets the value of the {@link ResetMarker} of each application. */
@@ -112,8 +112,16 @@ record Cluster(LogClient logClient) {
         for (String id : applicationIds) {
             String topic = ResetMarker.topicOf(id);
             logClient.createTopicIfAbsent(topic, 1, Map.of("cleanup.policy", "compact"));
-            write(topic, 0, List.of(ResetMarker.KEY), value);
+            write(topic, 0, Map.of(ResetMarker.KEY, value));
         }
+    }
+
+    /** Records how far a marked application has come, so that the rows of its next start follow these events (ADR 173). */
+    void keepReachedTimes(String id) {
+        Map<String, String> entries = new HashMap<>();
+        ResetMarker.reachedMs(logClient, id)
+                .forEach((input, timeMs) -> entries.put(ResetMarker.REACHED + input, timeMs.toString()));
+        write(ResetMarker.topicOf(id), 0, entries);
     }
 
     /** Returns the keys in all partitions of a compacted topic. */
@@ -128,14 +136,15 @@ record Cluster(LogClient logClient) {
     void deleteKeys(String topic, Predicate<String> isSelected) {
         for (int partition = logClient.partitionCount(topic) - 1; partition >= 0; partition--) {
             Set<String> keys = CompactedTopic.read(logClient, topic, partition).keySet();
-            write(topic, partition, keys.stream().filter(isSelected).toList(), "");
+            write(topic, partition, keys.stream().filter(isSelected).collect(Collectors.toMap(key -> key, key -> "")));
         }
     }
 
-    private void write(String topic, int partition, List<String> keys, String value) {
+    private void write(String topic, int partition, Map<String, String> entries) {
         long nowMs = InstantSource.system().millis();
         try (var writer = logClient.transaction(topic, "reset", ProcessingGuarantee.AT_LEAST_ONCE)) {
-            keys.forEach(key -> writer.topic(topic).append(partition, CompactedTopic.row(key, value, nowMs)));
+            entries.forEach(
+                    (key, value) -> writer.topic(topic).append(partition, CompactedTopic.row(key, value, nowMs)));
             writer.commit();
         }
     }

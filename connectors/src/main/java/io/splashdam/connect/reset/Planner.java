@@ -78,6 +78,7 @@ final class Planner {
         scope.writtenAgain()
                 .forEach(topic ->
                         plan.notes().add("topic " + topic + " keeps its records, and gets the new ones after them"));
+        noteKeptRows();
         noteOtherReaders();
         return plan;
     }
@@ -252,6 +253,21 @@ final class Planner {
         step("write again", sink, String.join(", ", again) + "; the reset does not change its target");
         if (!unchanged.isEmpty()) {
             plan.notes().add(sink + " does not write " + unchanged + " again; keep these records in its target");
+        }
+    }
+
+    /** Only the user knows whether a later row is a change, or the correction of an error. */
+    private void noteKeptRows() {
+        Set<String> kept = new TreeSet<>();
+        scope.reset().stream()
+                .flatMap(stage -> Stream.ofNullable(stage.application()))
+                .forEach(application -> kept.addAll(application.loadedRows()));
+        kept.removeIf(topic -> scope.emptied().contains(topic) || !topics.contains(topic));
+        if (!kept.isEmpty() && !request.options().start.equals(Start.END)) {
+            plan.notes()
+                    .add("old events do not see the rows that were added to " + String.join(", ", kept)
+                            + " after them; if these are corrections, and the origin still has all rows, add --empty-topic "
+                            + String.join(" --empty-topic ", kept));
         }
     }
 

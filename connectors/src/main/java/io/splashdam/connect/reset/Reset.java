@@ -129,6 +129,7 @@ public final class Reset {
     }
 
     private void change(Plan plan) {
+        plan.offsets().keySet().forEach(cluster::keepReachedTimes);
         scope.reset().stream()
                 .flatMap(stage -> Stream.ofNullable(stage.plugin()))
                 .filter(PluginDefinition::isSource)

@@ -69,7 +69,7 @@ public record ResetStage(
                 null,
                 "without the pipeline file, its outputs keep their records, so their readers get the results twice, and"
                         + " tables start at the same position as streams; name the file, or add --empty-topic",
-                new StageApplication(Set.of(), Set.of(), null, stateDirectory));
+                new StageApplication(Set.of(), Set.of(), Set.of(), null, stateDirectory));
     }
 
     /** Adds the outputs that an application with an unknown topology has announced to its readers. */

@@ -1,7 +1,6 @@
 package io.splashdam.connect.runtime;
 
 import io.splashdam.connect.SinkRecord;
-import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.ResetMarker;
 import java.util.HashMap;
@@ -26,8 +25,7 @@ public final class Withdrawal {
     private final Map<String, String> ranges;
 
     Withdrawal(LogClient logClient, String pipelineId) {
-        String topic = ResetMarker.topicOf(pipelineId);
-        this.ranges = logClient.topics().contains(topic) ? CompactedTopic.read(logClient, topic) : Map.of();
+        this.ranges = ResetMarker.read(logClient, pipelineId);
     }
 
     /** Returns the entries for the records between two offsets of each partition. A missing first offset is 0. */

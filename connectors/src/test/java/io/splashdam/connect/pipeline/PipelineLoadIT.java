@@ -12,6 +12,8 @@ import io.splashdam.connect.SourceRecord;
 import io.splashdam.connect.file.DirectoryWatch;
 import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.format.CsvLines;
+import io.splashdam.connect.reset.ResetOptions;
+import io.splashdam.connect.reset.ResetReport;
 import io.splashdam.connect.topic.TopicSource;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
@@ -30,6 +32,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -137,11 +140,8 @@ class PipelineLoadIT {
 
         expectMatches(ORDERS / 100, definition);
 
-        try (var log = Splashdam.open(directory.resolve("data"));
-                var pipeline = definition.build(Embedded.on(log))) {
-            pipeline.reset();
-            assertThat(pipeline.runToEnd().application("match").written()).isEqualTo(ORDERS / 100);
-        }
+        reset(definition, new ResetOptions());
+        expectMatches(ORDERS / 100, definition, true);
     }
 
     /** The second start finds new rows and new events. */
@@ -234,7 +234,7 @@ class PipelineLoadIT {
 
     /**
      * Each start finds new rows for all shops, a backlog of refunds, and a file of orders. Only the rows of the same start
-     * match. A reset must repeat that.
+     * match. A reset must repeat that, and also precedes the second start.
      */
     @ParameterizedTest
     @CsvSource({"direct, true, 3", "direct, false, 3", "processor, true, 3", "two joins, true, 1"})
@@ -270,13 +270,53 @@ class PipelineLoadIT {
                     write(log, "quiet", 1, ORDERS);
                 }
             }
-            expectMatches(ORDERS / 100, definition);
+            if (first == 2 * ORDERS) {
+                reset(definition, new ResetOptions());
+                reset(definition, new ResetOptions());
+            }
+            expectMatches((first == 2 * ORDERS ? 2 : 1) * ORDERS / 100, definition);
         }
 
+        reset(definition, new ResetOptions());
+        expectMatches(starts * ORDERS / 100, definition, true);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"direct, --empty-topic shops", "two joins, --empty-topic owners --empty-topic shops"})
+    void resetSaysHowOldEventsGetACorrectedTable(String way, String remedy) throws Exception {
+        Path orders = Files.writeString(directory.resolve("orders.csv"), "id,at,note\n");
+        Path shops = Files.writeString(directory.resolve("shops.csv"), "id,at,note\n");
+        append(orders, ORDERS, 100);
+        append(shops, ORDERS, 200);
+        PipelineBuilder definition = Pipeline.builder("books")
+                .source("orders", FileTail.of(orders).as(CsvLines.of("id")))
+                .source("shops", FileTail.of(shops).as(CsvLines.of("id")))
+                .source("owners", FileTail.of(shops).as(CsvLines.of("id")))
+                .application(
+                        "match",
+                        builder -> builder.withTypes(Event.class).stream(
+                                        "orders", Consumed.of(Event.class).withEventTime(Event::at))
+                                .join(shops(builder, way), (order, shop) -> order)
+                                .to("matches"));
+        expectMatches(ORDERS / 200, definition, true);
+        append(shops, ORDERS + 100, 200);
+
+        assertThat(reset(definition, new ResetOptions()).notes())
+                .singleElement()
+                .asString()
+                .endsWith("add " + remedy);
+        expectMatches(ORDERS / 200, definition, true);
+
+        var options = new ResetOptions();
+        List.of(remedy.replace("--empty-topic ", "").split(" ")).forEach(options::emptyTopic);
+        assertThat(reset(definition, options).notes()).noneMatch(note -> note.contains("old events"));
+        expectMatches(ORDERS / 100, definition, true);
+    }
+
+    private ResetReport reset(PipelineBuilder definition, ResetOptions options) throws Exception {
         try (var log = Splashdam.open(directory.resolve("data"));
                 var pipeline = definition.build(Embedded.on(log))) {
-            pipeline.reset();
-            assertThat(pipeline.runToEnd().application("match").written()).isEqualTo(starts * ORDERS / 100);
+            return pipeline.reset(options);
         }
     }
 

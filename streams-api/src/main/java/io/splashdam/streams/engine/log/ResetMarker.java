@@ -2,13 +2,16 @@ package io.splashdam.streams.engine.log;
 
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.time.CommitMetadata;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * Reads the topic {@code APPLICATION_ID-splashdam-reset}, in which {@code splashdam reset} records its progress
  * (ADR 70). The topic exists only if the application has been reset.
  *
  * <pre>
- *   key: state      value: "pending " and the steps as JSON, or "done " and the time
+ *   key: state            value: "pending " and the steps as JSON, or "done " and the time
+ *   key: reached/TOPIC    value: the time of the newest record that was processed before the reset, in ms
  * </pre>
  */
 public final class ResetMarker {
@@ -18,8 +21,11 @@ public final class ResetMarker {
     /** The same for the topic in which a rescale collects the new state. */
     public static final String RESCALE_SUFFIX = "-splashdam-rescale";
 
-    /** The key of all records. */
+    /** The key of the progress. */
     public static final String KEY = "state";
+
+    /** What precedes the name of an input in the key of its time. */
+    public static final String REACHED = "reached/";
 
     /** The beginning of the value while a reset has not finished. A second line may name another command. */
     public static final String PENDING = "pending ";
@@ -43,11 +49,7 @@ public final class ResetMarker {
      * @throws StartFailure if a reset has not finished
      */
     public static String generation(LogClient logClient, String applicationId) {
-        String topic = topicOf(applicationId);
-        // A request for the topic itself would fail if the application has no permission for this name.
-        String state = logClient.topics().contains(topic)
-                ? CompactedTopic.read(logClient, topic).getOrDefault(KEY, "")
-                : "";
+        String state = read(logClient, applicationId).getOrDefault(KEY, "");
         if (!state.isEmpty() && !state.startsWith(DONE)) {
             String command = state.lines().skip(1).findFirst().orElse("reset");
             throw new StartFailure("The " + command.split(" ", 2)[0] + " of application " + applicationId
@@ -55,5 +57,28 @@ public final class ResetMarker {
                     + " --execute`");
         }
         return state;
+    }
+
+    /** Returns the time of the newest processed record of each input. Until a record follows a reset, the earlier time applies. */
+    public static Map<String, Long> reachedMs(LogClient logClient, String applicationId) {
+        Map<String, Long> times = new HashMap<>();
+        logClient
+                .latestCommits(applicationId)
+                .forEach((input, commit) -> times.merge(
+                        input.topic(), CommitMetadata.decode(commit.metadata()).partitionTimeMs(), Math::max));
+        times.values().removeIf(timeMs -> timeMs < 0);
+        read(logClient, applicationId).forEach((key, value) -> {
+            if (key.startsWith(REACHED)) {
+                times.putIfAbsent(key.substring(REACHED.length()), Long.parseLong(value));
+            }
+        });
+        return times;
+    }
+
+    /** Returns all entries, or none if the topic does not exist. */
+    public static Map<String, String> read(LogClient logClient, String applicationId) {
+        String topic = topicOf(applicationId);
+        // A request for the topic itself would fail if the application has no permission for this name.
+        return logClient.topics().contains(topic) ? CompactedTopic.read(logClient, topic) : Map.of();
     }
 }
