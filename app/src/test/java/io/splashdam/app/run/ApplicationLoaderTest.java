@@ -12,6 +12,8 @@ import javax.tools.ToolProvider;
 import org.apache.kafka.common.serialization.Serde;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ApplicationLoaderTest {
     @TempDir
@@ -21,15 +23,17 @@ class ApplicationLoaderTest {
         return new ApplicationLoader(new URL[] {classes.toUri().toURL()});
     }
 
-    @Test
-    void anApplicationKeepsItsOwnVersionOfALibrary() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"com.google.gson, Gson", "org.apache.parquet, ParquetReadOptions"})
+    void anApplicationKeepsItsOwnVersionOfALibrary(String library, String name) throws Exception {
         Path source = Files.writeString(
-                classes.resolve("Gson.java"), "package com.google.gson; public class Gson { public int own; }");
+                classes.resolve(name + ".java"),
+                "package " + library + "; public class " + name + " { public int own; }");
         ToolProvider.getSystemJavaCompiler()
                 .run(null, null, null, "-proc:none", "-d", classes.toString(), source.toString());
 
         try (var loader = loader()) {
-            assertThat(loader.loadClass("com.google.gson.Gson")).hasDeclaredFields("own");
+            assertThat(loader.loadClass(library + "." + name)).hasDeclaredFields("own");
         }
     }
 

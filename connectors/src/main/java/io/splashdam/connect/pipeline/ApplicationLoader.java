@@ -7,13 +7,15 @@ import java.net.URLClassLoader;
 import java.util.List;
 
 /**
- * Loads applications. They share the classes of the installation, except for the libraries of the schema formats, whose
- * versions must fit the application's generated code. An application gets its own version of such a library, or else a
- * copy of ours. The serdes are copied too, so that they use the same one. Thread-safe.
+ * Loads applications. They share the classes of the installation, except for the libraries of data formats, which must fit
+ * the application's generated code or its Hadoop. An application gets its own version of such a library, or else a copy of
+ * ours. The serdes are copied too, so that they use the same one. Thread-safe.
  */
 public final class ApplicationLoader extends URLClassLoader {
     private static final List<String> NOT_SHARED = List.of(
             "org.apache.avro.",
+            "org.apache.parquet.",
+            "shaded.parquet.",
             "com.google.protobuf.",
             "com.google.gson.",
             "com.networknt.",

@@ -17,6 +17,15 @@ final class PluginLibrary extends URLClassLoader {
         Thread.currentThread().setContextClassLoader(this);
     }
 
+    /** Prefers the plugin's own libraries, as the worker does. The Parquet of the test's class path cannot see its Hadoop. */
+    @Override
+    protected synchronized Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        boolean isOwn = findLoadedClass(name) == null
+                && !name.startsWith("java")
+                && findResource(name.replace('.', '/') + ".class") != null;
+        return isOwn ? findClass(name) : super.loadClass(name, resolve);
+    }
+
     /** An object or a class of the library. The constructor of a class is its method "new". */
     record Handle(Object value) {
         Handle call(String method, Object... arguments) throws Exception {
