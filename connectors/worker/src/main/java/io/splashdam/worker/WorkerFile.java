@@ -20,6 +20,7 @@ import org.slf4j.LoggerFactory;
 final class WorkerFile {
     private static final Logger log = LoggerFactory.getLogger(WorkerFile.class);
     private static final String COMMAND = "sun.java.command";
+    private static final String LOGIN_TIMEOUT_MS = "120000";
 
     private WorkerFile() {}
 
@@ -29,6 +30,12 @@ final class WorkerFile {
         settings.putAll(worker);
         // This id identifies the worker itself.
         settings.remove("client.id");
+        if (!worker.getOrDefault("security.protocol", "PLAINTEXT").equals("PLAINTEXT")) {
+            // A login takes about ten polls. While its input is quiet, Iceberg polls once in each
+            // offset.flush.interval.ms.
+            settings.putIfAbsent("socket.connection.setup.timeout.ms", LOGIN_TIMEOUT_MS);
+            settings.putIfAbsent("socket.connection.setup.timeout.max.ms", LOGIN_TIMEOUT_MS);
+        }
         String before = System.getProperty(COMMAND, "");
         try {
             Path file = Files.createTempFile("splashdam-worker", ".properties").toRealPath();

@@ -16,11 +16,14 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ApiMessageType;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
@@ -32,10 +35,12 @@ import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.message.SaslHandshakeResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.jose4j.jwk.JsonWebKeySet;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -187,6 +192,28 @@ class LoginIT {
                 .deleteCredential("bob", ScramMechanism.SHA_256)
                 .join();
         assertThat(bob.isClosedByBroker()).isTrue();
+    }
+
+    /** Each poll takes only one step of the login. Iceberg's sink reads its control topic in this way. */
+    @Test
+    @Tag("soak")
+    void consumerThatPollsRarelyLogsIn() throws Exception {
+        secured.start("SASL_SSL");
+        var settings = secured.client("SCRAM-SHA-256");
+        settings.put("socket.connection.setup.timeout.ms", 120_000);
+        settings.put("socket.connection.setup.timeout.max.ms", 120_000);
+        try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            consumer.assign(List.of(new TopicPartition("control", 0)));
+            await().pollInSameThread()
+                    .pollInterval(Duration.ofSeconds(5))
+                    .atMost(Duration.ofMinutes(2))
+                    .until(() -> {
+                        consumer.poll(Duration.ZERO);
+                        return consumer.metrics().values().stream()
+                                .anyMatch(metric -> metric.metricName().name().equals("successful-authentication-total")
+                                        && (double) metric.metricValue() > 0);
+                    });
+        }
     }
 
     @Test

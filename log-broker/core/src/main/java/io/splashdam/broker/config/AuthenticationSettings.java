@@ -135,13 +135,14 @@ final class AuthenticationSettings {
             0,
             NO_LIMIT,
             "The delay of the response to a failed login."));
-    static final Setting LOGIN_TIMEOUT_MS = perListener(Setting.int32(
-            "connection.login.timeout.ms",
-            Unit.MS,
-            "20000",
-            1,
-            NO_LIMIT,
-            "The time that a new connection has for the TLS handshake and the login together."));
+    static final Setting LOGIN_TIMEOUT_MS = perListener(
+            Setting.int32(
+                    "connection.login.timeout.ms",
+                    Unit.MS,
+                    "600000",
+                    1,
+                    NO_LIMIT,
+                    "The time that a new connection has for the TLS handshake and the login together. A Java consumer that polls without waiting needs about ten polls."));
     static final Setting MAX_PENDING_LOGINS = perListener(
             Setting.int32(
                     "max.pending.logins",

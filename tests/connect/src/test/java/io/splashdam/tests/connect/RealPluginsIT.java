@@ -3,6 +3,7 @@ package io.splashdam.tests.connect;
 import static io.splashdam.tests.connect.Machine.command;
 import static io.splashdam.tests.connect.Machine.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.splashdam.broker.process.FreePorts;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.Statement;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -212,8 +214,12 @@ class RealPluginsIT {
         Path metadata = temp.resolve("db/events/metadata/v1.metadata.json");
         byte[] intact = Files.readAllBytes(metadata);
         Files.writeString(metadata, "damaged");
-        eventually(
-                () -> assertThat(command(0, "connectors --offsets lake --connect " + broker.field("connect") + login))
+        // On a busy machine, the task's three logins advance only with its polls, which are five seconds apart.
+        await().pollInSameThread()
+                .pollInterval(Duration.ofSeconds(1))
+                .atMost(Duration.ofMinutes(5))
+                .untilAsserted(() -> assertThat(
+                                command(0, "connectors --offsets lake --connect " + broker.field("connect") + login))
                         .contains("kafka_offset=" + BATCH));
         broker.kill();
         Files.write(metadata, intact);
