@@ -33,6 +33,9 @@ final class LoadPlan {
     /** The inputs that look up {@link #rows}, and whose unread records can be older than the start. */
     final Set<String> oldEvents = new TreeSet<>();
 
+    /** True if only events of sources look up the rows. The wall clock says nothing about their times, so later rows get marks too. */
+    final boolean marksLiveRows;
+
     /** The topics of all sources and plugins. */
     final List<String> written;
 
@@ -73,12 +76,19 @@ final class LoadPlan {
             events.addAll(old);
         }
         events.removeAll(rows);
-        parts.readers().keySet().stream()
+        List<String> joined = parts.readers().keySet().stream()
+                .filter(topic -> rows.stream().anyMatch(table -> paths.isLookedUp(table, topic)))
+                .toList();
+        joined.stream()
                 .filter(topic -> timed.contains(topic)
                         || copies.contains(topic)
                         || !(written.contains(topic) || isOutput(parts, topic)))
-                .filter(topic -> rows.stream().anyMatch(table -> paths.isLookedUp(table, topic)))
                 .forEach(oldEvents::add);
+        marksLiveRows = !oldEvents.isEmpty()
+                && rows.stream().allMatch(topic -> own.contains(topic) && delayMs(topic, rows) != LoadHeader.NONE)
+                && joined.stream()
+                        .filter(topic -> !rows.contains(topic) && !isOutput(parts, topic))
+                        .allMatch(topic -> own.contains(topic) && timed.contains(topic) && !copies.contains(topic));
     }
 
     private static boolean isOutput(PipelineParts parts, String topic) {
@@ -117,7 +127,7 @@ final class LoadPlan {
         Set<String> own = new TreeSet<>(rows);
         own.removeIf(topic -> ofPlugins.contains(topic) || !paths.isLookedUpBy(topic, app));
         return own.stream()
-                .filter(topic -> earliestMs(topic, own) != LoadHeader.NONE)
+                .filter(topic -> delayMs(topic, own) != LoadHeader.NONE)
                 .collect(Collectors.toSet());
     }
 
@@ -132,41 +142,40 @@ final class LoadPlan {
     }
 
     /**
-     * Returns the header that lets the existing rows of a topic precede the unread events, also after a reset.
+     * Returns the header that lets the rows of a topic count from a time, or none if they need their timestamps.
      *
-     * @param firstLoads the topics whose rows precede all events
-     * @param reachedMs the time of the other rows, or {@link LoadHeader#NONE}
+     * @param earlier the topics whose rows all count from that time or before, so that these rows can look them up
+     * @param timeMs may be {@link LoadHeader#NONE}
      */
-    List<Header> marks(String topic, Set<String> firstLoads, long reachedMs) {
-        long timeMs = firstLoads.contains(topic) ? 0 : reachedMs;
-        long earliestMs = earliestMs(topic, firstLoads);
-        return timeMs == LoadHeader.NONE || earliestMs == LoadHeader.NONE
+    List<Header> marks(String topic, Set<String> earlier, long timeMs) {
+        long delayMs = delayMs(topic, earlier);
+        return timeMs == LoadHeader.NONE || delayMs == LoadHeader.NONE
                 ? List.of()
-                : List.of(LoadHeader.of(Math.max(timeMs, earliestMs), tables.contains(topic)));
+                : List.of(LoadHeader.of(timeMs + delayMs, tables.contains(topic)));
     }
 
-    /** Returns the first logical time behind all rows that a topic looks up, or {@link LoadHeader#NONE} if it needs its timestamps. */
-    private long earliestMs(String topic, Set<String> firstLoads) {
+    /** Returns by how much a topic has to follow the rows that it looks up, or {@link LoadHeader#NONE} if it needs its timestamps. */
+    private long delayMs(String topic, Set<String> earlier) {
         boolean isTable = tables.contains(topic);
         if (!rows.contains(topic)
                 || copies.contains(topic)
                 || (!isTable && paths.passed(topic).stream().anyMatch(Step::hasWindows))) {
             return LoadHeader.NONE;
         }
-        long earliestMs = 0;
+        long delayMs = 0;
         for (Step input : isTable ? List.<Step>of() : paths.lookedUp(topic)) {
-            long otherMs = firstLoads.stream()
+            long otherMs = earlier.stream()
                     .filter(other -> input.reads(other) && (input.readsTable() || !tables.contains(other)))
                     .filter(other -> ranks.getOrDefault(other, 0L) > ranks.getOrDefault(topic, 0L))
-                    .mapToLong(other -> earliestMs(other, firstLoads))
+                    .mapToLong(other -> delayMs(other, earlier))
                     .min()
                     .orElse(LoadHeader.NONE);
             if (otherMs == LoadHeader.NONE) {
                 return otherMs;
             }
             // At equal times, tables precede streams.
-            earliestMs = Math.max(earliestMs, input.readsTable() ? otherMs : otherMs + 1);
+            delayMs = Math.max(delayMs, input.readsTable() ? otherMs : otherMs + 1);
         }
-        return earliestMs;
+        return delayMs;
     }
 }

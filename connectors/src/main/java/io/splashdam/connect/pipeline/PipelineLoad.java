@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.header.Header;
@@ -54,7 +55,12 @@ final class PipelineLoad {
     private final ConnectorHold hold;
     private final List<String> topics;
     private final Set<String> firstLoads = new HashSet<>();
+
+    /** The time of the rows that are no first load. */
     private long reachedMs;
+
+    /** The same for those of them that look up the rows of earlier runs. */
+    private long behindRowsMs;
 
     private interface Remainder {
         long records() throws InterruptedException;
@@ -81,9 +87,11 @@ final class PipelineLoad {
                 .filter(topic -> isNew || !instance.logClient().hasRecords(topic))
                 .forEach(firstLoads::add);
         reachedMs = readReachedMs();
+        behindRowsMs = readBehindRowsMs();
         copy(plan.rows);
         List<String> later = plan.rows.stream()
-                .filter(topic -> !firstLoads.contains(topic) || marks(topic).isEmpty())
+                .filter(topic -> !firstLoads.contains(topic)
+                        || plan.marks(topic, firstLoads, 0).isEmpty())
                 .toList();
         if (plan.events.isEmpty() || (!later.isEmpty() && canReadRowsAlone())) {
             // These rows precede even older events only if they have been processed when the events arrive.
@@ -115,26 +123,46 @@ final class PipelineLoad {
 
     /** Returns the time that follows the processed events. After a reset, the history keeps its earlier rows. */
     private long readReachedMs() {
+        if (plan.oldEvents.isEmpty()) {
+            return LoadHeader.NONE;
+        }
         // A file of yesterday has to find its rows beside the live events of producers.
         long ofSourcesMs =
-                latestMs(plan.oldEvents.stream().filter(plan.written::contains).toList());
-        long timeMs = ofSourcesMs >= 0 ? ofSourcesMs : latestMs(plan.oldEvents);
-        boolean isUnknown = timeMs < 0
-                && (plan.oldEvents.isEmpty() || parts.applications().stream().anyMatch(this::wasReset));
-        return isUnknown ? LoadHeader.NONE : Math.min(timeMs, System.currentTimeMillis()) + 1;
+                nextMs(plan.oldEvents.stream().filter(plan.written::contains).toList(), ResetMarker::reachedMs);
+        return ofSourcesMs > 0 ? ofSourcesMs : nextMs(plan.oldEvents, ResetMarker::reachedMs);
     }
 
-    /** Returns the time of the newest processed record of some topics, or -1. */
-    private long latestMs(Collection<String> inputs) {
-        return parts.applications().stream()
-                .map(app -> ResetMarker.reachedMs(
-                        lifecycle(app).context().logClient(), app.config().applicationId()))
+    /** Rows without marks count from their timestamps, which are known only when they have been processed. */
+    private long readBehindRowsMs() {
+        if (plan.marksLiveRows || reachedMs == LoadHeader.NONE) {
+            return reachedMs;
+        }
+        return hasUnread(plan.rows)
+                ? LoadHeader.NONE
+                : Math.max(reachedMs, nextMs(plan.rows, ResetMarker::committedMs));
+    }
+
+    /** Returns the time that follows the newest processed record of some topics, or 0. */
+    private long nextMs(
+            Collection<String> inputs, BiFunction<LogClient, String, Map<String, Long>> timesOfApplication) {
+        long latestMs = parts.applications().stream()
+                .map(app -> timesOfApplication.apply(
+                        instance.logClient(), app.config().applicationId()))
                 .flatMapToLong(times -> inputs.stream().mapToLong(topic -> times.getOrDefault(topic, -1L)))
                 .reduce(-1, Math::max);
+        return Math.min(latestMs, System.currentTimeMillis()) + 1;
     }
 
     private List<Header> marks(String topic) {
-        return plan.marks(topic, firstLoads, reachedMs);
+        List<Header> marks = plan.marks(topic, firstLoads, firstLoads.contains(topic) ? 0 : reachedMs);
+        return marks.isEmpty() ? plan.marks(topic, plan.rows, behindRowsMs) : marks;
+    }
+
+    /** Called by the thread of a source, for the rows that follow its load. */
+    private List<Header> liveMarks(String topic) {
+        return plan.marksLiveRows && plan.rows.contains(topic)
+                ? plan.marks(topic, plan.rows, Math.max(reachedMs, nextMs(plan.oldEvents, ResetMarker::committedMs)))
+                : List.of();
     }
 
     /** Returns false if the applications would also process records that have to wait for the events. */
@@ -165,7 +193,10 @@ final class PipelineLoad {
             List<ConnectorDefinition> sources = parts.connectors().stream()
                     .filter(each -> each.isSource() && wave.contains(each.topic()))
                     .toList();
-            sources.forEach(source -> hold.release(source.name(), marks(source.topic())));
+            for (ConnectorDefinition source : sources) {
+                List<Header> marks = marks(source.topic());
+                hold.release(source.name(), () -> hold.hasBeenIdle(source.name()) ? liveMarks(source.topic()) : marks);
+            }
             long startNs = System.nanoTime();
             while (!sources.stream().allMatch(source -> hasCopied(source, secondsSince(startNs)))) {
                 // Another process may be waiting for the tasks of this one.
@@ -176,7 +207,7 @@ final class PipelineLoad {
                 }
                 run.pause();
             }
-            sources.forEach(source -> hold.release(source.name(), List.of()));
+            sources.forEach(source -> hold.release(source.name(), () -> liveMarks(source.topic())));
             warnOfOtherProcesses(sources);
             if (!Collections.disjoint(wave, plan.ofPlugins)) {
                 Map<String, Map<String, byte[]>> awaited = new HashMap<>();

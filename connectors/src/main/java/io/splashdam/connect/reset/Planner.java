@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -264,10 +265,15 @@ final class Planner {
                 .forEach(application -> kept.addAll(application.loadedRows()));
         kept.removeIf(topic -> scope.emptied().contains(topic) || !topics.contains(topic));
         if (!kept.isEmpty() && !request.options().start.equals(Start.END)) {
+            String losses = scope.all().stream()
+                    .filter(stage -> stage.kind() == StageKind.SOURCE
+                            && stage.writes().stream().anyMatch(kept::contains))
+                    .map(source -> source + ": " + source.advice())
+                    .collect(Collectors.joining("; "));
             plan.notes()
-                    .add("old events do not see the rows that were added to " + String.join(", ", kept)
-                            + " after them; if these are corrections, and the origin still has all rows, add --empty-topic "
-                            + String.join(" --empty-topic ", kept));
+                    .add("old events do not see the later rows of " + String.join(", ", kept)
+                            + "; to give them all rows, as after a correction, add --empty-topic "
+                            + String.join(" --empty-topic ", kept) + " (" + losses + ")");
         }
     }
 

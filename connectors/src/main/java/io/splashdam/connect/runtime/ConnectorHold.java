@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.header.Header;
 
@@ -36,10 +37,14 @@ public final class ConnectorHold {
         tasks.forEach(task -> task.setHeld(false));
     }
 
-    /** Ends a {@link #hold} for one source. Its records get the headers {@code marks} until it has been idle. */
-    public void release(String name, List<Header> marks) {
+    /**
+     * Ends a {@link #hold} for one source.
+     *
+     * @param marks returns the headers for the records without timestamps of each transaction, in the thread of the source
+     */
+    public void release(String name, Supplier<List<Header>> marks) {
         if (task(name) instanceof SourceTask source) {
-            source.fillTable(marks);
+            source.markWith(marks);
         }
         task(name).setHeld(false);
     }

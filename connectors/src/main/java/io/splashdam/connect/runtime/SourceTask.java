@@ -50,7 +50,8 @@ final class SourceTask extends ConnectorTask implements SourceOutput {
     private @Nullable Source source;
     private volatile String position = "";
     private String topicId = "";
-    private volatile List<Header> initialMarks = List.of();
+    private volatile Supplier<List<Header>> marks = List::of;
+    private List<Header> pendingMarks = List.of();
     private volatile boolean isLoading = true;
     private long pendingBytes;
     private long pendingRecords;
@@ -234,15 +235,17 @@ final class SourceTask extends ConnectorTask implements SourceOutput {
         return true;
     }
 
-    /** Lets the rows that the source finds until it is idle precede the unread events, also when they are read again. */
-    void fillTable(List<Header> marks) {
-        initialMarks = marks;
+    /** See {@link ConnectorHold#release(String, Supplier)}. */
+    void markWith(Supplier<List<Header>> next) {
+        marks = next;
     }
 
     private List<Header> headersOf(SourceRecord record) {
-        boolean isInitial = !initialMarks.isEmpty() && idlePolls() == 0 && record.timestampMs() < 0;
-        return isInitial
-                ? Stream.concat(record.headers().stream(), initialMarks.stream())
+        if (pendingRecords == 0) {
+            pendingMarks = marks.get();
+        }
+        return !pendingMarks.isEmpty() && record.timestampMs() < 0
+                ? Stream.concat(record.headers().stream(), pendingMarks.stream())
                         .toList()
                 : record.headers();
     }

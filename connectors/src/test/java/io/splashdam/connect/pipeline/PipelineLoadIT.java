@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.serialization.Serdes;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -304,13 +305,94 @@ class PipelineLoadIT {
         assertThat(reset(definition, new ResetOptions()).notes())
                 .singleElement()
                 .asString()
-                .endsWith("add " + remedy);
+                .contains("add " + remedy + " (", "source shops: it reads the active file again");
         expectMatches(ORDERS / 200, definition, true);
 
         var options = new ResetOptions();
         List.of(remedy.replace("--empty-topic ", "").split(" ")).forEach(options::emptyTopic);
         assertThat(reset(definition, options).notes()).noneMatch(note -> note.contains("old events"));
         expectMatches(ORDERS / 100, definition, true);
+    }
+
+    /** Each round changes all shops, and then adds orders that only these rows match. */
+    @ParameterizedTest
+    @ValueSource(strings = {"direct", "two joins"})
+    void resetRepeatsTheJoinsWithRowsThatArrivedInAService(String way) throws Exception {
+        Path orders = Files.writeString(directory.resolve("orders.csv"), "id,at\n");
+        Path shops = Files.writeString(directory.resolve("shops.csv"), "id,at\n");
+        Path owners = Files.writeString(directory.resolve("owners.csv"), "id,at\n");
+        PipelineBuilder definition = Pipeline.builder("books")
+                .source("orders", FileTail.of(orders).as(CsvLines.of("id")))
+                .source("shops", FileTail.of(shops).as(CsvLines.of("id")))
+                .source("owners", FileTail.of(owners).as(CsvLines.of("id")))
+                .topic("orders", 3)
+                .application(
+                        "match",
+                        builder -> builder.withTypes(Event.class).stream(
+                                        "orders", Consumed.of(Event.class).withEventTime(Event::at))
+                                .join(shops(builder, way), (order, shop) -> order.equals(shop) ? order : null)
+                                .filter((id, order) -> order != null)
+                                .to("matches"));
+        try (var log = Splashdam.open(directory.resolve("data"));
+                var pipeline = definition.build(Embedded.on(log))) {
+            pipeline.start();
+            for (int day = 1; day <= 2; day++) {
+                for (Path file : List.of(owners, shops, orders)) {
+                    appendDay(file, day);
+                    assertThat(pipeline.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
+                }
+            }
+            assertThat(pipeline.summary().application("match").written()).isEqualTo(10 + 20);
+        }
+        for (Path file : List.of(owners, shops, orders)) {
+            appendDay(file, 3);
+        }
+        expectMatches(30, definition);
+
+        reset(definition, new ResetOptions());
+        expectMatches(10 + 20 + 30, definition);
+    }
+
+    /** New owners arrive while the pipeline runs, and their shops and orders during a stop. */
+    @Test
+    void rowsOfAStartFollowTheRowsThatTheyLookUp() throws Exception {
+        Path shops = Files.writeString(directory.resolve("shops.csv"), "id,at\n");
+        Path owners = Files.writeString(directory.resolve("owners.csv"), "id,at\n");
+        PipelineBuilder definition = Pipeline.builder("books")
+                .source("shops", FileTail.of(shops).as(CsvLines.of("id")))
+                .source("owners", FileTail.of(owners).as(CsvLines.of("id")))
+                .topic("orders", 3)
+                .application(
+                        "match",
+                        builder -> builder.withTypes(Event.class).stream("orders", Consumed.of(Event.class))
+                                .join(shops(builder, "two joins"), (order, shop) -> order)
+                                .to("matches"));
+        appendDay(owners, 1);
+        appendDay(shops, 1);
+        try (var log = Splashdam.open(directory.resolve("data"));
+                var pipeline = definition.build(Embedded.on(log))) {
+            pipeline.start();
+            appendDay(owners, 2);
+            assertThat(pipeline.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
+        }
+        appendDay(shops, 2);
+        try (var log = Splashdam.open(directory.resolve("data"));
+                var writer = TopicWriter.of(log, "orders", Serdes.String(), Serdes.String())) {
+            for (int id = 0; id < 20; id++) {
+                var unused = writer.write(String.valueOf(id), "{\"at\":null}", System.currentTimeMillis());
+            }
+        }
+        expectMatches(20, definition);
+
+        reset(definition, new ResetOptions());
+        expectMatches(20, definition);
+    }
+
+    /** Each day has the ids of the day before, and ten more. */
+    private static void appendDay(Path file, int day) throws IOException {
+        Instant at = Instant.parse("2020-01-01T00:00:00Z").plus(Duration.ofDays(day));
+        Files.write(
+                file, IntStream.range(0, 10 * day).mapToObj(id -> id + "," + at).toList(), StandardOpenOption.APPEND);
     }
 
     private ResetReport reset(PipelineBuilder definition, ResetOptions options) throws Exception {

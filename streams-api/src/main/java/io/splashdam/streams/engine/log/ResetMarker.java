@@ -59,14 +59,20 @@ public final class ResetMarker {
         return state;
     }
 
-    /** Returns the time of the newest processed record of each input. Until a record follows a reset, the earlier time applies. */
-    public static Map<String, Long> reachedMs(LogClient logClient, String applicationId) {
+    /** Returns the time of the newest record of each input that has been processed since the last reset. */
+    public static Map<String, Long> committedMs(LogClient logClient, String applicationId) {
         Map<String, Long> times = new HashMap<>();
         logClient
                 .latestCommits(applicationId)
                 .forEach((input, commit) -> times.merge(
                         input.topic(), CommitMetadata.decode(commit.metadata()).partitionTimeMs(), Math::max));
         times.values().removeIf(timeMs -> timeMs < 0);
+        return times;
+    }
+
+    /** Returns {@link #committedMs}, and the times before the reset for all other inputs. */
+    public static Map<String, Long> reachedMs(LogClient logClient, String applicationId) {
+        Map<String, Long> times = committedMs(logClient, applicationId);
         read(logClient, applicationId).forEach((key, value) -> {
             if (key.startsWith(REACHED)) {
                 times.putIfAbsent(key.substring(REACHED.length()), Long.parseLong(value));
