@@ -33,7 +33,7 @@ final class LoadPlan {
     /** The inputs that look up {@link #rows}, and whose unread records can be older than the start. */
     final Set<String> oldEvents = new TreeSet<>();
 
-    /** True if only events of sources look up the rows. The wall clock says nothing about their times, so later rows get marks too. */
+    /** True if only sources with event times look up the rows. Their events can be days old, so later rows can need marks too. */
     final boolean marksLiveRows;
 
     /** The topics of all sources and plugins. */
@@ -85,7 +85,7 @@ final class LoadPlan {
                         || !(written.contains(topic) || isOutput(parts, topic)))
                 .forEach(oldEvents::add);
         marksLiveRows = !oldEvents.isEmpty()
-                && rows.stream().allMatch(topic -> own.contains(topic) && delayMs(topic, rows) != LoadHeader.NONE)
+                && rows.stream().allMatch(topic -> own.contains(topic) && delayMs(topic, Set.of()) != LoadHeader.NONE)
                 && joined.stream()
                         .filter(topic -> !rows.contains(topic) && !isOutput(parts, topic))
                         .allMatch(topic -> own.contains(topic) && timed.contains(topic) && !copies.contains(topic));

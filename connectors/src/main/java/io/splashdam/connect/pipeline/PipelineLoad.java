@@ -47,6 +47,9 @@ final class PipelineLoad {
     /** The lag of a whole application can rise while records pass from one stage to the next. */
     private static final long MAX_STALL_S = 60;
 
+    /** Beside events that are this recent, the timestamp of a row is more exact than a mark. */
+    private static final long LIVE_EVENTS_MS = 60_000;
+
     private final PipelineParts parts;
     private final PipelineInstance instance;
     private final PipelineRun run;
@@ -134,10 +137,7 @@ final class PipelineLoad {
 
     /** Rows without marks count from their timestamps, which are known only when they have been processed. */
     private long readBehindRowsMs() {
-        if (plan.marksLiveRows || reachedMs == LoadHeader.NONE) {
-            return reachedMs;
-        }
-        return hasUnread(plan.rows)
+        return reachedMs == LoadHeader.NONE || hasUnread(plan.rows)
                 ? LoadHeader.NONE
                 : Math.max(reachedMs, nextMs(plan.rows, ResetMarker::committedMs));
     }
@@ -160,9 +160,12 @@ final class PipelineLoad {
 
     /** Called by the thread of a source, for the rows that follow its load. */
     private List<Header> liveMarks(String topic) {
-        return plan.marksLiveRows && plan.rows.contains(topic)
-                ? plan.marks(topic, plan.rows, Math.max(reachedMs, nextMs(plan.oldEvents, ResetMarker::committedMs)))
-                : List.of();
+        // A mark would let the rows overtake the unread events.
+        if (!plan.marksLiveRows || !plan.rows.contains(topic) || hasUnread(plan.oldEvents)) {
+            return List.of();
+        }
+        long timeMs = Math.max(reachedMs, nextMs(plan.oldEvents, ResetMarker::committedMs));
+        return System.currentTimeMillis() - timeMs < LIVE_EVENTS_MS ? List.of() : plan.marks(topic, Set.of(), timeMs);
     }
 
     /** Returns false if the applications would also process records that have to wait for the events. */
@@ -181,10 +184,8 @@ final class PipelineLoad {
                 .anyMatch(topic -> plan.paths
                         .readers(topic)
                         .filter(step -> step.globalTopics().isEmpty())
-                        .map(step -> lifecycle(step.app).context())
-                        .anyMatch(app -> !new EndOffsetCheck(
-                                        app.settings().applicationId(), List.of(topic), app.logClient())
-                                .isCommitted()));
+                        .map(step -> step.app.config().applicationId())
+                        .anyMatch(id -> !new EndOffsetCheck(id, List.of(topic), instance.logClient()).isCommitted()));
     }
 
     private void copy(Set<String> loaded) throws InterruptedException {

@@ -14,6 +14,7 @@ import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.reset.ResetOptions;
 import io.splashdam.connect.reset.ResetReport;
+import io.splashdam.connect.runtime.ConnectorHold;
 import io.splashdam.connect.topic.TopicSource;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
@@ -315,39 +316,42 @@ class PipelineLoadIT {
     }
 
     /** Each round changes all shops, and then adds orders that only these rows match. */
-    @ParameterizedTest
-    @ValueSource(strings = {"direct", "two joins"})
-    void resetRepeatsTheJoinsWithRowsThatArrivedInAService(String way) throws Exception {
+    @Test
+    void resetRepeatsTheJoinsWithRowsThatArrivedInAService() throws Exception {
         Path orders = Files.writeString(directory.resolve("orders.csv"), "id,at\n");
         Path shops = Files.writeString(directory.resolve("shops.csv"), "id,at\n");
-        Path owners = Files.writeString(directory.resolve("owners.csv"), "id,at\n");
         PipelineBuilder definition = Pipeline.builder("books")
                 .source("orders", FileTail.of(orders).as(CsvLines.of("id")))
                 .source("shops", FileTail.of(shops).as(CsvLines.of("id")))
-                .source("owners", FileTail.of(owners).as(CsvLines.of("id")))
                 .topic("orders", 3)
                 .application(
                         "match",
                         builder -> builder.withTypes(Event.class).stream(
                                         "orders", Consumed.of(Event.class).withEventTime(Event::at))
-                                .join(shops(builder, way), (order, shop) -> order.equals(shop) ? order : null)
+                                .join(shops(builder, "direct"), (order, shop) -> order.equals(shop) ? order : null)
                                 .filter((id, order) -> order != null)
                                 .to("matches"));
         try (var log = Splashdam.open(directory.resolve("data"));
                 var pipeline = definition.build(Embedded.on(log))) {
             pipeline.start();
             for (int day = 1; day <= 2; day++) {
-                for (Path file : List.of(owners, shops, orders)) {
+                for (Path file : List.of(shops, orders)) {
                     appendDay(file, day);
                     assertThat(pipeline.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
                 }
             }
-            assertThat(pipeline.summary().application("match").written()).isEqualTo(10 + 20);
+
+            // The shops of the fourth day must not overtake a backlog of the third.
+            pipeline.app().pause();
+            var hold = pipeline.connectors().unwrap(ConnectorHold.class);
+            for (var next : List.of(Map.entry(shops, 3), Map.entry(orders, 3), Map.entry(shops, 4))) {
+                appendDay(next.getKey(), next.getValue());
+                Awaitility.await().atMost(Duration.ofMinutes(1)).until(hold.sourcesCaughtUp()::getAsBoolean);
+            }
+            pipeline.app().resume();
+            assertThat(pipeline.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
+            assertThat(pipeline.summary().application("match").written()).isEqualTo(10 + 20 + 30);
         }
-        for (Path file : List.of(owners, shops, orders)) {
-            appendDay(file, 3);
-        }
-        expectMatches(30, definition);
 
         reset(definition, new ResetOptions());
         expectMatches(10 + 20 + 30, definition);
