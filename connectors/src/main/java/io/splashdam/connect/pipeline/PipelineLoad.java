@@ -198,18 +198,8 @@ final class PipelineLoad {
                 List<Header> marks = marks(source.topic());
                 hold.release(source.name(), () -> hold.hasBeenIdle(source.name()) ? liveMarks(source.topic()) : marks);
             }
-            long startNs = System.nanoTime();
-            while (!sources.stream().allMatch(source -> hasCopied(source, secondsSince(startNs)))) {
-                // Another process may be waiting for the tasks of this one.
-                if ((plan.rows.containsAll(wave) || secondsSince(startNs) >= MAX_WAIT_S)
-                        && isEnding
-                        && sources.stream().anyMatch(this::fillsTableElsewhere)) {
-                    instance.apps().stream().filter(KafkaStreams::isPaused).forEach(KafkaStreams::resume);
-                }
-                run.pause();
-            }
+            awaitLoaded(sources);
             sources.forEach(source -> hold.release(source.name(), () -> liveMarks(source.topic())));
-            warnOfOtherProcesses(sources);
             if (!Collections.disjoint(wave, plan.ofPlugins)) {
                 Map<String, Map<String, byte[]>> awaited = new HashMap<>();
                 topics.stream()
@@ -221,14 +211,27 @@ final class PipelineLoad {
         }
     }
 
+    /** Reports each source as soon as it is loaded, because another process may be waiting for it and run the next one. */
+    private void awaitLoaded(List<ConnectorDefinition> sources) throws InterruptedException {
+        for (long startNs = System.nanoTime(); ; run.pause()) {
+            for (ConnectorDefinition source : sources) {
+                if (hasCopied(source, secondsSince(startNs))) {
+                    hold.setLoaded(source.name());
+                }
+            }
+            if (sources.stream().allMatch(source -> hold.isLoaded(source.name()))) {
+                return;
+            }
+        }
+    }
+
     private boolean hasCopied(ConnectorDefinition source, long waitedS) {
         String topic = source.topic();
-        ConnectorState state = state(source);
+        ConnectorState state = instance.connectors().status(source.name()).state();
         boolean isCopy = plan.copies.contains(topic);
         boolean isTable = plan.tables.contains(topic) && !isCopy;
         if (state == ConnectorState.STANDBY) {
-            // Of a source in another process, only the end can be detected, by taking the source over.
-            return !(isEnding && plan.fillsTable(topic));
+            return false;
         }
         if (state == ConnectorState.EXHAUSTED || (isCopy && !hold.isLoading(source.name()))) {
             return true;
@@ -242,24 +245,6 @@ final class PipelineLoad {
         }
         return hold.hasBeenIdle(source.name())
                 || waitedS >= (isTable && firstLoads.contains(topic) ? MAX_FIRST_LOAD_S : MAX_WAIT_S);
-    }
-
-    private void warnOfOtherProcesses(List<ConnectorDefinition> sources) {
-        var elsewhere = sources.stream().filter(this::fillsTableElsewhere).toList();
-        if (!elsewhere.isEmpty()
-                && parts.connectors().stream()
-                        .anyMatch(each ->
-                                each.isSource() && !sources.contains(each) && state(each) != ConnectorState.STANDBY)) {
-            log.warn("{} run in another process, so joins may miss the rows that they have not copied yet", elsewhere);
-        }
-    }
-
-    private boolean fillsTableElsewhere(ConnectorDefinition source) {
-        return plan.fillsTable(source.topic()) && state(source) == ConnectorState.STANDBY;
-    }
-
-    private ConnectorState state(ConnectorDefinition source) {
-        return instance.connectors().status(source.name()).state();
     }
 
     /**

@@ -35,6 +35,7 @@ public final class ConnectorHold {
     public synchronized void release() {
         isHeld = false;
         tasks.forEach(task -> task.setHeld(false));
+        tasks.stream().filter(ConnectorTask::isSource).forEach(ConnectorTask::setLoaded);
     }
 
     /**
@@ -47,6 +48,16 @@ public final class ConnectorHold {
             source.markWith(marks);
         }
         task(name).setHeld(false);
+    }
+
+    /** Lets the other processes of the pipeline stop waiting for a source that runs in this one. */
+    public void setLoaded(String name) {
+        task(name).setLoaded();
+    }
+
+    /** Returns true after {@link #setLoaded} or {@link #release()}, in this process or in the one that runs the source. */
+    public boolean isLoaded(String name) {
+        return task(name).isLoaded();
     }
 
     /** Returns true if a source has at some time committed all its records, and found no more. */

@@ -43,6 +43,9 @@ abstract class ConnectorTask implements Runnable {
     /** A connector with nothing to commit has recovered when it has worked for this time beyond its commit interval. */
     private static final long RECOVERY_MS = 30_000;
 
+    /** A source announces this in its election, so that the pipelines of other processes can continue their start. */
+    private static final String LOADED = "loaded";
+
     /** What the user wants the connector to do. */
     private enum TargetState {
         RUN,
@@ -64,6 +67,7 @@ abstract class ConnectorTask implements Runnable {
     private volatile boolean isRestartRequested;
     private volatile boolean isHeld;
     private volatile boolean hasTriedToOpen;
+    private volatile boolean isLoaded;
     private final LongAdder idlePolls = new LongAdder();
     private volatile ConnectorState state = ConnectorState.STARTING;
     private volatile @Nullable String error;
@@ -71,6 +75,7 @@ abstract class ConnectorTask implements Runnable {
     private boolean isOpen;
     private long openedMs;
     private @Nullable Election election;
+    private boolean hasAnnounced;
 
     /** A failure that only counts if the election confirms that no other node has taken over. */
     private @Nullable IOException unconfirmedFailure;
@@ -159,6 +164,16 @@ abstract class ConnectorTask implements Runnable {
         return hasTriedToOpen;
     }
 
+    /** Records that no pipeline has to wait for this source any longer, in this process or another. */
+    final void setLoaded() {
+        isLoaded = true;
+        LockSupport.unpark(thread);
+    }
+
+    final boolean isLoaded() {
+        return isLoaded;
+    }
+
     /** Returns how often {@link #work} has had nothing to do. */
     final long idlePolls() {
         return idlePolls.sum();
@@ -221,6 +236,7 @@ abstract class ConnectorTask implements Runnable {
                 error = null;
                 state = ConnectorState.STARTING;
             }
+            shareLoaded();
             if (targetState == TargetState.PAUSE && state != ConnectorState.FAILED) {
                 releaseIfOpen();
                 state = ConnectorState.PAUSED;
@@ -241,6 +257,18 @@ abstract class ConnectorTask implements Runnable {
         if (election != null) {
             election.close();
             election = null;
+            hasAnnounced = false;
+        }
+    }
+
+    private void shareLoaded() {
+        if (election == null || hasAnnounced) {
+            return;
+        }
+        if (isLoaded || LOADED.equals(election.activeAnnouncement())) {
+            isLoaded = true;
+            hasAnnounced = true;
+            election.announce(LOADED);
         }
     }
 
@@ -331,6 +359,7 @@ abstract class ConnectorTask implements Runnable {
         log.warn("Connector {} retries in {} ms: {}", name, delayMs, error);
         long untilMs = clock.millis() + delayMs;
         while (shouldRun() && clock.millis() < untilMs) {
+            shareLoaded();
             park(untilMs - clock.millis());
         }
     }

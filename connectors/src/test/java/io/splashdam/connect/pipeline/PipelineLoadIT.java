@@ -7,6 +7,7 @@ import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.PipelineException;
 import io.splashdam.connect.Source;
+import io.splashdam.connect.SourceConnector;
 import io.splashdam.connect.SourceOutput;
 import io.splashdam.connect.SourceRecord;
 import io.splashdam.connect.file.DirectoryWatch;
@@ -15,9 +16,12 @@ import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.reset.ResetOptions;
 import io.splashdam.connect.reset.ResetReport;
 import io.splashdam.connect.runtime.ConnectorHold;
+import io.splashdam.connect.runtime.ConnectorState;
 import io.splashdam.connect.topic.TopicSource;
+import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.embedded.TopicReader;
 import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.JoinWindows;
@@ -33,8 +37,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -565,6 +573,115 @@ class PipelineLoadIT {
                             .source("refunds", new TopicSource(() -> Embedded.on(other), "refunds"))
                             .application("match", builder -> match(builder, Consumed.of(Event.class))));
         }
+    }
+
+    /** The second process stands by for the source of the orders, and has tasks with a backlog of refunds. */
+    @ParameterizedTest
+    @CsvSource({"table, false", "global, false", "stream, false", "table, true", "stream, true"})
+    void secondProcessWaitsForTheSourceOfTheFirst(String way, boolean isEnding) throws Exception {
+        Path orders = Files.writeString(directory.resolve("orders.csv"), "id,at,note\n");
+        append(orders, 0, 1);
+        var isOpen = new AtomicBoolean();
+        var plain = Consumed.of(Event.class);
+        PipelineBuilder definition = Pipeline.builder("books")
+                .source("orders", gated(FileTail.of(orders).as(CsvLines.of("id")), isOpen))
+                .set("consumer.heartbeat.interval.ms", 100)
+                .application("match", builder -> {
+                    if (way.equals("stream")) {
+                        match(builder);
+                        return;
+                    }
+                    var refunds = builder.withTypes(Event.class).stream("refunds", plain.withEventTime(Event::at));
+                    var joined = way.equals("global")
+                            ? refunds.join(builder.globalTable("orders", plain), (id, a) -> id, (a, b) -> a)
+                            : refunds.join(builder.table("orders", plain), (a, b) -> a);
+                    joined.to("matches");
+                });
+        try (var log = Splashdam.inMemory(Map.of("group.initial.rebalance.delay.ms", "0"))) {
+            Broker.of(log).client().createTopicIfAbsent("refunds", 4, Map.of("retention.ms", "-1"));
+            write(log, "refunds", 100);
+            String bootstrap = log.listen(0);
+            try (var one = inProcess(definition, "1", bootstrap);
+                    var two = inProcess(definition, "2", bootstrap)) {
+                var first = launch(one, isEnding, ConnectorState.RUNNING);
+                var second = launch(two, isEnding, ConnectorState.STANDBY);
+                Awaitility.await()
+                        .atMost(Duration.ofMinutes(1))
+                        .until(() -> two.app().metadataForLocalThreads().stream()
+                                .anyMatch(thread -> !thread.activeTasks().isEmpty()));
+                Awaitility.await()
+                        .during(Duration.ofSeconds(2))
+                        .until(() -> two.app().isPaused());
+                isOpen.set(true);
+                first.get();
+                second.get();
+
+                List<String> matches = new ArrayList<>();
+                TopicReader.forEach(log, "matches", Serdes.String(), Serdes.String(), (id, match) -> matches.add(id));
+                assertThat(matches).hasSize(ORDERS / 100).doesNotHaveDuplicates();
+            }
+        }
+    }
+
+    private Pipeline inProcess(PipelineBuilder definition, String name, String bootstrap) {
+        return definition.set("state.dir", directory.resolve(name)).build(LogConnection.to(bootstrap, Map.of()));
+    }
+
+    /** Runs a pipeline until it has caught up, and returns as soon as its source has a state. */
+    private static Future<Object> launch(Pipeline pipeline, boolean isEnding, ConnectorState state) {
+        var run = new FutureTask<Object>(() -> {
+            if (isEnding) {
+                return pipeline.runToEndKeepingWindows();
+            }
+            pipeline.start();
+            return assertThat(pipeline.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
+        });
+        new Thread(run).start();
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> pipeline.status().stream().anyMatch(source -> source.state() == state));
+        return run;
+    }
+
+    /** Returns a source that has a backlog, but delivers nothing until it is opened. */
+    private static SourceConnector gated(SourceConnector connector, AtomicBoolean isOpen) {
+        return new SourceConnector() {
+            @Override
+            public SourceConnector once() {
+                return gated(connector.once(), isOpen);
+            }
+
+            @Override
+            public Source open(Map<String, String> committed) throws IOException {
+                Source source = connector.open(committed);
+                return new Source() {
+                    private boolean hasPolled;
+
+                    @Override
+                    public void poll(SourceOutput output, long maxBytes) throws IOException {
+                        hasPolled = isOpen.get();
+                        if (hasPolled) {
+                            source.poll(output, maxBytes);
+                        }
+                    }
+
+                    @Override
+                    public boolean hasBacklog() {
+                        return !hasPolled || source.hasBacklog();
+                    }
+
+                    @Override
+                    public boolean isExhausted() {
+                        return source.isExhausted();
+                    }
+
+                    @Override
+                    public void close() throws IOException {
+                        source.close();
+                    }
+                };
+            }
+        };
     }
 
     private static void write(Splashdam log, String topic, int step) {

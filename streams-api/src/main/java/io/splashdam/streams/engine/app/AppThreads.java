@@ -241,10 +241,10 @@ public final class AppThreads {
                 : end.run(members == null ? null : layout, timeout);
     }
 
-    /** Returns {@link Election#activeServer}, which is null without an election. Thread-safe. */
+    /** Returns the {@code host:port} that the active instance has announced, or null unless this instance stands by. Thread-safe. */
     public @Nullable String activeServer() {
         Election joined = election;
-        return joined == null ? null : joined.activeServer();
+        return joined == null ? null : joined.activeAnnouncement();
     }
 
     /** Returns true if this instance runs all tasks of the application. Thread-safe. */

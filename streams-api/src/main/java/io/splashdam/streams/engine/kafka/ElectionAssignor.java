@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Elects one member of a consumer group. The member that was elected last keeps its role.
- * The subscription of a member contains the generation in which it was elected, or -1, and the address of its HTTP server.
- * All assignments contain the address of the elected member. That member gets the
+ * The subscription of a member contains the generation in which it was elected, or -1, and its announcement.
+ * All assignments contain the announcement of the elected member. That member gets the
  * first partition of the topic to which it has subscribed, and never reads it.
  *
  * <p>The consumer creates the instance by class name, so the class is public, and calls it on its own thread.
@@ -49,10 +49,10 @@ public final class ElectionAssignor implements ConsumerPartitionAssignor, Config
 
     @Override
     public ByteBuffer subscriptionUserData(Set<String> topics) {
-        byte[] server = Objects.requireNonNull(election).server().getBytes(StandardCharsets.UTF_8);
-        return ByteBuffer.allocate(Integer.BYTES + server.length)
+        byte[] announcement = Objects.requireNonNull(election).announcement().getBytes(StandardCharsets.UTF_8);
+        return ByteBuffer.allocate(Integer.BYTES + announcement.length)
                 .putInt(electedGeneration)
-                .put(server)
+                .put(announcement)
                 .flip();
     }
 
@@ -71,11 +71,12 @@ public final class ElectionAssignor implements ConsumerPartitionAssignor, Config
                 0);
         ByteBuffer data =
                 Objects.requireNonNull(group.groupSubscription().get(elected)).userData();
-        ByteBuffer server = data.slice(data.position() + Integer.BYTES, data.remaining() - Integer.BYTES);
+        ByteBuffer announcement = data.slice(data.position() + Integer.BYTES, data.remaining() - Integer.BYTES);
         Map<String, Assignment> assignments = new HashMap<>();
         for (String member : generations.keySet()) {
             assignments.put(
-                    member, new Assignment(member.equals(elected) ? List.of(token) : List.of(), server.duplicate()));
+                    member,
+                    new Assignment(member.equals(elected) ? List.of(token) : List.of(), announcement.duplicate()));
         }
         return new GroupAssignment(assignments);
     }
@@ -85,9 +86,10 @@ public final class ElectionAssignor implements ConsumerPartitionAssignor, Config
         boolean isElected = !assignment.partitions().isEmpty();
         electedGeneration = isElected ? metadata.generationId() : NOT_ELECTED;
         ByteBuffer data = assignment.userData();
-        String server = data == null
+        String announcement = data == null
                 ? ""
                 : StandardCharsets.UTF_8.decode(data.duplicate()).toString();
-        Objects.requireNonNull(election).onResult(isElected ? Election.Role.ACTIVE : Election.Role.STANDBY, server);
+        Objects.requireNonNull(election)
+                .onResult(isElected ? Election.Role.ACTIVE : Election.Role.STANDBY, announcement);
     }
 }

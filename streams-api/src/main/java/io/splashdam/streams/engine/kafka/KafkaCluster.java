@@ -356,9 +356,9 @@ public final class KafkaCluster implements LogClient {
     }
 
     @Override
-    public @Nullable Election election(String work, String server) {
+    public @Nullable Election election(String work, String announcement) {
         String member = host == null ? "instance-" + UUID.randomUUID() : "node-" + host.nodeId();
-        return electionTopic == null ? null : KafkaElection.join(settings, work, member, electionTopic, server);
+        return electionTopic == null ? null : KafkaElection.join(settings, work, member, electionTopic, announcement);
     }
 
     @Override

@@ -31,26 +31,26 @@ final class KafkaElection implements Election {
     private final String work;
     private final String member;
     private final String topic;
-    private final String server;
     private final Thread thread;
     private final AtomicBoolean isVerificationDue = new AtomicBoolean();
     private Role loggedRole = Role.UNDECIDED;
-    private volatile String activeServer = "";
+    private volatile String announcement;
+    private volatile String activeAnnouncement = "";
     private volatile Role role = Role.UNDECIDED;
     private volatile @Nullable RuntimeException failure;
     private volatile boolean isClosing;
 
-    private KafkaElection(ClientSettings settings, String work, String member, String topic, String server) {
+    private KafkaElection(ClientSettings settings, String work, String member, String topic, String announcement) {
         this.settings = settings;
         this.work = work;
         this.member = member;
         this.topic = topic;
-        this.server = server;
+        this.announcement = announcement;
         this.thread = new Thread(this::run, work + "-election");
     }
 
-    static Election join(ClientSettings settings, String work, String member, String topic, String server) {
-        KafkaElection election = new KafkaElection(settings, work, member, topic, server);
+    static Election join(ClientSettings settings, String work, String member, String topic, String announcement) {
+        KafkaElection election = new KafkaElection(settings, work, member, topic, announcement);
         election.thread.setDaemon(true);
         election.thread.start();
         return election;
@@ -84,7 +84,7 @@ final class KafkaElection implements Election {
             consumer.subscribe(List.of(topic), new ReadNothing(consumer));
             while (!isClosing) {
                 if (isVerificationDue.getAndSet(false)) {
-                    consumer.enforceRebalance("the work has failed, or its address has changed");
+                    consumer.enforceRebalance("the work has failed, or its announcement has changed");
                 }
                 consumer.poll(POLL);
             }
@@ -96,17 +96,17 @@ final class KafkaElection implements Election {
         }
     }
 
-    /** Returns the address at which this instance answers queries, or an empty string. */
-    String server() {
-        return server;
+    String announcement() {
+        return announcement;
     }
 
-    void onResult(Role result, String electedServer) {
-        boolean isOwn = electedServer.equals(server);
+    /** Synchronized with {@link #announce}, so that one of the two notices an outdated announcement. */
+    synchronized void onResult(Role result, String elected) {
+        boolean isOwn = elected.equals(announcement);
         // A standby may have the address of an instance that has ended, and must not redirect to itself.
-        activeServer = isOwn ? "" : electedServer;
+        activeAnnouncement = isOwn ? "" : elected;
         if (result == Role.ACTIVE && !isOwn) {
-            // A node has kept its role during a restart, so the others still have its earlier address.
+            // The others have an earlier announcement, also if a node has kept its role during a restart.
             isVerificationDue.set(true);
         }
         role = result;
@@ -127,8 +127,17 @@ final class KafkaElection implements Election {
     }
 
     @Override
-    public @Nullable String activeServer() {
-        return role == Role.STANDBY ? activeServer : null;
+    public @Nullable String activeAnnouncement() {
+        return role == Role.STANDBY ? activeAnnouncement : null;
+    }
+
+    @Override
+    public synchronized void announce(String text) {
+        announcement = text;
+        // In any other role, the next result shows whether the others have to learn it.
+        if (role == Role.ACTIVE) {
+            isVerificationDue.set(true);
+        }
     }
 
     @Override

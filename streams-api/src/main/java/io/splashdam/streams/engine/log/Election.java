@@ -27,11 +27,14 @@ public interface Election extends AutoCloseable {
     Role role();
 
     /**
-     * Returns the {@code host:port} at which the active instance answers queries, or an empty string if it is unknown.
-     * Returns null unless this instance stands by.
+     * Returns what the active instance has announced, or an empty string if that is unknown or equals the announcement of
+     * this instance. Returns null unless this instance stands by.
      */
     @Nullable
-    String activeServer();
+    String activeAnnouncement();
+
+    /** Replaces the announcement of this instance. The others learn it with their next heartbeat, if this instance is active. */
+    void announce(String text);
 
     /** Makes the role undecided until the cluster has confirmed it. Called after a failure, which may mean a takeover. */
     void verify();

@@ -298,8 +298,8 @@ public interface LogClient extends LogConnection {
         return election(work, "");
     }
 
-    /** Joins an election like {@link #election(String)}. If this instance wins, the others learn its {@code host:port}. */
-    default @Nullable Election election(String work, String server) {
+    /** Joins an election like {@link #election(String)}. If this instance wins, the others learn its announcement. */
+    default @Nullable Election election(String work, String announcement) {
         return null;
     }
 
