@@ -37,7 +37,16 @@ public final class PipelineBuilder {
 
     /** Adds a source that writes a topic. Its progress is stored under the name of the topic. */
     public PipelineBuilder source(String topic, SourceConnector source) {
-        return source(topic, topic, source, ConnectSettings.defaults());
+        if (hasConnector(topic)) {
+            throw PipelineSettings.usage("topic " + topic + " has two sources; give the new one a name for its"
+                    + " progress: source(NAME, \"" + topic + "\", …)");
+        }
+        return source(topic, topic, source);
+    }
+
+    /** Adds one of several sources of a topic. Its progress is stored under {@code name}. */
+    public PipelineBuilder source(String name, String topic, SourceConnector source) {
+        return source(name, topic, source, ConnectSettings.defaults());
     }
 
     /** Adds a source with settings. Its progress is stored under {@code name}. */
@@ -65,7 +74,16 @@ public final class PipelineBuilder {
 
     /** Adds a sink that reads a topic. Its progress is stored under the name {@code TOPIC-sink}. */
     public PipelineBuilder sink(String topic, SinkConnector sink) {
-        return sink(topic + "-sink", List.of(topic), sink, ConnectSettings.defaults());
+        if (hasConnector(topic + "-sink")) {
+            throw PipelineSettings.usage("topic " + topic + " has two sinks; give the new one a name for its"
+                    + " progress: sink(NAME, \"" + topic + "\", …)");
+        }
+        return sink(topic + "-sink", topic, sink);
+    }
+
+    /** Adds one of several sinks of a topic. Its progress is stored under {@code name}. */
+    public PipelineBuilder sink(String name, String topic, SinkConnector sink) {
+        return sink(name, List.of(topic), sink, ConnectSettings.defaults());
     }
 
     /** Adds a sink with settings. Its progress is stored under {@code name}. */
@@ -73,6 +91,10 @@ public final class PipelineBuilder {
         connectors.add(
                 new ConnectorDefinition(name, List.copyOf(topics), null, Objects.requireNonNull(sink), settings));
         return this;
+    }
+
+    private boolean hasConnector(String name) {
+        return connectors.stream().anyMatch(each -> each.name().equals(name));
     }
 
     /** Declares a topic. New topics that are joined with it or derived from it get as many partitions. */

@@ -27,10 +27,6 @@ import java.util.stream.Stream;
  *     {@code late.records.max.percent} of its records
  */
 public record PipelineSummary(List<Counts> applications, List<ConnectorStatus> connectors, List<String> losses) {
-    private static final String AFTER_AN_END =
-            ". If an earlier run to the end has closed these windows, reset the pipeline instead,"
-                    + " and end its runs with runToEndKeepingWindows or --keep-windows";
-
     /**
      * Counts the records of an application, without those of its internal topics.
      *
@@ -92,7 +88,7 @@ public record PipelineSummary(List<Counts> applications, List<ConnectorStatus> c
                     .forEach((node, sums) -> app.unwrap(Lifecycle.class)
                             .context()
                             .lateLoss(node, sums.records())
-                            .ifPresent(text -> losses.add(id(app) + ": " + text + AFTER_AN_END)));
+                            .ifPresent(text -> losses.add(id(app) + ": " + text)));
             app.droppedRecords().stream()
                     .filter(each -> each.cause() == Cause.DELETED)
                     .forEach(each -> losses.add(id(app) + ": " + each));

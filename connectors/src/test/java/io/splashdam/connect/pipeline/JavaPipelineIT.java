@@ -231,6 +231,31 @@ class JavaPipelineIT {
     }
 
     @Test
+    void recordsThatFollowAnEndNameItsRemedyFirst() throws Exception {
+        try (Pipeline pipeline = sales().build(Embedded.on(splashdam))) {
+            pipeline.runToEnd();
+        }
+        appendOrders(90, 120);
+
+        try (Pipeline pipeline = sales().build(Embedded.on(splashdam))) {
+            assertThatThrownBy(pipeline::runToEnd)
+                    .hasMessageContaining("). Their windows were already closed at the start. If a run to the end");
+            assertThat(pipeline.app("hours").droppedRecords().toString()).contains("runToEndKeepingWindows");
+        }
+    }
+
+    @Test
+    void aSecondSinkOfATopicGetsAName() throws Exception {
+        FileSink copy = FileSink.into(temp.resolve("copy"));
+        assertThatThrownBy(() -> sales().sink("hours", copy)).hasMessageContaining("sink(NAME, \"hours\", …)");
+
+        try (Pipeline pipeline = sales().sink("copy", "hours", copy).build(Embedded.on(splashdam))) {
+            assertThat(pipeline.runToEnd().toString())
+                    .contains("sink.hours-sink: 4 written", "sink.copy: 4 written");
+        }
+    }
+
+    @Test
     void aFileContinuesTheWindowsThatAProgramHasKept() throws Exception {
         try (Pipeline pipeline = sales().build(Embedded.on(splashdam))) {
             pipeline.runToEndKeepingWindows();

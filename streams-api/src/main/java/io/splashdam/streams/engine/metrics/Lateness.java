@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.metrics;
 
 import io.splashdam.state.StateException;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -21,7 +22,12 @@ public final class Lateness {
             .flatMap(each -> each)
             .toList();
 
+    /** No grace period helps after the end of the input, because that closes the last windows whatever their grace period is. */
+    public static final String AFTER_AN_END = "If a run to the end has closed them, reset the pipeline, and end its runs"
+            + " with runToEndKeepingWindows or --keep-windows";
+
     private final AtomicLongArray counts = new AtomicLongArray(LIMITS.size());
+    private final AtomicLong closedAtStart = new AtomicLong();
 
     private record Limit(long durationMs, String text) {}
 
@@ -29,7 +35,11 @@ public final class Lateness {
         return LongStream.of(amounts).mapToObj(amount -> new Limit(amount * unitMs, amount + " " + unit));
     }
 
-    public void add(long neededGraceMs) {
+    /** @param wasClosedAtStart true if the window was closed before the task received its first record */
+    public void add(long neededGraceMs, boolean wasClosedAtStart) {
+        if (wasClosedAtStart) {
+            closedAtStart.incrementAndGet();
+        }
         int index = 0;
         while (index < LIMITS.size() - 1 && LIMITS.get(index).durationMs < neededGraceMs) {
             index++;
@@ -44,7 +54,8 @@ public final class Lateness {
             return "Use a longer grace period or history";
         }
         Limit needed = covering(total * KEPT_SHARE);
-        return "Half of them came within " + covering(total / 2.0).text + " after their window, and a grace period of "
+        String earlier = "Their windows were already closed at the start. " + AFTER_AN_END + ". Otherwise half";
+        return (closedAtStart.get() > total / 2 ? earlier : "Half") + " of them came within " + covering(total / 2.0).text + " after their window, and a grace period of "
                 + needed.text + " would have kept 99.9 % of them. "
                 + (needed.durationMs > DAY_MS
                         ? "The input is not ordered by time, as in a snapshot of a database. Load it with backfill=true or run --backfill, after "

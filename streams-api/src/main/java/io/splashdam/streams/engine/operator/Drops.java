@@ -90,8 +90,8 @@ public final class Drops {
     }
 
     /** Notes the grace period that a dropped record would have needed. */
-    void addLateness(long neededGraceMs) {
-        counts.lateness(node).add(neededGraceMs);
+    void addLateness(long neededGraceMs, boolean wasClosedAtStart) {
+        counts.lateness(node).add(neededGraceMs, wasClosedAtStart);
     }
 
     private static String position(@Nullable Origin origin, long timestampMs) {

@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.operator;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.metrics.DropCounts;
+import io.splashdam.streams.engine.metrics.Lateness;
 import io.splashdam.streams.engine.time.PartitionTimes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -49,6 +50,10 @@ public final class LateRecords {
     private long startMs;
     private long endMs;
     private boolean isMissed;
+    private boolean hasReceived;
+
+    /** The windows up to this time were closed before the first record, usually by an earlier run. */
+    private long closedAtStartMs = Long.MIN_VALUE;
 
     private LateRecords(OperatorContext context, boolean isForwarded, long graceMs) {
         this.drops = context.drops();
@@ -93,6 +98,10 @@ public final class LateRecords {
      * @param streamTimeMs the operator's stream time or watermark
      */
     public void finishRecord(Row in, boolean isTaken, long closedUpToMs, long streamTimeMs) {
+        if (!hasReceived) {
+            hasReceived = true;
+            closedAtStartMs = in.timestampMs() < streamTimeMs ? closedUpToMs : Long.MIN_VALUE;
+        }
         Origin origin = in.origin();
         TopicPartition read = origin == null || usesWatermarks ? null : origin.read();
         if (read != null) {
@@ -114,7 +123,7 @@ public final class LateRecords {
                     cause, origin, in.timestampMs(), () -> details(streamTimeMs, read == null ? null : origin, ahead));
             // Otherwise another stream of a cogroup has closed the window, at an unknown time.
             if (!isTaken && firstEndMs <= closedUpToMs) {
-                drops.addLateness(graceMs + closedUpToMs - firstEndMs + 1);
+                drops.addLateness(graceMs + closedUpToMs - firstEndMs + 1, endMs <= closedAtStartMs);
             }
         }
         isMissed = false;
@@ -124,6 +133,9 @@ public final class LateRecords {
         String window =
                 startMs == endMs ? "" : ", window " + DropCounts.time(startMs) + " to " + DropCounts.time(endMs);
         String time = (usesWatermarks ? ", watermark " : ", stream time ") + DropCounts.time(streamTimeMs);
+        if (endMs <= closedAtStartMs) {
+            return window + time + ". Its windows were already closed at the start. " + Lateness.AFTER_AN_END;
+        }
         if (ahead != null) {
             return window + time + ", closed by partition " + ahead.partition() + " of " + ahead.topic();
         }

@@ -13,7 +13,7 @@ public final class UnreadableRecord extends RuntimeException {
                 bytes + " bytes cannot be read by "
                         + (serde instanceof Enum<?> ? serde.getClass().getSimpleName() : serde.name()) + ": " + failure
                         + "; name the serde of the topic with Consumed, or skip such records with"
-                        + " deserialization.exception.handler",
+                        + " deserialization.exception.handler=continue",
                 failure);
         this.failure = failure;
     }
