@@ -140,11 +140,13 @@ final class WaitWatch {
     /** Stops the thread, and waits for it. */
     void close() {
         closed.countDown();
-        // An interrupt could close a file of an embedded broker.
-        if (context.logClient().hasGroups()) {
-            thread.interrupt();
-        }
         try {
+            // Kafka's producer logs an interrupt as an error, so a write gets time to end.
+            thread.join(INTERVAL_MS);
+            // An interrupt could close a file of an embedded broker.
+            if (context.logClient().hasGroups()) {
+                thread.interrupt();
+            }
             thread.join();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
