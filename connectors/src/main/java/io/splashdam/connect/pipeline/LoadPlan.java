@@ -91,7 +91,7 @@ final class LoadPlan {
                         .allMatch(topic -> own.contains(topic) && timed.contains(topic) && !copies.contains(topic));
     }
 
-    private static boolean isOutput(PipelineParts parts, String topic) {
+    static boolean isOutput(PipelineParts parts, String topic) {
         return parts.applications().stream().anyMatch(app -> app.writtenTopics().contains(topic));
     }
 

@@ -15,6 +15,7 @@ import io.splashdam.streams.engine.time.LoadHeader;
 import io.splashdam.streams.engine.topology.Reachable;
 import io.splashdam.streams.engine.topology.WritersFirst;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -37,6 +38,7 @@ import org.slf4j.LoggerFactory;
 final class PipelineLoad {
     private static final Logger log = LoggerFactory.getLogger(PipelineLoad.class);
     private static final long END_OFFSETS_TIMEOUT_MS = 1_000;
+    private static final long FIRST_REPORT_S = 30;
 
     /** Limits the wait for a source that is unavailable or never idle, and for a table whose lag does not fall. */
     private static final long MAX_WAIT_S = 10;
@@ -91,12 +93,14 @@ final class PipelineLoad {
                 .forEach(firstLoads::add);
         reachedMs = readReachedMs();
         behindRowsMs = readBehindRowsMs();
+        // Afterwards, another process may already have written the results of the rows.
+        boolean isDrained = plan.events.isEmpty() || !hasUnread(otherInputs(true));
         copy(plan.rows);
         List<String> later = plan.rows.stream()
                 .filter(topic -> !firstLoads.contains(topic)
                         || plan.marks(topic, firstLoads, 0).isEmpty())
                 .toList();
-        if (plan.events.isEmpty() || (!later.isEmpty() && canReadRowsAlone())) {
+        if (plan.events.isEmpty() || (!later.isEmpty() && isDrained && canReadRowsAlone())) {
             // These rows precede even older events only if they have been processed when the events arrive.
             resume(plan.rows, plan.hasOldEvents() ? later : List.of());
             for (PipelineApplication app : parts.applications()) {
@@ -170,12 +174,17 @@ final class PipelineLoad {
 
     /** Returns false if the applications would also process records that have to wait for the events. */
     private boolean canReadRowsAlone() {
-        Set<String> others = new HashSet<>(parts.readers().keySet());
-        others.removeAll(plan.rows);
-        return !hasUnread(others)
+        return !hasUnread(otherInputs(false))
                 && plan.events.stream()
                         .filter(plan::fillsTable)
                         .noneMatch(table -> plan.paths.mayLookUp(plan.rows, table));
+    }
+
+    /** Returns those inputs beside the rows that applications write, or the remaining ones. */
+    private Set<String> otherInputs(boolean areOutputs) {
+        return parts.readers().keySet().stream()
+                .filter(topic -> !plan.rows.contains(topic) && LoadPlan.isOutput(parts, topic) == areOutputs)
+                .collect(Collectors.toSet());
     }
 
     /** Ignores global tables, which have no commits. */
@@ -213,21 +222,29 @@ final class PipelineLoad {
 
     /** Reports each source as soon as it is loaded, because another process may be waiting for it and run the next one. */
     private void awaitLoaded(List<ConnectorDefinition> sources) throws InterruptedException {
-        for (long startNs = System.nanoTime(); ; run.pause()) {
+        long startNs = System.nanoTime();
+        for (long reportS = FIRST_REPORT_S; ; run.pause()) {
+            List<String> awaited = new ArrayList<>();
             for (ConnectorDefinition source : sources) {
-                if (hasCopied(source, secondsSince(startNs))) {
+                if (hold.isLoaded(source.name()) || hasCopied(source, secondsSince(startNs))) {
                     hold.setLoaded(source.name());
+                } else {
+                    awaited.add(source + (state(source) == ConnectorState.STANDBY ? " in another process" : ""));
                 }
             }
-            if (sources.stream().allMatch(source -> hold.isLoaded(source.name()))) {
+            if (awaited.isEmpty()) {
                 return;
+            }
+            if (secondsSince(startNs) >= reportS) {
+                log.info("After {} s, the applications still wait for {}", reportS, String.join(", ", awaited));
+                reportS *= 2;
             }
         }
     }
 
     private boolean hasCopied(ConnectorDefinition source, long waitedS) {
         String topic = source.topic();
-        ConnectorState state = instance.connectors().status(source.name()).state();
+        ConnectorState state = state(source);
         boolean isCopy = plan.copies.contains(topic);
         boolean isTable = plan.tables.contains(topic) && !isCopy;
         if (state == ConnectorState.STANDBY) {
@@ -245,6 +262,10 @@ final class PipelineLoad {
         }
         return hold.hasBeenIdle(source.name())
                 || waitedS >= (isTable && firstLoads.contains(topic) ? MAX_FIRST_LOAD_S : MAX_WAIT_S);
+    }
+
+    private ConnectorState state(ConnectorDefinition source) {
+        return instance.connectors().status(source.name()).state();
     }
 
     /**

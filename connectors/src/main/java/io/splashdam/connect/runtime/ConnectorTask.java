@@ -74,8 +74,7 @@ abstract class ConnectorTask implements Runnable {
     private Consumer<ConnectorStatus> onFailure = status -> {};
     private boolean isOpen;
     private long openedMs;
-    private @Nullable Election election;
-    private boolean hasAnnounced;
+    private volatile @Nullable Election election;
 
     /** A failure that only counts if the election confirms that no other node has taken over. */
     private @Nullable IOException unconfirmedFailure;
@@ -167,11 +166,15 @@ abstract class ConnectorTask implements Runnable {
     /** Records that no pipeline has to wait for this source any longer, in this process or another. */
     final void setLoaded() {
         isLoaded = true;
-        LockSupport.unpark(thread);
+        Election joined = election;
+        if (joined != null) {
+            joined.announce(LOADED);
+        }
     }
 
     final boolean isLoaded() {
-        return isLoaded;
+        Election joined = election;
+        return isLoaded || (joined != null && LOADED.equals(joined.activeAnnouncement()));
     }
 
     /** Returns how often {@link #work} has had nothing to do. */
@@ -222,21 +225,20 @@ abstract class ConnectorTask implements Runnable {
 
     @Override
     public final void run() {
-        election = joinElection();
+        enterElection();
         Runnable endPresence = election == null ? showPresence() : () -> {};
         while (targetState != TargetState.STOP) {
             if (isRestartRequested) {
                 isRestartRequested = false;
                 unconfirmedFailure = null;
                 if (election == null) {
-                    election = joinElection();
+                    enterElection();
                 }
                 releaseIfOpen();
                 backoff.onSuccess();
                 error = null;
                 state = ConnectorState.STARTING;
             }
-            shareLoaded();
             if (targetState == TargetState.PAUSE && state != ConnectorState.FAILED) {
                 releaseIfOpen();
                 state = ConnectorState.PAUSED;
@@ -253,22 +255,17 @@ abstract class ConnectorTask implements Runnable {
         state = ConnectorState.STOPPED;
     }
 
+    private void enterElection() {
+        election = joinElection();
+        if (isLoaded) {
+            setLoaded();
+        }
+    }
+
     private void leaveElection() {
         if (election != null) {
             election.close();
             election = null;
-            hasAnnounced = false;
-        }
-    }
-
-    private void shareLoaded() {
-        if (election == null || hasAnnounced) {
-            return;
-        }
-        if (isLoaded || LOADED.equals(election.activeAnnouncement())) {
-            isLoaded = true;
-            hasAnnounced = true;
-            election.announce(LOADED);
         }
     }
 
@@ -359,7 +356,6 @@ abstract class ConnectorTask implements Runnable {
         log.warn("Connector {} retries in {} ms: {}", name, delayMs, error);
         long untilMs = clock.millis() + delayMs;
         while (shouldRun() && clock.millis() < untilMs) {
-            shareLoaded();
             park(untilMs - clock.millis());
         }
     }

@@ -250,8 +250,7 @@ class JavaPipelineIT {
         assertThatThrownBy(() -> sales().sink("hours", copy)).hasMessageContaining("sink(NAME, \"hours\", …)");
 
         try (Pipeline pipeline = sales().sink("copy", "hours", copy).build(Embedded.on(splashdam))) {
-            assertThat(pipeline.runToEnd().toString())
-                    .contains("sink.hours-sink: 4 written", "sink.copy: 4 written");
+            assertThat(pipeline.runToEnd().toString()).contains("sink.hours-sink: 4 written", "sink.copy: 4 written");
         }
     }
 

@@ -603,8 +603,10 @@ class PipelineLoadIT {
             String bootstrap = log.listen(0);
             try (var one = inProcess(definition, "1", bootstrap);
                     var two = inProcess(definition, "2", bootstrap)) {
-                var first = launch(one, isEnding, ConnectorState.RUNNING);
-                var second = launch(two, isEnding, ConnectorState.STANDBY);
+                var first = launch(one, isEnding);
+                awaitSource(one, ConnectorState.RUNNING);
+                var second = launch(two, isEnding);
+                awaitSource(two, ConnectorState.STANDBY);
                 Awaitility.await()
                         .atMost(Duration.ofMinutes(1))
                         .until(() -> two.app().metadataForLocalThreads().stream()
@@ -616,19 +618,63 @@ class PipelineLoadIT {
                 first.get();
                 second.get();
 
-                List<String> matches = new ArrayList<>();
-                TopicReader.forEach(log, "matches", Serdes.String(), Serdes.String(), (id, match) -> matches.add(id));
-                assertThat(matches).hasSize(ORDERS / 100).doesNotHaveDuplicates();
+                assertThat(matches(log)).hasSize(ORDERS / 100).doesNotHaveDuplicates();
             }
         }
+    }
+
+    /** The processes start together, so any of them can get each source. The table is the output of another application. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @Tag("soak")
+    void twoProcessesAddDerivedRowsBeforeSeveralOldInputs(boolean isEnding) throws Exception {
+        Path file = Files.writeString(directory.resolve("all.csv"), "id,at,note\n");
+        var source = FileTail.of(file).as(CsvLines.of("id"));
+        var plain = Consumed.of(Event.class);
+        var old = plain.withEventTime(Event::at);
+        var window = JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofSeconds(5));
+        PipelineBuilder definition = Pipeline.builder("books")
+                .source("orders", source)
+                .source("refunds", source)
+                .source("raw", source)
+                .topic("raw", 4)
+                .application(
+                        "clean",
+                        builder -> builder.withTypes(Event.class).stream("raw", plain)
+                                .to("shops"))
+                .application(
+                        "match",
+                        builder -> builder.withTypes(Event.class).stream("refunds", old)
+                                .join(builder.stream("orders", old), (a, b) -> a, window)
+                                .join(builder.table("shops", plain), (a, b) -> a)
+                                .to("matches"));
+        try (var log = Splashdam.inMemory(Map.of("group.initial.rebalance.delay.ms", "2000"))) {
+            String bootstrap = log.listen(0);
+            for (int run = 1; run <= 2; run++) {
+                append(file, run * ORDERS, 100);
+                try (var one = inProcess(definition, "1", bootstrap);
+                        var two = inProcess(definition, "2", bootstrap)) {
+                    var first = launch(one, isEnding);
+                    launch(two, isEnding).get();
+                    first.get();
+                }
+                assertThat(matches(log)).hasSize(run * ORDERS / 100).doesNotHaveDuplicates();
+            }
+        }
+    }
+
+    private static List<String> matches(Splashdam log) {
+        List<String> ids = new ArrayList<>();
+        TopicReader.forEach(log, "matches", Serdes.String(), Serdes.String(), (id, match) -> ids.add(id));
+        return ids;
     }
 
     private Pipeline inProcess(PipelineBuilder definition, String name, String bootstrap) {
         return definition.set("state.dir", directory.resolve(name)).build(LogConnection.to(bootstrap, Map.of()));
     }
 
-    /** Runs a pipeline until it has caught up, and returns as soon as its source has a state. */
-    private static Future<Object> launch(Pipeline pipeline, boolean isEnding, ConnectorState state) {
+    /** Runs a pipeline in another thread until it has caught up. */
+    private static Future<Object> launch(Pipeline pipeline, boolean isEnding) {
         var run = new FutureTask<Object>(() -> {
             if (isEnding) {
                 return pipeline.runToEndKeepingWindows();
@@ -637,10 +683,13 @@ class PipelineLoadIT {
             return assertThat(pipeline.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
         });
         new Thread(run).start();
+        return run;
+    }
+
+    private static void awaitSource(Pipeline pipeline, ConnectorState state) {
         Awaitility.await()
                 .atMost(Duration.ofMinutes(1))
                 .until(() -> pipeline.status().stream().anyMatch(source -> source.state() == state));
-        return run;
     }
 
     /** Returns a source that has a backlog, but delivers nothing until it is opened. */

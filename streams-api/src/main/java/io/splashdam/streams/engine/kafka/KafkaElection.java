@@ -133,9 +133,10 @@ final class KafkaElection implements Election {
 
     @Override
     public synchronized void announce(String text) {
+        boolean isNew = !text.equals(announcement);
         announcement = text;
         // In any other role, the next result shows whether the others have to learn it.
-        if (role == Role.ACTIVE) {
+        if (isNew && role == Role.ACTIVE) {
             isVerificationDue.set(true);
         }
     }

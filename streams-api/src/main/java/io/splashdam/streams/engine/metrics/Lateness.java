@@ -23,8 +23,9 @@ public final class Lateness {
             .toList();
 
     /** No grace period helps after the end of the input, because that closes the last windows whatever their grace period is. */
-    public static final String AFTER_AN_END = "If a run to the end has closed them, reset the pipeline, and end its runs"
-            + " with runToEndKeepingWindows or --keep-windows";
+    public static final String AFTER_AN_END =
+            "If a run to the end has closed them, reset the pipeline, and end its runs"
+                    + " with runToEndKeepingWindows or --keep-windows";
 
     private final AtomicLongArray counts = new AtomicLongArray(LIMITS.size());
     private final AtomicLong closedAtStart = new AtomicLong();
@@ -55,7 +56,8 @@ public final class Lateness {
         }
         Limit needed = covering(total * KEPT_SHARE);
         String earlier = "Their windows were already closed at the start. " + AFTER_AN_END + ". Otherwise half";
-        return (closedAtStart.get() > total / 2 ? earlier : "Half") + " of them came within " + covering(total / 2.0).text + " after their window, and a grace period of "
+        return (closedAtStart.get() > total / 2 ? earlier : "Half") + " of them came within "
+                + covering(total / 2.0).text + " after their window, and a grace period of "
                 + needed.text + " would have kept 99.9 % of them. "
                 + (needed.durationMs > DAY_MS
                         ? "The input is not ordered by time, as in a snapshot of a database. Load it with backfill=true or run --backfill, after "
