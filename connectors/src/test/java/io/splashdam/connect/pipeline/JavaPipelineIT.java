@@ -255,6 +255,21 @@ class JavaPipelineIT {
     }
 
     @Test
+    void aSecondSourceOfATopicGetsAName() throws Exception {
+        Files.writeString(temp.resolve("shops.csv"), "id,city\n0,Bern\n");
+        var north = FileTail.of(Files.writeString(temp.resolve("north.csv"), "id,city\n1,Oslo\n"))
+                .as(CsvLines.of("id"));
+        appendOrders(90, 120);
+        assertThatThrownBy(() -> sales().source("shops", north)).hasMessageContaining("source(NAME, \"shops\", …)");
+
+        try (Pipeline pipeline = sales().source("north", "shops", north).build(Embedded.on(splashdam))) {
+            assertThat(pipeline.runToEnd().toString()).contains("source.shops: 1 read", "source.north: 1 read");
+        }
+
+        assertThat(written()).containsExactlyInAnyOrderElementsOf(HOURS);
+    }
+
+    @Test
     void aFileContinuesTheWindowsThatAProgramHasKept() throws Exception {
         try (Pipeline pipeline = sales().build(Embedded.on(splashdam))) {
             pipeline.runToEndKeepingWindows();
