@@ -33,6 +33,12 @@ final class LoadPlan {
     /** The inputs that look up {@link #rows}, and whose unread records can be older than the start. */
     final Set<String> oldEvents = new TreeSet<>();
 
+    /** The inputs beside the {@link #rows} that only sources, plugins and producers write. */
+    final Set<String> otherInputs = new TreeSet<>();
+
+    /** The inputs that applications write, except those that contain nothing but the results of the {@link #rows}. */
+    final Set<String> otherOutputs = new TreeSet<>();
+
     /** True if only sources with event times look up the rows. Their events can be days old, so later rows can need marks too. */
     final boolean marksLiveRows;
 
@@ -76,6 +82,7 @@ final class LoadPlan {
             events.addAll(old);
         }
         events.removeAll(rows);
+        addOthers(parts);
         List<String> joined = parts.readers().keySet().stream()
                 .filter(topic -> rows.stream().anyMatch(table -> paths.isLookedUp(table, topic)))
                 .toList();
@@ -91,8 +98,18 @@ final class LoadPlan {
                         .allMatch(topic -> own.contains(topic) && timed.contains(topic) && !copies.contains(topic));
     }
 
-    static boolean isOutput(PipelineParts parts, String topic) {
+    private static boolean isOutput(PipelineParts parts, String topic) {
         return parts.applications().stream().anyMatch(app -> app.writtenTopics().contains(topic));
+    }
+
+    private void addOthers(PipelineParts parts) {
+        parts.readers().keySet().stream()
+                .filter(topic -> !rows.contains(topic))
+                .forEach(topic -> (isOutput(parts, topic) ? otherOutputs : otherInputs).add(topic));
+        List<String> others = Stream.concat(otherInputs.stream(), written.stream())
+                .filter(topic -> !rows.contains(topic))
+                .toList();
+        otherOutputs.removeIf(topic -> paths.reach(rows, topic) && !paths.reach(others, topic));
     }
 
     private void addIfJoined(String topic, boolean isEnding) {

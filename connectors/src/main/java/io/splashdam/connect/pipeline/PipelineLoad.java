@@ -93,8 +93,8 @@ final class PipelineLoad {
                 .forEach(firstLoads::add);
         reachedMs = readReachedMs();
         behindRowsMs = readBehindRowsMs();
-        // Afterwards, another process may already have written the results of the rows.
-        boolean isDrained = plan.events.isEmpty() || !hasUnread(otherInputs(true));
+        // All processes have to decide alike, although one may already be writing the results of the rows.
+        boolean isDrained = plan.events.isEmpty() || !hasUnread(plan.otherOutputs);
         copy(plan.rows);
         List<String> later = plan.rows.stream()
                 .filter(topic -> !firstLoads.contains(topic)
@@ -174,17 +174,10 @@ final class PipelineLoad {
 
     /** Returns false if the applications would also process records that have to wait for the events. */
     private boolean canReadRowsAlone() {
-        return !hasUnread(otherInputs(false))
+        return !hasUnread(plan.otherInputs)
                 && plan.events.stream()
                         .filter(plan::fillsTable)
                         .noneMatch(table -> plan.paths.mayLookUp(plan.rows, table));
-    }
-
-    /** Returns those inputs beside the rows that applications write, or the remaining ones. */
-    private Set<String> otherInputs(boolean areOutputs) {
-        return parts.readers().keySet().stream()
-                .filter(topic -> !plan.rows.contains(topic) && LoadPlan.isOutput(parts, topic) == areOutputs)
-                .collect(Collectors.toSet());
     }
 
     /** Ignores global tables, which have no commits. */

@@ -101,6 +101,11 @@ final class RecordPaths {
         return Reachable.from(readers(topic).toList(), step -> steps.stream().filter(step::sendsTo));
     }
 
+    /** Returns true if the records of some topics arrive at a reader of another one. */
+    boolean reach(Collection<String> topics, String other) {
+        return topics.stream().flatMap(topic -> passed(topic).stream()).anyMatch(step -> step.reads(other));
+    }
+
     /** Returns the steps whose results depend on a topic, also through the tables that they look up. */
     Set<Step> affected(String topic) {
         return affected(readers(topic).toList());

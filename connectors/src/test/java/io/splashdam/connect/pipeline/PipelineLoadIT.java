@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.PipelineException;
+import io.splashdam.connect.SinkConnector;
 import io.splashdam.connect.Source;
 import io.splashdam.connect.SourceConnector;
 import io.splashdam.connect.SourceOutput;
 import io.splashdam.connect.SourceRecord;
 import io.splashdam.connect.file.DirectoryWatch;
+import io.splashdam.connect.file.FileSink;
 import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.reset.ResetOptions;
@@ -18,6 +20,7 @@ import io.splashdam.connect.reset.ResetReport;
 import io.splashdam.connect.runtime.ConnectorHold;
 import io.splashdam.connect.runtime.ConnectorState;
 import io.splashdam.connect.topic.TopicSource;
+import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
@@ -43,8 +46,10 @@ import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.serialization.Serdes;
 import org.awaitility.Awaitility;
@@ -607,10 +612,7 @@ class PipelineLoadIT {
                 awaitSource(one, ConnectorState.RUNNING);
                 var second = launch(two, isEnding);
                 awaitSource(two, ConnectorState.STANDBY);
-                Awaitility.await()
-                        .atMost(Duration.ofMinutes(1))
-                        .until(() -> two.app().metadataForLocalThreads().stream()
-                                .anyMatch(thread -> !thread.activeTasks().isEmpty()));
+                awaitTasks(two.app());
                 Awaitility.await()
                         .during(Duration.ofSeconds(2))
                         .until(() -> two.app().isPaused());
@@ -623,20 +625,22 @@ class PipelineLoadIT {
         }
     }
 
-    /** The processes start together, so any of them can get each source. The table is the output of another application. */
+    /** The table is the output of another application. In the second run, one process opens after the other has derived rows. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     @Tag("soak")
     void twoProcessesAddDerivedRowsBeforeSeveralOldInputs(boolean isEnding) throws Exception {
         Path file = Files.writeString(directory.resolve("all.csv"), "id,at,note\n");
         var source = FileTail.of(file).as(CsvLines.of("id"));
+        var isOpen = new AtomicBoolean();
         var plain = Consumed.of(Event.class);
         var old = plain.withEventTime(Event::at);
         var window = JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofSeconds(5));
-        PipelineBuilder definition = Pipeline.builder("books")
+        Supplier<PipelineBuilder> definition = () -> Pipeline.builder("books")
                 .source("orders", source)
                 .source("refunds", source)
-                .source("raw", source)
+                .source("raw", gated(source, isOpen))
+                .set("consumer.heartbeat.interval.ms", 100)
                 .topic("raw", 4)
                 .application(
                         "clean",
@@ -648,19 +652,39 @@ class PipelineLoadIT {
                                 .join(builder.stream("orders", old), (a, b) -> a, window)
                                 .join(builder.table("shops", plain), (a, b) -> a)
                                 .to("matches"));
-        try (var log = Splashdam.inMemory(Map.of("group.initial.rebalance.delay.ms", "2000"))) {
+        try (var log = Splashdam.inMemory(Map.of("group.initial.rebalance.delay.ms", "0"))) {
             String bootstrap = log.listen(0);
             for (int run = 1; run <= 2; run++) {
                 append(file, run * ORDERS, 100);
-                try (var one = inProcess(definition, "1", bootstrap);
-                        var two = inProcess(definition, "2", bootstrap)) {
+                isOpen.set(false);
+                long rows = run == 1 ? -1 : records(log, "shops");
+                SinkConnector slow = context -> {
+                    Awaitility.await()
+                            .atMost(Duration.ofMinutes(1))
+                            .until(() -> rows < 0 || records(log, "shops") > rows);
+                    return FileSink.into(directory.resolve("out")).open(context);
+                };
+                try (var one = inProcess(definition.get(), "1", bootstrap);
+                        var two = inProcess(definition.get().sink("matches", slow), "2", bootstrap)) {
                     var first = launch(one, isEnding);
-                    launch(two, isEnding).get();
+                    awaitSource(one, ConnectorState.RUNNING);
+                    var second = launch(two, isEnding);
+                    awaitSource(two, ConnectorState.STANDBY);
+                    awaitTasks(two.app("clean"));
+                    awaitTasks(two.app("match"));
+                    isOpen.set(true);
                     first.get();
+                    second.get();
                 }
                 assertThat(matches(log)).hasSize(run * ORDERS / 100).doesNotHaveDuplicates();
             }
         }
+    }
+
+    private static long records(Splashdam log, String topic) {
+        var count = new AtomicLong();
+        TopicReader.forEach(log, topic, Serdes.String(), Serdes.String(), (id, value) -> count.incrementAndGet());
+        return count.get();
     }
 
     private static List<String> matches(Splashdam log) {
@@ -690,6 +714,13 @@ class PipelineLoadIT {
         Awaitility.await()
                 .atMost(Duration.ofMinutes(1))
                 .until(() -> pipeline.status().stream().anyMatch(source -> source.state() == state));
+    }
+
+    private static void awaitTasks(KafkaStreams app) {
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> app.metadataForLocalThreads().stream()
+                        .anyMatch(thread -> !thread.activeTasks().isEmpty()));
     }
 
     /** Returns a source that has a backlog, but delivers nothing until it is opened. */
