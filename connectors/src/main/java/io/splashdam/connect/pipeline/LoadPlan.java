@@ -94,7 +94,7 @@ final class LoadPlan {
         marksLiveRows = !oldEvents.isEmpty()
                 && rows.stream().allMatch(topic -> own.contains(topic) && delayMs(topic, Set.of()) != LoadHeader.NONE)
                 && joined.stream()
-                        .filter(topic -> !rows.contains(topic) && !isOutput(parts, topic))
+                        .filter(otherInputs::contains)
                         .allMatch(topic -> own.contains(topic) && timed.contains(topic) && !copies.contains(topic));
     }
 

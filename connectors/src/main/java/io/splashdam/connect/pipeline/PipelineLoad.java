@@ -93,7 +93,7 @@ final class PipelineLoad {
                 .forEach(firstLoads::add);
         reachedMs = readReachedMs();
         behindRowsMs = readBehindRowsMs();
-        // All processes have to decide alike, although one may already be writing the results of the rows.
+        // Read early, because another process may soon write to these topics, and should come to the same decision.
         boolean isDrained = plan.events.isEmpty() || !hasUnread(plan.otherOutputs);
         copy(plan.rows);
         List<String> later = plan.rows.stream()
