@@ -5,7 +5,7 @@
 
   <groupId>io.splashdam</groupId>
   <artifactId>splashdam-parent</artifactId>
-  <version>0.2.0</version>
+  <version>0.3.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Splashdam</name>
   <description>A durable log and stream processing in one JVM, which also speaks Apache Kafka's protocol.</description>

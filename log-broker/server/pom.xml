@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.splashdam</groupId>
     <artifactId>splashdam-log-broker</artifactId>
-    <version>0.2.0</version>
+    <version>0.3.0-SNAPSHOT</version>
   </parent>
   <artifactId>splashdam-server</artifactId>
   <name>Splashdam :: log-broker :: server</name>

@@ -6,7 +6,7 @@
   <version>1.0-SNAPSHOT</version>
 
   <properties>
-    <splashdam.version>0.2.0</splashdam.version>
+    <splashdam.version>0.3.0-SNAPSHOT</splashdam.version>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>

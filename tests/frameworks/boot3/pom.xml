@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.splashdam.tests</groupId>
   <artifactId>program-boot3</artifactId>
-  <version>0.2.0</version>
+  <version>0.3.0-SNAPSHOT</version>
   <name>Splashdam :: tests :: frameworks :: boot3</name>
   <properties>
     <maven.compiler.source>17</maven.compiler.source>

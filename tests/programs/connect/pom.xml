@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.splashdam.tests</groupId>
   <artifactId>program-connect</artifactId>
-  <version>0.2.0</version>
+  <version>0.3.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Splashdam :: tests :: programs :: connect</name>
   <dependencies>
