@@ -27,13 +27,13 @@
   <issueManagement><url>${splashdam.url}/issues</url></issueManagement>
 
   <modules>
-    <module>bom</module>
+    <module>support/bom</module>
     <module>log-broker</module>
     <module>state-store</module>
     <module>streams-api</module>
     <module>streams-api/kafka-streams</module>
     <module>streams-api/kafka-streams-test-utils</module>
-    <module>http-client</module>
+    <module>support/http-client</module>
     <module>schemas/formats</module>
     <module>schemas/registry</module>
     <module>connectors</module>
@@ -45,7 +45,7 @@
     <module>samples/spring-boot</module>
     <module>perf</module>
     <module>perf/jmh</module>
-    <module>app/shell</module>
+    <module>support/shell</module>
     <module>app</module>
     <module>app/distribution</module>
     <module>tests/api</module>

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StarterProjectIT {
     private static final String VERSION = System.getProperty("starter.version", "");
     private static final Map<String, String> INSTALLED = Map.of(
-            "splashdam-bom", "bom",
+            "splashdam-bom", "support/bom",
             "splashdam-core", "log-broker/core",
             "splashdam-server", "log-broker/server",
             "splashdam-junit", "log-broker/junit",

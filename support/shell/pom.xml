@@ -8,7 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>splashdam-shell</artifactId>
-  <name>Splashdam :: app :: shell</name>
+  <name>Splashdam :: shell</name>
   <description>What all commands share: the terminal, exit codes, output formats and the connection to a broker.</description>
   <dependencies>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-core</artifactId></dependency>

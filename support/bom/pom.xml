@@ -5,6 +5,7 @@
     <groupId>io.splashdam</groupId>
     <artifactId>splashdam-parent</artifactId>
     <version>0.3.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>splashdam-bom</artifactId>
   <packaging>pom</packaging>
