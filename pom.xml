@@ -34,8 +34,10 @@
     <module>streams-api/kafka-streams</module>
     <module>streams-api/kafka-streams-test-utils</module>
     <module>support/http-client</module>
+    <module>support/shell</module>
     <module>schemas/formats</module>
     <module>schemas/registry</module>
+    <module>pipeline</module>
     <module>connectors</module>
     <module>connectors/parquet</module>
     <module>connectors/worker</module>
@@ -45,7 +47,6 @@
     <module>samples/spring-boot</module>
     <module>perf</module>
     <module>perf/jmh</module>
-    <module>support/shell</module>
     <module>app</module>
     <module>app/distribution</module>
     <module>tests/api</module>
@@ -85,7 +86,8 @@
       io/splashdam/streams/http/StateServer.*,
       io/splashdam/streams/processor/internals/DefaultKafkaClientSupplier.*,
       io/splashdam/schemas/serde/*,
-      io/splashdam/connect/*,
+      io/splashdam/pipeline/*,
+      io/splashdam/pipeline/reset/ResetOptions.*,
       io/splashdam/connect/file/DirectoryWatch.*,
       io/splashdam/connect/file/FileSink.*,
       io/splashdam/connect/file/FileTail.*,
@@ -98,19 +100,7 @@
       io/splashdam/connect/jdbc/JdbcSink.*,
       io/splashdam/connect/jdbc/JdbcSource.*,
       io/splashdam/connect/jdbc/JdbcTableSource.*,
-      io/splashdam/connect/topic/*,
-      io/splashdam/connect/pipeline/Pipeline.*,
-      io/splashdam/connect/pipeline/PipelineBuilder.*,
-      io/splashdam/connect/pipeline/PipelinePlan.*,
-      io/splashdam/connect/pipeline/PipelineSummary.*,
-      io/splashdam/connect/pipeline/Sinks.*,
-      io/splashdam/connect/pipeline/Sources.*,
-      io/splashdam/connect/reset/ResetOptions.*,
-      io/splashdam/connect/reset/ResetReport.*,
-      io/splashdam/connect/runtime/ConnectRunner.*,
-      io/splashdam/connect/runtime/ConnectSettings.*,
-      io/splashdam/connect/runtime/ConnectorState.*,
-      io/splashdam/connect/runtime/ConnectorStatus.*
+      io/splashdam/connect/topic/*
     </public.api>
     <!-- Maven Central requires a Javadoc jar. A published module without public API sets "package", and gets one with its README. -->
     <readme.as.javadoc.phase>none</readme.as.javadoc.phase>
@@ -259,6 +249,7 @@
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-http-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-schemas</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-registry</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-pipeline</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-connectors</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-parquet</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-console</artifactId><version>${project.version}</version></dependency>
@@ -559,7 +550,6 @@
                 <excludeArtifact>splashdam-connect-tests</excludeArtifact>
                 <excludeArtifact>splashdam-connect-worker</excludeArtifact>
                 <excludeArtifact>splashdam-plugin-installer</excludeArtifact>
-                <excludeArtifact>splashdam-shell</excludeArtifact>
                 <excludeArtifact>splashdam-app</excludeArtifact>
                 <excludeArtifact>splashdam-samples</excludeArtifact>
                 <excludeArtifact>splashdam-spring-boot-sample</excludeArtifact>

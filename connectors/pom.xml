@@ -14,9 +14,9 @@
     <test.forks>${waiting.test.forks}</test.forks>
   </properties>
   <dependencies>
-    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-streams-api</artifactId></dependency>
+    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-pipeline</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-http-client</artifactId></dependency>
-    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-schemas</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-schemas</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
@@ -29,6 +29,7 @@
     <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-streams-api</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-pipeline</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>

@@ -24,6 +24,8 @@
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-http-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-schemas</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-registry</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-shell</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-pipeline</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-connectors</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-parquet</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-console</artifactId><version>${project.version}</version></dependency>

@@ -10,6 +10,9 @@
   <artifactId>splashdam-shell</artifactId>
   <name>Splashdam :: shell</name>
   <description>What all commands share: the terminal, exit codes, output formats and the connection to a broker.</description>
+  <properties>
+    <readme.as.javadoc.phase>package</readme.as.javadoc.phase>
+  </properties>
   <dependencies>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-core</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>

@@ -11,7 +11,6 @@ import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import io.splashdam.app.run.CommandKeys;
 import io.splashdam.http.HttpSender;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,15 +33,13 @@ class ArchitectureTest {
                     slice -> !Set.of("layout", "registry", "rest", "stopped", "worker")
                             .contains(slice.getNamePart(1))))
             .should()
-            .notDependOnEachOther()
-            .ignoreDependency("io.splashdam.app.reset.PipelineOptions", CommandKeys.class.getName());
+            .notDependOnEachOther();
 
     @ArchTest
     static final ArchRule onlyCommandsThatRunABrokerKnowIt = noClasses()
             .that()
             .resideOutsideOfPackages(
                     "io.splashdam.app.server",
-                    "io.splashdam.app.run",
                     "io.splashdam.app.stopped",
                     "io.splashdam.app.worker",
                     "io.splashdam.app.repair",

@@ -23,6 +23,7 @@ class ModulePagesTest {
         "log-broker/kraft, kraft",
         "state-store, state",
         "streams-api, streams",
+        "pipeline, pipeline",
         "connectors, connect",
         "perf, perf",
         "app, app"

@@ -2,7 +2,6 @@ package io.splashdam.connect;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
-import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -18,25 +17,17 @@ class ArchitectureTest {
             slices().matching("io.splashdam.connect.(*)..").should().beFreeOfCycles();
 
     @ArchTest
-    static final ArchRule theContractKnowsNoConnector = noClasses()
-            .that()
-            .resideInAPackage("io.splashdam.connect")
+    static final ArchRule connectorsDoNotKnowEachOther = slices().matching("io.splashdam.connect.(*)..")
             .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("io.splashdam.connect.*..");
+            .notDependOnEachOther()
+            .ignoreDependency(resideInAnyPackage("..types"), resideInAnyPackage("io.splashdam.connect.."))
+            .ignoreDependency(resideInAnyPackage("io.splashdam.connect.."), resideInAnyPackage("..format"));
 
     @ArchTest
-    static final ArchRule theRunnerKnowsNoConnector = noClasses()
-            .that()
-            .resideInAPackage("io.splashdam.connect.runtime..")
+    static final ArchRule connectorsDoNotRunPipelines = noClasses()
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage(
-                    "io.splashdam.connect.file..",
-                    "io.splashdam.connect.jdbc..",
-                    "io.splashdam.connect.http..",
-                    "io.splashdam.connect.topic..",
-                    "io.splashdam.connect.format..");
+            .resideInAnyPackage("..pipeline.command", "..pipeline.reset", "..pipeline.runtime");
 
     @ArchTest
     static final ArchRule formatsArePure = noClasses()
@@ -52,21 +43,9 @@ class ArchitectureTest {
             .dependOnClassesThat(resideInAnyPackage(
                             "io.splashdam.broker.local..", "io.splashdam.broker.ring..", "org.apache.kafka..")
                     // Records have Kafka's headers.
-                    .and(not(resideInAnyPackage("org.apache.kafka.common.header..")))
-                    // The keys of a pipeline are checked against the settings of Kafka's clients.
-                    .and(not(nameMatching("org.apache.kafka..*(Config|ConfigDef|ConfigException)")))
-                    // A dead letter that is too large is truncated.
-                    .and(not(nameMatching("org.apache.kafka.common.errors.RecordTooLargeException")))
-                    // A reset skips the groups that it may not describe.
-                    .and(not(nameMatching("org.apache.kafka.common.errors.AuthorizationException")))
-                    // The client of a schema registry reports its failures with these classes.
-                    .and(not(nameMatching("org.apache.kafka.common.errors.(Serialization|Retriable)Exception"))));
+                    .and(not(resideInAnyPackage("org.apache.kafka.common.header.."))));
 
     @ArchTest
-    static final ArchRule theSchemasAreOptional = noClasses()
-            .that()
-            .doNotHaveSimpleName("SinkDecoder")
-            .should()
-            .accessClassesThat()
-            .resideInAPackage("io.splashdam.schemas..");
+    static final ArchRule theSchemasAreOptional =
+            noClasses().should().accessClassesThat().resideInAPackage("io.splashdam.schemas..");
 }

@@ -23,7 +23,6 @@ import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.streams.errors.TopologyException;
-import io.splashdam.streams.kstream.ConnectorRef;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.GlobalKTable;
 import io.splashdam.streams.kstream.KStream;
@@ -113,15 +112,6 @@ public class StreamsBuilder {
     /** Reads a topic as a stream. */
     public <K, V> KStream<K, V> stream(String topic, Consumed<K, V> consumed) {
         return stream(List.of(topic), consumed);
-    }
-
-    /** Reads the records of a source connector. Kafka Streams does not have this method. */
-    public <K, V> KStream<K, V> stream(ConnectorRef source, Consumed<K, V> consumed) {
-        if (!source.isSource()) {
-            throw new TopologyException(source.topic() + " is a sink, and gives nothing to read");
-        }
-        graph.builder().add(source);
-        return stream(source.topic(), consumed);
     }
 
     /**

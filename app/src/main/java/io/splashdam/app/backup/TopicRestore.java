@@ -2,7 +2,7 @@ package io.splashdam.app.backup;
 
 import io.splashdam.app.stopped.StoredLog;
 import io.splashdam.broker.backup.remote.BackedUpTopic;
-import io.splashdam.connect.runtime.SourceOffsets;
+import io.splashdam.pipeline.task.SourceOffsets;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.ExitCode;

@@ -2,8 +2,8 @@ package io.splashdam.app.connect;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.app.rest.RestApi;
-import io.splashdam.connect.plugin.PluginErrors;
-import io.splashdam.connect.plugin.Secrets;
+import io.splashdam.pipeline.plugin.PluginErrors;
+import io.splashdam.pipeline.plugin.Secrets;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import java.net.http.HttpResponse;

@@ -2,9 +2,9 @@ package io.splashdam.app.connect;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.app.rest.RestApi;
-import io.splashdam.connect.plugin.PluginDefinition;
-import io.splashdam.connect.plugin.PluginErrors;
-import io.splashdam.connect.plugin.Secrets;
+import io.splashdam.pipeline.plugin.PluginDefinition;
+import io.splashdam.pipeline.plugin.PluginErrors;
+import io.splashdam.pipeline.plugin.Secrets;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.StopSignal;

@@ -1,17 +1,18 @@
 package io.splashdam.app.reset;
 
-import io.splashdam.app.run.CommandKeys;
-import io.splashdam.app.stopped.StoppedBroker;
-import io.splashdam.connect.PipelineException;
-import io.splashdam.connect.pipeline.Launcher;
-import io.splashdam.connect.pipeline.Pipeline;
-import io.splashdam.connect.pipeline.PipelineDefinition;
-import io.splashdam.connect.pipeline.PipelineFile;
-import io.splashdam.connect.pipeline.PipelineSettings;
-import io.splashdam.connect.reset.Request;
-import io.splashdam.connect.reset.ResetOptions;
-import io.splashdam.connect.reset.ResetReport;
-import io.splashdam.connect.reset.ResetStage;
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.ResetReport;
+import io.splashdam.pipeline.command.CommandKeys;
+import io.splashdam.pipeline.command.StoppedBroker;
+import io.splashdam.pipeline.definition.PipelineDefinition;
+import io.splashdam.pipeline.definition.PipelineFile;
+import io.splashdam.pipeline.definition.PipelineSettings;
+import io.splashdam.pipeline.reset.Request;
+import io.splashdam.pipeline.reset.ResetOptions;
+import io.splashdam.pipeline.reset.ResetStage;
+import io.splashdam.pipeline.reset.StoppedPipeline;
+import io.splashdam.pipeline.runtime.Launcher;
+import io.splashdam.pipeline.runtime.PipelineRun;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.ExitCode;
@@ -93,7 +94,7 @@ final class PipelineOptions {
             Terminal terminal,
             @Nullable Path file,
             ResetOptions chosen,
-            BiFunction<Pipeline, ResetOptions, ResetReport> withFile,
+            BiFunction<StoppedPipeline, ResetOptions, ResetReport> withFile,
             @Nullable WithoutFile withoutFile) {
         chosen.timeout(Duration.ofMillis(timeout.ms())).onProgress(terminal.err()::println);
         try {
@@ -111,7 +112,7 @@ final class PipelineOptions {
     }
 
     private ResetReport onPipeline(
-            Path file, ResetOptions chosen, BiFunction<Pipeline, ResetOptions, ResetReport> command) {
+            Path file, ResetOptions chosen, BiFunction<StoppedPipeline, ResetOptions, ResetReport> command) {
         Map<String, String> options = new HashMap<>();
         Optional.ofNullable(embedded).ifPresent(value -> options.put("embedded", value));
         Optional.ofNullable(bootstrap).ifPresent(value -> options.put("bootstrap", value));
@@ -124,8 +125,8 @@ final class PipelineOptions {
         PipelineSettings keys = definition.settings();
         var connect = ConnectOptions.to(String.valueOf(keys.bootstrap()), definition.clientSettings());
         return onLog(keys.embedded(), keys.broker(), connect.withFile(clientFile), log -> {
-            try (Pipeline pipeline = definition.on(log, Launcher.NONE)) {
-                return command.apply(pipeline, chosen);
+            try (var run = new PipelineRun(definition, log, Launcher.NONE)) {
+                return command.apply(new StoppedPipeline(run), chosen);
             }
         });
     }

@@ -1,9 +1,9 @@
 package io.splashdam.app.reset;
 
-import io.splashdam.connect.pipeline.Pipeline;
-import io.splashdam.connect.reset.Reset;
-import io.splashdam.connect.reset.ResetOptions;
-import io.splashdam.connect.reset.ResetReport;
+import io.splashdam.pipeline.ResetReport;
+import io.splashdam.pipeline.reset.Reset;
+import io.splashdam.pipeline.reset.ResetOptions;
+import io.splashdam.pipeline.reset.StoppedPipeline;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Terminal;
@@ -112,7 +112,7 @@ public final class ResetCommand implements Callable<Integer> {
         if (rereadsSources && file == null) {
             throw CommandFailure.usage("--reread-sources requires FILE", "name the pipeline file");
         }
-        ResetReport report = pipeline.run(terminal, file, options(), Pipeline::reset, Reset::run);
+        ResetReport report = pipeline.run(terminal, file, options(), StoppedPipeline::reset, Reset::run);
         pipeline.print(terminal, report, isExecuted);
         if (!report.hasChanges()) {
             terminal.err().println("there is nothing to reset");

@@ -1,8 +1,8 @@
 package io.splashdam.app.reset;
 
-import io.splashdam.connect.reset.ResetOptions;
-import io.splashdam.connect.reset.ResetReport;
-import io.splashdam.connect.reset.Savepoint;
+import io.splashdam.pipeline.ResetReport;
+import io.splashdam.pipeline.reset.ResetOptions;
+import io.splashdam.pipeline.reset.Savepoint;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Terminal;

@@ -1,10 +1,13 @@
 package io.splashdam.app.run;
 
-import io.splashdam.connect.PipelineException;
-import io.splashdam.connect.pipeline.PipelineDefinition;
-import io.splashdam.connect.pipeline.PipelineFile;
-import io.splashdam.connect.pipeline.PipelinePicture;
-import io.splashdam.connect.pipeline.PipelineSettings;
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.command.CommandKeys;
+import io.splashdam.pipeline.command.PlanReport;
+import io.splashdam.pipeline.command.Runner;
+import io.splashdam.pipeline.definition.PipelineDefinition;
+import io.splashdam.pipeline.definition.PipelineFile;
+import io.splashdam.pipeline.definition.PipelinePicture;
+import io.splashdam.pipeline.definition.PipelineSettings;
 import io.splashdam.shell.OutputOptions;
 import io.splashdam.shell.Terminal;
 import java.io.File;

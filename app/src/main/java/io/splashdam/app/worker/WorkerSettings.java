@@ -1,7 +1,7 @@
 package io.splashdam.app.worker;
 
-import io.splashdam.connect.plugin.PluginDefinition;
-import io.splashdam.connect.plugin.PluginWorker;
+import io.splashdam.pipeline.plugin.PluginDefinition;
+import io.splashdam.pipeline.plugin.PluginWorker;
 import io.splashdam.shell.CommandFailure;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

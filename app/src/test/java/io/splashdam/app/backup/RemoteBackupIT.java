@@ -10,7 +10,7 @@ import io.splashdam.broker.backup.Progress;
 import io.splashdam.broker.backup.remote.Brokers;
 import io.splashdam.broker.backup.remote.RemoteBackup;
 import io.splashdam.connect.file.FileTail;
-import io.splashdam.connect.pipeline.Pipeline;
+import io.splashdam.pipeline.Pipeline;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.TimeoutOption;
 import io.splashdam.streams.KafkaStreams;

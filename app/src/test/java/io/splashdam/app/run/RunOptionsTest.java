@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.app.CommandRun;
-import io.splashdam.connect.pipeline.PipelineSettings;
+import io.splashdam.pipeline.definition.PipelineSettings;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Terminal;

@@ -1,8 +1,8 @@
 package io.splashdam.parquet;
 
 import com.github.luben.zstd.Zstd;
-import io.splashdam.connect.FieldType;
 import io.splashdam.connect.format.RowWriter;
+import io.splashdam.pipeline.FieldType;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;

@@ -8,7 +8,7 @@ import static org.apache.parquet.schema.LogicalTypeAnnotation.timeType;
 import static org.apache.parquet.schema.LogicalTypeAnnotation.timestampType;
 import static org.apache.parquet.schema.Types.optional;
 
-import io.splashdam.connect.FieldType;
+import io.splashdam.pipeline.FieldType;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,14 +1,14 @@
 package io.splashdam.connect.file;
 
-import io.splashdam.connect.RetriableFailure;
-import io.splashdam.connect.Source;
-import io.splashdam.connect.SourceOutput;
-import io.splashdam.connect.SourceRecord;
 import io.splashdam.connect.file.Inbox.Arrival;
 import io.splashdam.connect.file.InboxPosition.Stamp;
 import io.splashdam.connect.file.InboxPosition.State;
 import io.splashdam.connect.file.RecordReader.BadHeader;
 import io.splashdam.connect.file.RecordReader.Result;
+import io.splashdam.pipeline.RetriableFailure;
+import io.splashdam.pipeline.Source;
+import io.splashdam.pipeline.SourceOutput;
+import io.splashdam.pipeline.SourceRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 package io.splashdam.connect.file;
 
-import io.splashdam.connect.Source;
-import io.splashdam.connect.SourceConnector;
 import io.splashdam.connect.format.RecordFormat;
+import io.splashdam.pipeline.Source;
+import io.splashdam.pipeline.SourceConnector;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -129,6 +129,11 @@ public record DirectoryWatch(
             throw new IOException("there is no directory " + directory + "; create it, or name another one");
         }
         return new DirectorySource(this, committed);
+    }
+
+    @Override
+    public boolean hasTextKeys() {
+        return true;
     }
 
     @Override

@@ -1,8 +1,8 @@
 package io.splashdam.connect.file;
 
-import io.splashdam.connect.FieldType;
-import io.splashdam.connect.Sink;
-import io.splashdam.connect.SinkConnector;
+import io.splashdam.pipeline.FieldType;
+import io.splashdam.pipeline.Sink;
+import io.splashdam.pipeline.SinkConnector;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

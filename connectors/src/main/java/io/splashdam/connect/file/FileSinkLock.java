@@ -2,10 +2,10 @@ package io.splashdam.connect.file;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.failure.FormatVersion;
-import io.splashdam.connect.RetriableFailure;
 import io.splashdam.connect.file.FileSink.Format;
 import io.splashdam.connect.format.Columns;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
+import io.splashdam.pipeline.RetriableFailure;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,9 +1,9 @@
 package io.splashdam.connect.file;
 
-import io.splashdam.connect.Source;
-import io.splashdam.connect.SourceConnector;
 import io.splashdam.connect.format.RecordFormat;
 import io.splashdam.connect.format.TextLines;
+import io.splashdam.pipeline.Source;
+import io.splashdam.pipeline.SourceConnector;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
@@ -96,6 +96,11 @@ public record FileTail(
     @Override
     public Source open(Map<String, String> committed) throws IOException {
         return new TailSource(this, committed);
+    }
+
+    @Override
+    public boolean hasTextKeys() {
+        return true;
     }
 
     @Override

@@ -1,8 +1,8 @@
 package io.splashdam.connect.file;
 
-import io.splashdam.connect.RetriableFailure;
 import io.splashdam.connect.file.TailPosition.State;
 import io.splashdam.connect.file.TailPosition.Version;
+import io.splashdam.pipeline.RetriableFailure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.splashdam.connect.file;
 
-import io.splashdam.connect.SourceOutput;
-import io.splashdam.connect.SourceRecord;
 import io.splashdam.connect.format.RecordFormat;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
 import io.splashdam.connect.format.RecordFormat.Parsed;
 import io.splashdam.connect.format.TextEncoding;
 import io.splashdam.connect.format.TextLines;
+import io.splashdam.pipeline.SourceOutput;
+import io.splashdam.pipeline.SourceRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -1,13 +1,13 @@
 package io.splashdam.connect.file;
 
-import io.splashdam.connect.RetriableFailure;
-import io.splashdam.connect.Source;
-import io.splashdam.connect.SourceOutput;
 import io.splashdam.connect.file.LogScan.PendingFile;
 import io.splashdam.connect.file.RecordReader.BadHeader;
 import io.splashdam.connect.file.RecordReader.Result;
 import io.splashdam.connect.file.TailPosition.State;
 import io.splashdam.connect.file.TailPosition.Version;
+import io.splashdam.pipeline.RetriableFailure;
+import io.splashdam.pipeline.Source;
+import io.splashdam.pipeline.SourceOutput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayDeque;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.core.JsonToken;
-import io.splashdam.connect.FieldType;
-import io.splashdam.connect.FieldType.Kind;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
+import io.splashdam.pipeline.FieldType;
+import io.splashdam.pipeline.FieldType.Kind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

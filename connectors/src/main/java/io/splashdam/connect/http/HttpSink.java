@@ -1,8 +1,8 @@
 package io.splashdam.connect.http;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.connect.Sink;
-import io.splashdam.connect.SinkConnector;
+import io.splashdam.pipeline.Sink;
+import io.splashdam.pipeline.SinkConnector;
 import java.io.IOException;
 import java.net.URI;
 import java.time.InstantSource;

@@ -1,12 +1,12 @@
 package io.splashdam.connect.http;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.connect.RejectedRecords;
-import io.splashdam.connect.RetriableFailure;
-import io.splashdam.connect.Sink;
-import io.splashdam.connect.SinkRecord;
 import io.splashdam.connect.http.HttpSink.Format;
 import io.splashdam.connect.http.RequestSender.Response;
+import io.splashdam.pipeline.RejectedRecords;
+import io.splashdam.pipeline.RetriableFailure;
+import io.splashdam.pipeline.Sink;
+import io.splashdam.pipeline.SinkRecord;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Collections;

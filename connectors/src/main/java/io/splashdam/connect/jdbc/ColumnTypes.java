@@ -1,9 +1,9 @@
 package io.splashdam.connect.jdbc;
 
-import io.splashdam.connect.FieldType;
-import io.splashdam.connect.FieldType.Kind;
-import io.splashdam.connect.jdbc.JsonRow.Literal;
-import io.splashdam.connect.jdbc.JsonRow.Nested;
+import io.splashdam.pipeline.FieldType;
+import io.splashdam.pipeline.FieldType.Kind;
+import io.splashdam.pipeline.row.JsonRow.Literal;
+import io.splashdam.pipeline.row.JsonRow.Nested;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 

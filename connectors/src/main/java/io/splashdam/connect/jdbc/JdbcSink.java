@@ -1,9 +1,12 @@
 package io.splashdam.connect.jdbc;
 
-import io.splashdam.connect.Sink;
-import io.splashdam.connect.SinkConnector;
+import io.splashdam.pipeline.Sink;
+import io.splashdam.pipeline.SinkConnector;
 import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Writes records, whose values are JSON objects, as rows of a table. Delivery is exactly once, because the offsets are
@@ -104,6 +107,20 @@ public record JdbcSink(
     @Override
     public Decoding decoding() {
         return usesRecordKey ? Decoding.VALUES_AND_KEYS : Decoding.VALUES_AND_DELETED_KEYS;
+    }
+
+    @Override
+    public Optional<List<String>> keyFields() throws IOException {
+        if (!keyColumns.isEmpty()) {
+            return Optional.of(usesRecordKey ? List.of() : keyColumns);
+        }
+        try (Connection connection = database.connect()) {
+            return Optional.ofNullable(SinkTable.find(this, connection))
+                    .filter(SinkTable::isIdempotent)
+                    .map(SinkTable::keyFields);
+        } catch (SQLException e) {
+            throw new IOException("the primary key of table " + table + " cannot be read: " + e.getMessage(), e);
+        }
     }
 
     @Override

@@ -1,10 +1,11 @@
 package io.splashdam.connect.jdbc;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.connect.RejectedRecords;
-import io.splashdam.connect.Sink;
-import io.splashdam.connect.SinkConnector;
-import io.splashdam.connect.SinkRecord;
+import io.splashdam.pipeline.RejectedRecords;
+import io.splashdam.pipeline.Sink;
+import io.splashdam.pipeline.SinkConnector;
+import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.pipeline.row.BadRowException;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;

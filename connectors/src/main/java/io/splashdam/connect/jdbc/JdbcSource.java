@@ -1,7 +1,7 @@
 package io.splashdam.connect.jdbc;
 
-import io.splashdam.connect.Source;
-import io.splashdam.connect.SourceConnector;
+import io.splashdam.pipeline.Source;
+import io.splashdam.pipeline.SourceConnector;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -78,6 +78,11 @@ public record JdbcSource(
             }
         }
         return JdbcSourceReader.open(this, JdbcPosition.parse(committed.get(table), timestamp != null));
+    }
+
+    @Override
+    public boolean hasTextKeys() {
+        return true;
     }
 
     @Override

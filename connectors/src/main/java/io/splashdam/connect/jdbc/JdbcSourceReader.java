@@ -1,8 +1,9 @@
 package io.splashdam.connect.jdbc;
 
-import io.splashdam.connect.Source;
-import io.splashdam.connect.SourceOutput;
-import io.splashdam.connect.SourceRecord;
+import io.splashdam.pipeline.Source;
+import io.splashdam.pipeline.SourceOutput;
+import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.pipeline.row.BadRowException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;

@@ -2,8 +2,9 @@ package io.splashdam.connect.jdbc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.splashdam.connect.Source;
-import io.splashdam.connect.SourceOutput;
+import io.splashdam.pipeline.Source;
+import io.splashdam.pipeline.SourceOutput;
+import io.splashdam.pipeline.row.BadRowException;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.ResultSet;

@@ -1,7 +1,7 @@
 package io.splashdam.connect.jdbc;
 
-import io.splashdam.connect.Source;
-import io.splashdam.connect.SourceConnector;
+import io.splashdam.pipeline.Source;
+import io.splashdam.pipeline.SourceConnector;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -85,6 +85,11 @@ public record JdbcTableSource(
     @Override
     public String position(String sourcePartition, String offset) {
         return "";
+    }
+
+    @Override
+    public boolean hasTextKeys() {
+        return true;
     }
 
     @Override

@@ -3,9 +3,11 @@ package io.splashdam.connect.jdbc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import io.splashdam.connect.FieldType.Kind;
-import io.splashdam.connect.jdbc.JsonRow.Literal;
-import io.splashdam.connect.jdbc.JsonRow.Nested;
+import io.splashdam.pipeline.FieldType.Kind;
+import io.splashdam.pipeline.row.BadRowException;
+import io.splashdam.pipeline.row.JsonRow;
+import io.splashdam.pipeline.row.JsonRow.Literal;
+import io.splashdam.pipeline.row.JsonRow.Nested;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.sql.Types;

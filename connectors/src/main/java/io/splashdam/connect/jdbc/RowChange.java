@@ -1,6 +1,7 @@
 package io.splashdam.connect.jdbc;
 
-import io.splashdam.connect.SinkRecord;
+import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.pipeline.row.JsonRow;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,5 +1,6 @@
 package io.splashdam.connect.jdbc;
 
+import io.splashdam.pipeline.row.JsonRow;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

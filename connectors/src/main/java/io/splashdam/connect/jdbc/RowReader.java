@@ -2,8 +2,9 @@ package io.splashdam.connect.jdbc;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.splashdam.connect.RetriableFailure;
-import io.splashdam.connect.jdbc.JsonRow.Literal;
+import io.splashdam.pipeline.RetriableFailure;
+import io.splashdam.pipeline.row.BadRowException;
+import io.splashdam.pipeline.row.JsonRow.Literal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.sql.ResultSet;

@@ -1,6 +1,8 @@
 package io.splashdam.connect.jdbc;
 
-import io.splashdam.connect.FieldType;
+import io.splashdam.pipeline.FieldType;
+import io.splashdam.pipeline.row.BadRowException;
+import io.splashdam.pipeline.row.JsonRow;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;

@@ -1,7 +1,7 @@
 package io.splashdam.connect.jdbc;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.connect.RetriableFailure;
+import io.splashdam.pipeline.RetriableFailure;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

@@ -1,7 +1,10 @@
 package io.splashdam.connect.jdbc;
 
-import io.splashdam.connect.SinkRecord;
-import io.splashdam.connect.runtime.Withdrawal;
+import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.pipeline.row.BadRowException;
+import io.splashdam.pipeline.row.JsonRow;
+import io.splashdam.pipeline.row.RecordKey;
+import io.splashdam.pipeline.task.Withdrawal;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;

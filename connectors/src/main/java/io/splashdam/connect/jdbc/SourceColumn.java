@@ -1,6 +1,8 @@
 package io.splashdam.connect.jdbc;
 
-import io.splashdam.connect.jdbc.JsonRow.Literal;
+import io.splashdam.pipeline.row.BadRowException;
+import io.splashdam.pipeline.row.JsonRow;
+import io.splashdam.pipeline.row.JsonRow.Literal;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.sql.ResultSet;

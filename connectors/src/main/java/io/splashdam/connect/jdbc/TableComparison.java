@@ -2,8 +2,8 @@ package io.splashdam.connect.jdbc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.splashdam.connect.SourceOutput;
-import io.splashdam.connect.SourceRecord;
+import io.splashdam.pipeline.SourceOutput;
+import io.splashdam.pipeline.SourceRecord;
 import java.io.IOException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

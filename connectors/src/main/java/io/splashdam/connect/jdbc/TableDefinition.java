@@ -2,11 +2,14 @@ package io.splashdam.connect.jdbc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.splashdam.connect.FieldType;
-import io.splashdam.connect.FieldType.Kind;
-import io.splashdam.connect.RejectedRecords;
-import io.splashdam.connect.RetriableFailure;
-import io.splashdam.connect.SinkRecord;
+import io.splashdam.pipeline.FieldType;
+import io.splashdam.pipeline.FieldType.Kind;
+import io.splashdam.pipeline.RejectedRecords;
+import io.splashdam.pipeline.RetriableFailure;
+import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.pipeline.row.BadRowException;
+import io.splashdam.pipeline.row.JsonRow;
+import io.splashdam.pipeline.row.RecordKey;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;

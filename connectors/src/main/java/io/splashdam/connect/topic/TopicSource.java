@@ -1,8 +1,8 @@
 package io.splashdam.connect.topic;
 
-import io.splashdam.connect.RetriableFailure;
-import io.splashdam.connect.Source;
-import io.splashdam.connect.SourceConnector;
+import io.splashdam.pipeline.RetriableFailure;
+import io.splashdam.pipeline.Source;
+import io.splashdam.pipeline.SourceConnector;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
@@ -36,6 +36,11 @@ public record TopicSource(Supplier<LogConnection> cluster, String topic) impleme
             logClient.close();
             throw TopicSourceReader.toRetriable(e);
         }
+    }
+
+    @Override
+    public boolean copiesLog() {
+        return true;
     }
 
     @Override

@@ -1,10 +1,10 @@
 package io.splashdam.connect.topic;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.connect.RetriableFailure;
-import io.splashdam.connect.Source;
-import io.splashdam.connect.SourceOutput;
-import io.splashdam.connect.SourceRecord;
+import io.splashdam.pipeline.RetriableFailure;
+import io.splashdam.pipeline.Source;
+import io.splashdam.pipeline.SourceOutput;
+import io.splashdam.pipeline.SourceRecord;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutOfRangePolicy;

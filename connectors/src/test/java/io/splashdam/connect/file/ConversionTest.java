@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.connect.RejectedRecords;
-import io.splashdam.connect.RetriableFailure;
-import io.splashdam.connect.Sink;
-import io.splashdam.connect.SinkConnector.Context;
-import io.splashdam.connect.SinkRecord;
 import io.splashdam.connect.file.FileSink.Folders;
 import io.splashdam.connect.file.FileSink.Format;
+import io.splashdam.pipeline.RejectedRecords;
+import io.splashdam.pipeline.RetriableFailure;
+import io.splashdam.pipeline.Sink;
+import io.splashdam.pipeline.SinkConnector.Context;
+import io.splashdam.pipeline.SinkRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

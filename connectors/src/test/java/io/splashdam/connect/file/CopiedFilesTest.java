@@ -3,9 +3,9 @@ package io.splashdam.connect.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.connect.CollectingOutput;
-import io.splashdam.connect.Source;
-import io.splashdam.connect.SourceConnector;
 import io.splashdam.connect.format.TextLines;
+import io.splashdam.pipeline.Source;
+import io.splashdam.pipeline.SourceConnector;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

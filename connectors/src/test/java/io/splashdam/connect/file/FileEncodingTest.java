@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.connect.CollectingOutput;
-import io.splashdam.connect.Source;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.connect.format.RecordFormat;
 import io.splashdam.connect.format.TextEncoding;
 import io.splashdam.connect.format.TextLines;
+import io.splashdam.pipeline.Source;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.connect.CollectingOutput;
-import io.splashdam.connect.Source;
 import io.splashdam.connect.format.CsvLines;
+import io.splashdam.pipeline.Source;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

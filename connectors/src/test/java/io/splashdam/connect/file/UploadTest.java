@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.splashdam.connect.CollectingOutput;
-import io.splashdam.connect.Source;
 import io.splashdam.connect.format.TextLines;
+import io.splashdam.pipeline.Source;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

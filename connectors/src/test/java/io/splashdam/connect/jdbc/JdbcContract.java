@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.CollectingOutput;
-import io.splashdam.connect.RejectedRecords;
-import io.splashdam.connect.RetriableFailure;
-import io.splashdam.connect.Sink;
-import io.splashdam.connect.SinkConnector;
-import io.splashdam.connect.SinkRecord;
-import io.splashdam.connect.Source;
+import io.splashdam.pipeline.RejectedRecords;
+import io.splashdam.pipeline.RetriableFailure;
+import io.splashdam.pipeline.Sink;
+import io.splashdam.pipeline.SinkConnector;
+import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.pipeline.Source;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;

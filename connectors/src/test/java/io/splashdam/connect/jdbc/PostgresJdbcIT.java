@@ -5,12 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.CollectingOutput;
-import io.splashdam.connect.Source;
 import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.format.JsonLines;
-import io.splashdam.connect.runtime.ConnectRunner;
-import io.splashdam.connect.runtime.ConnectSettings;
-import io.splashdam.connect.runtime.ConnectorState;
+import io.splashdam.pipeline.ConnectRunner;
+import io.splashdam.pipeline.ConnectSettings;
+import io.splashdam.pipeline.ConnectorState;
+import io.splashdam.pipeline.Source;
 import io.splashdam.streams.embedded.Embedded;
 import java.io.IOException;
 import java.nio.file.Files;

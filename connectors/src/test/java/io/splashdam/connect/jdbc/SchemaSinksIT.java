@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.FreePorts;
-import io.splashdam.connect.SinkConnector;
 import io.splashdam.connect.file.FileSink;
-import io.splashdam.connect.runtime.ConnectRunner;
-import io.splashdam.connect.runtime.ConnectSettings;
-import io.splashdam.connect.runtime.ConnectorState;
+import io.splashdam.pipeline.ConnectRunner;
+import io.splashdam.pipeline.ConnectSettings;
+import io.splashdam.pipeline.ConnectorState;
+import io.splashdam.pipeline.SinkConnector;
 import io.splashdam.schemas.client.RegistryClient;
 import io.splashdam.schemas.client.SchemaFiles;
 import io.splashdam.schemas.client.WireFormat;

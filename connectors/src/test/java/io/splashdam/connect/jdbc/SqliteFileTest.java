@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.connect.RetriableFailure;
-import io.splashdam.connect.Sink;
-import io.splashdam.connect.SinkConnector;
-import io.splashdam.connect.SinkRecord;
+import io.splashdam.pipeline.RetriableFailure;
+import io.splashdam.pipeline.Sink;
+import io.splashdam.pipeline.SinkConnector;
+import io.splashdam.pipeline.SinkRecord;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;

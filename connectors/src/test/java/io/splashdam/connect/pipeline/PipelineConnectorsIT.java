@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.connect.runtime.ConnectRunner;
+import io.splashdam.pipeline.ConnectRunner;
+import io.splashdam.pipeline.definition.PipelineConnectors;
 import io.splashdam.streams.embedded.Embedded;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,13 @@ class PipelineConnectorsIT {
     Path temp;
 
     private static void start(ConnectRunner runner, String... lines) {
-        PipelineConnectors.parse(definitions(lines)).forEach(connector -> connector.start(runner));
+        for (var each : PipelineConnectors.parse(definitions(lines))) {
+            if (each.isSource()) {
+                runner.source(each.name(), each.topic(), each.source(), each.settings());
+            } else {
+                runner.sink(each.name(), each.topics(), each.sink(), each.settings());
+            }
+        }
     }
 
     private static Map<String, String> definitions(String... lines) {

@@ -7,14 +7,15 @@ import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.console.Site;
-import io.splashdam.connect.RetriableFailure;
-import io.splashdam.connect.Sink;
-import io.splashdam.connect.SinkRecord;
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.connect.file.FileTail;
-import io.splashdam.connect.runtime.ConnectRunner;
-import io.splashdam.connect.runtime.ConnectSettings;
-import io.splashdam.connect.runtime.ConnectorSites;
+import io.splashdam.pipeline.ConnectRunner;
+import io.splashdam.pipeline.ConnectSettings;
+import io.splashdam.pipeline.Pipeline;
+import io.splashdam.pipeline.RetriableFailure;
+import io.splashdam.pipeline.Sink;
+import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.pipeline.task.ConnectorSites;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;
@@ -69,7 +70,7 @@ class PipelineMonitoringIT {
         Path input = Files.writeString(temp.resolve("input"), "a\nb\nnone\na\n");
         StreamsBuilder builder = new StreamsBuilder();
         KStream<String, String> lines = builder.stream(
-                Sources.of("lines", FileTail.of(input).once()),
+                "lines",
                 Consumed.with(Serdes.String(), Serdes.String())
                         .withTimestampExtractor(
                                 (record, previous) -> record.value().equals("b") ? 1_000 : 0));
@@ -82,13 +83,15 @@ class PipelineMonitoringIT {
                 .count(Materialized.as("counts"))
                 .toStream()
                 .mapValues(count -> count.toString())
-                .to(
-                        Sinks.of("out", FileSink.into(temp.resolve("out"))),
-                        Produced.with(Serdes.String(), Serdes.String()));
-        StreamsConfig config = StreamsConfig.of("words")
-                .with("state.dir", temp.resolve("state"))
-                .with("default.key.serde", Serdes.String());
-        try (Pipeline pipeline = new Pipeline(builder.build(), config, Embedded.on(splashdam))) {
+                .to("out", Produced.with(Serdes.String(), Serdes.String()));
+        var words = Pipeline.builder("words")
+                .source("lines", FileTail.of(input).once())
+                .application("count", builder.build())
+                .sink("out", "out", FileSink.into(temp.resolve("out")))
+                .set("app.count.application.id", "words")
+                .set("state.dir", temp.resolve("state"))
+                .set("default.key.serde", Serdes.String());
+        try (Pipeline pipeline = words.build(Embedded.on(splashdam))) {
             pipeline.start();
             assertThat(pipeline.awaitCaughtUp(SOON)).isTrue();
 

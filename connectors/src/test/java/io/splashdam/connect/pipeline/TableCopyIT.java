@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.jdbc.Tables;
+import io.splashdam.pipeline.Pipeline;
+import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.log.LogClient;

@@ -6,13 +6,17 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.HttpUsers;
-import io.splashdam.connect.RetriableFailure;
-import io.splashdam.connect.Source;
-import io.splashdam.connect.SourceConnector;
-import io.splashdam.connect.SourceOutput;
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.format.JsonLines;
+import io.splashdam.pipeline.ConnectRunner;
+import io.splashdam.pipeline.ConnectSettings;
+import io.splashdam.pipeline.ConnectorState;
+import io.splashdam.pipeline.RetriableFailure;
+import io.splashdam.pipeline.Source;
+import io.splashdam.pipeline.SourceConnector;
+import io.splashdam.pipeline.SourceOutput;
+import io.splashdam.pipeline.task.SourceTask;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.log.HostBroker;
@@ -297,19 +301,19 @@ class ConnectRunnerIT {
         append("one\n");
         LogClient logClient = Embedded.on(splashdam).unwrap(LogClient.class);
         Path output = temp.resolve("output");
-        SourceConnector twoLines = committed -> new io.splashdam.connect.Source() {
+        SourceConnector twoLines = committed -> new io.splashdam.pipeline.Source() {
             private boolean isOver = !committed.isEmpty();
 
             @Override
-            public void poll(io.splashdam.connect.SourceOutput to, long maxBytes) {
+            public void poll(io.splashdam.pipeline.SourceOutput to, long maxBytes) {
                 if (!isOver) {
                     to.add(
                             "p",
-                            io.splashdam.connect.SourceRecord.of(
+                            io.splashdam.pipeline.SourceRecord.of(
                                     null, "a\nb".getBytes(java.nio.charset.StandardCharsets.UTF_8)));
                     to.add(
                             "p",
-                            io.splashdam.connect.SourceRecord.of(
+                            io.splashdam.pipeline.SourceRecord.of(
                                     null, "good".getBytes(java.nio.charset.StandardCharsets.UTF_8)));
                     to.setOffset("p", "over");
                     isOver = true;

@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.FileTail;
-import io.splashdam.connect.runtime.ConnectRunner;
-import io.splashdam.connect.runtime.ConnectSettings;
-import io.splashdam.connect.runtime.ConnectorState;
 import io.splashdam.connect.runtime.TopicRecords;
+import io.splashdam.pipeline.ConnectRunner;
+import io.splashdam.pipeline.ConnectSettings;
+import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.log.LogClient;

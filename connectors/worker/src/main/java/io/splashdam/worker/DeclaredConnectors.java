@@ -1,7 +1,7 @@
 package io.splashdam.worker;
 
-import io.splashdam.connect.plugin.PluginDefinition;
-import io.splashdam.connect.plugin.PluginErrors;
+import io.splashdam.pipeline.plugin.PluginDefinition;
+import io.splashdam.pipeline.plugin.PluginErrors;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package io.splashdam.worker;
 
-import io.splashdam.connect.plugin.PluginDefinition;
-import io.splashdam.connect.plugin.PluginErrors;
-import io.splashdam.connect.plugin.PluginWorker;
-import io.splashdam.connect.plugin.Secrets;
+import io.splashdam.pipeline.plugin.PluginDefinition;
+import io.splashdam.pipeline.plugin.PluginErrors;
+import io.splashdam.pipeline.plugin.PluginWorker;
+import io.splashdam.pipeline.plugin.Secrets;
 import jakarta.ws.rs.core.Response;
 import java.io.PrintStream;
 import java.net.URI;

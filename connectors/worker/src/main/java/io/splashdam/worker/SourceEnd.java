@@ -1,7 +1,7 @@
 package io.splashdam.worker;
 
-import io.splashdam.connect.plugin.PluginDefinition;
-import io.splashdam.connect.plugin.PluginWorker;
+import io.splashdam.pipeline.plugin.PluginDefinition;
+import io.splashdam.pipeline.plugin.PluginWorker;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -2,12 +2,11 @@ package io.splashdam.console.streams;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.FileSink;
-import io.splashdam.connect.pipeline.Pipeline;
-import io.splashdam.connect.pipeline.Sinks;
 import io.splashdam.console.Browser;
 import io.splashdam.console.SteadyOrders;
+import io.splashdam.pipeline.Pipeline;
+import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.streams.StreamsBuilder;
-import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Produced;
@@ -25,12 +24,17 @@ class DrawingsIT {
     @TempDir
     Path directory;
 
-    private Pipeline start(String id, StreamsBuilder builder, Splashdam splashdam) {
-        var config = StreamsConfig.of(id)
-                .with("state.dir", directory.resolve("state"))
-                .with("default.key.serde", Serdes.String())
-                .with("default.value.serde", Serdes.String());
-        Pipeline pipeline = new Pipeline(builder.build(), config, Embedded.on(splashdam));
+    private PipelineBuilder pipeline(String id, StreamsBuilder builder) {
+        return Pipeline.builder(id)
+                .application("only", builder.build())
+                .set("app.only.application.id", id)
+                .set("state.dir", directory.resolve("state"))
+                .set("default.key.serde", Serdes.String())
+                .set("default.value.serde", Serdes.String());
+    }
+
+    private static Pipeline start(PipelineBuilder definition, Splashdam splashdam) {
+        Pipeline pipeline = definition.build(Embedded.on(splashdam));
         pipeline.start();
         return pipeline;
     }
@@ -49,9 +53,7 @@ class DrawingsIT {
     private StreamsBuilder secondStage() {
         StreamsBuilder builder = new StreamsBuilder();
         builder.<String, String>stream("checked-and-enriched-orders")
-                .to(
-                        Sinks.of("archive", FileSink.into(directory.resolve("archive"))),
-                        Produced.with(Serdes.String(), Serdes.String()));
+                .to("archive", Produced.with(Serdes.String(), Serdes.String()));
         return builder;
     }
 
@@ -61,8 +63,11 @@ class DrawingsIT {
         try (Splashdam splashdam = Splashdam.inMemory()) {
             List.of("orders", "checked-and-enriched-orders")
                     .forEach(topic -> splashdam.client().createTopic(topic, 3, Map.of()));
-            try (Pipeline first = start("checkout", firstStage(), splashdam);
-                    Pipeline second = start("billing", secondStage(), splashdam);
+            try (Pipeline first = start(pipeline("checkout", firstStage()), splashdam);
+                    Pipeline second = start(
+                            pipeline("billing", secondStage())
+                                    .sink("archive", "archive", FileSink.into(directory.resolve("archive"))),
+                            splashdam);
                     SteadyOrders orders = new SteadyOrders(splashdam.listen(0));
                     Browser browser = Browser.open(splashdam.console(0), "")) {
                 browser.see("storefront", ".river").see("archive", ".river").see("100%", ".scale");

@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.Soak;
 import io.splashdam.connect.file.FileSink;
-import io.splashdam.connect.pipeline.Pipeline;
-import io.splashdam.connect.pipeline.Sinks;
 import io.splashdam.console.Browser;
 import io.splashdam.console.SteadyOrders;
+import io.splashdam.pipeline.Pipeline;
 import io.splashdam.streams.StreamsBuilder;
-import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Materialized;
@@ -63,13 +61,14 @@ class LiveTopologyIT {
                         (city, order, last) -> 9007199254740993L,
                         Materialized.<String, Long, KeyValueStore<Bytes, byte[]>>as("cities")
                                 .withValueSerde(Serdes.Long()));
-        charged.to(
-                Sinks.of("archive", FileSink.into(directory.resolve("archive"))),
-                Produced.with(Serdes.String(), Serdes.String()));
-        var config = StreamsConfig.of("checkout")
-                .with("default.key.serde", Serdes.String())
-                .with("default.value.serde", Serdes.String());
-        Pipeline pipeline = new Pipeline(builder.build(), config, Embedded.on(splashdam));
+        charged.to("archive", Produced.with(Serdes.String(), Serdes.String()));
+        Pipeline pipeline = Pipeline.builder("checkout")
+                .application("checkout", builder.build())
+                .sink("archive", "archive", FileSink.into(directory.resolve("archive")))
+                .set("app.checkout.application.id", "checkout")
+                .set("default.key.serde", Serdes.String())
+                .set("default.value.serde", Serdes.String())
+                .build(Embedded.on(splashdam));
         pipeline.start();
         return pipeline;
     }

@@ -2,11 +2,9 @@ package io.splashdam.samples.accesslog;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.FileTail;
-import io.splashdam.connect.pipeline.Pipeline;
-import io.splashdam.connect.pipeline.Sources;
+import io.splashdam.pipeline.Pipeline;
 import io.splashdam.samples.Sample;
 import io.splashdam.streams.StreamsBuilder;
-import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
@@ -40,12 +38,10 @@ public final class AccessLog implements Sample {
     /** The number of requests in a minute, and how many of them have failed. */
     record RequestCounts(long all, long bad) {}
 
-    static Topology topology(Path log) {
+    static Topology topology() {
         StreamsBuilder builder = new StreamsBuilder();
         KStream<String, Request> requests = builder.stream(
-                        // Without once() the source never ends.
-                        Sources.of("access-log", FileTail.of(log).once()),
-                        Consumed.with(TEXT, TEXT).withTimestampExtractor(Request::timeOf))
+                        "access-log", Consumed.with(TEXT, TEXT).withTimestampExtractor(Request::timeOf))
                 .flatMapValues(Request::in);
         perMinute("by-path", requests, Request::path, request -> request.status() >= 500)
                 .filter((path, requestCounts) ->
@@ -79,19 +75,21 @@ public final class AccessLog implements Sample {
         try (Splashdam splashdam = Splashdam.open(directory.resolve("data"))) {
             splashdam.client().createTopicIfAbsent(ALERTS, 1, Map.of());
             Files.write(log, Traffic.lines(0, 90));
-            read(splashdam, log, directory);
+            read(splashdam, log);
             // These lines are written before the rotation and read after it.
             Files.write(log, Traffic.lines(90, 100), StandardOpenOption.APPEND);
             Files.move(log, directory.resolve("access.log.1"));
             Files.write(log, Traffic.lines(100, 200));
-            read(splashdam, log, directory);
+            read(splashdam, log);
             TopicReader.forEach(splashdam, ALERTS, TEXT, TEXT, (who, what) -> out.println(who + ": " + what));
         }
     }
 
-    private static void read(Splashdam splashdam, Path log, Path directory) throws InterruptedException {
-        StreamsConfig config = StreamsConfig.of("access-log-alerts").with("state.dir", directory.resolve("state"));
-        try (Pipeline pipeline = new Pipeline(topology(log), config, Embedded.on(splashdam))) {
+    private static void read(Splashdam splashdam, Path log) throws InterruptedException {
+        var alerts = Pipeline.builder("access-log")
+                .source("access-log", FileTail.of(log))
+                .application("alerts", topology());
+        try (Pipeline pipeline = alerts.build(Embedded.on(splashdam))) {
             pipeline.runToEndKeepingWindows();
         }
     }

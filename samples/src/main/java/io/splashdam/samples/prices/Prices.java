@@ -2,11 +2,9 @@ package io.splashdam.samples.prices;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.DirectoryWatch;
-import io.splashdam.connect.pipeline.Pipeline;
-import io.splashdam.connect.pipeline.Sources;
+import io.splashdam.pipeline.Pipeline;
 import io.splashdam.samples.Sample;
 import io.splashdam.streams.StreamsBuilder;
-import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Consumed;
@@ -31,14 +29,9 @@ public final class Prices implements Sample {
 
     private static final Serde<String> TEXT = Serdes.String();
 
-    static Topology topology(Path inbox) {
+    static Topology topology() {
         StreamsBuilder builder = new StreamsBuilder();
-        builder.stream(
-                        Sources.of(
-                                "mails",
-                                // Without once() the source never ends.
-                                DirectoryWatch.of(inbox).withSettleMs(0).once()),
-                        Consumed.with(TEXT, TEXT))
+        builder.stream("mails", Consumed.with(TEXT, TEXT))
                 .flatMap((file, mail) -> Mail.parse(mail).prices())
                 .groupByKey(Grouped.with(TEXT, JsonSerde.of(Price.class)))
                 .reduce((known, next) -> next.sentMs() < known.sentMs() ? known : next, Materialized.as(LATEST));
@@ -53,9 +46,11 @@ public final class Prices implements Sample {
                 Files.copy(Objects.requireNonNull(shipped), inbox.resolve(mail));
             }
         }
-        StreamsConfig config = StreamsConfig.of("prices").with("state.dir", directory.resolve("state"));
+        var prices = Pipeline.builder("prices")
+                .source("mails", DirectoryWatch.of(inbox).withSettleMs(0))
+                .application("latest", topology());
         try (Splashdam splashdam = Splashdam.open(directory.resolve("data"));
-                Pipeline pipeline = new Pipeline(topology(inbox), config, Embedded.on(splashdam))) {
+                Pipeline pipeline = prices.build(Embedded.on(splashdam))) {
             pipeline.runToEnd();
             ReadOnlyKeyValueStore<String, Price> latest = pipeline.app().store(LATEST);
             latest.forEach((article, price) -> out.println(article + ": " + price.price() + ", says " + price.from()));

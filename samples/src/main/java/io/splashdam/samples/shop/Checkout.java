@@ -1,7 +1,5 @@
 package io.splashdam.samples.shop;
 
-import io.splashdam.connect.SinkConnector;
-import io.splashdam.connect.pipeline.Sinks;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
@@ -27,6 +25,7 @@ final class Checkout {
     // The key of these topics is the id of the customer.
     static final String ORDERS = "orders";
     static final String CUSTOMERS = "customers";
+    static final String CITY_MINUTES = "city-minutes";
     static final String CHARGED = "charged";
 
     record Order(String id, String city, int items, BigDecimal total) {}
@@ -42,7 +41,7 @@ final class Checkout {
 
     private Checkout() {}
 
-    static Topology topology(CardService cards, SinkConnector dashboard) {
+    static Topology topology(CardService cards) {
         StreamsBuilder builder = new StreamsBuilder();
         // With the timestamp 0, even a late order finds its customer.
         KTable<String, Customer> customers = builder.table(
@@ -62,7 +61,7 @@ final class Checkout {
                 .count(Named.as("per-city"), Materialized.as("orders-per-city"))
                 .toStream()
                 .map(Checkout::row, Named.as("to-row"))
-                .to(Sinks.of("city-minutes", dashboard), Produced.with(KEYS, JsonSerde.of(CityCount.class)));
+                .to(CITY_MINUTES, Produced.with(KEYS, JsonSerde.of(CityCount.class)));
         return builder.build();
     }
 

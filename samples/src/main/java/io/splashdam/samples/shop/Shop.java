@@ -3,8 +3,7 @@ package io.splashdam.samples.shop;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.jdbc.Database;
 import io.splashdam.connect.jdbc.JdbcSink;
-import io.splashdam.connect.pipeline.Pipeline;
-import io.splashdam.streams.StreamsConfig;
+import io.splashdam.pipeline.Pipeline;
 import io.splashdam.streams.embedded.Embedded;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -76,12 +75,14 @@ public final class Shop {
     }
 
     private static Pipeline checkout(Splashdam splashdam) {
-        StreamsConfig config = StreamsConfig.of("checkout")
-                .with("commit.interval.ms", 500)
-                .with("processing.exception.handler", "continue")
-                .with("errors.dead.letter.queue.topic.name", DEAD_LETTERS);
-        JdbcSink dashboard = JdbcSink.into(Database.at(DATABASE, "", ""), "cities");
-        return new Pipeline(Checkout.topology(new CardService(), dashboard), config, Embedded.on(splashdam));
+        return Pipeline.builder("checkout")
+                .application("checkout", Checkout.topology(new CardService()))
+                .sink("city-minutes", Checkout.CITY_MINUTES, JdbcSink.into(Database.at(DATABASE), "cities"))
+                .set("app.checkout.application.id", "checkout")
+                .set("commit.interval.ms", 500)
+                .set("processing.exception.handler", "continue")
+                .set("errors.dead.letter.queue.topic.name", DEAD_LETTERS)
+                .build(Embedded.on(splashdam));
     }
 
     private static KafkaConsumer<String, String> shipping(String bootstrap) {

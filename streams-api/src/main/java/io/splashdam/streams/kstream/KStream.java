@@ -475,15 +475,6 @@ public interface KStream<K, V> {
     }
 
     /**
-     * Passes the records to a sink connector. Kafka Streams does not have this method.
-     *
-     * @param produced the serdes, the partitioner and the name of the sink
-     */
-    default void to(ConnectorRef sink, Produced<K, V> produced) {
-        throw AdditionalOperators.notImplemented(this, "to(ConnectorRef)");
-    }
-
-    /**
      * Writes the records to a topic, which must exist.
      *
      * @param produced the serdes, the partitioner and the name of the sink

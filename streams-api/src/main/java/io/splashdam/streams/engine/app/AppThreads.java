@@ -107,9 +107,6 @@ public final class AppThreads {
      */
     void open(@Nullable StandbyUpdateListener standbyListener) {
         this.standbyListener = standbyListener;
-        if (!context.isInPipeline()) {
-            StartChecks.expectNoConnectors(topology);
-        }
         // As in Kafka Streams, the members of a group may share state.dir if they keep nothing on disk.
         boolean isShareable = exchange().hasTopics()
                 && logClient.hasGroups()

@@ -123,11 +123,6 @@ public record InstanceContext(
         return Objects.requireNonNullElseGet(chosenExchange.get(), () -> settings.exchange(logClient));
     }
 
-    /** Returns true if a pipeline runs the application, and therefore its connectors. */
-    boolean isInPipeline() {
-        return pipeline.get() != null;
-    }
-
     /** Returns the other applications of the pipeline. */
     List<Lifecycle> others() {
         return Objects.requireNonNullElse(pipeline.get(), List.of());

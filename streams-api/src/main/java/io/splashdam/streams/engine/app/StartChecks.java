@@ -97,20 +97,6 @@ public final class StartChecks {
         }
     }
 
-    /**
-     * Checks that the topology has no connectors, because an application does not run them.
-     *
-     * @throws StartFailure if it has one
-     */
-    static void expectNoConnectors(ProcessorTopology topology) {
-        if (!topology.connectors().isEmpty()) {
-            throw new StartFailure("The topology has the connector "
-                    + topology.connectors().get(0).topic()
-                    + ", which an application alone does not run; start a Pipeline of splashdam-connectors instead,"
-                    + " or bin/splashdam run");
-        }
-    }
-
     /** Warns if brokers of Apache Kafka may have removed tombstones that the stores have not received (ADR 172). */
     static void checkTombstones(ProcessorTopology topology, String applicationId, LogClient logClient, long nowMs) {
         try {

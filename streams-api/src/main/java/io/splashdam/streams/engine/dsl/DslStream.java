@@ -21,11 +21,9 @@ import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SinkTopicExtractor;
-import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.AsyncMapper;
 import io.splashdam.streams.kstream.BranchedKStream;
-import io.splashdam.streams.kstream.ConnectorRef;
 import io.splashdam.streams.kstream.ForeachAction;
 import io.splashdam.streams.kstream.GlobalKTable;
 import io.splashdam.streams.kstream.Grouped;
@@ -464,15 +462,6 @@ public final class DslStream<K, V> implements KStream<K, V> {
     @Override
     public RetriedKStream<K, V> retry(Retry how, Held<K, V> held) {
         return new DslRetry<>(graph, node, how, held.orElse(keySerde, valueSerde), hasNewKeys);
-    }
-
-    @Override
-    public void to(ConnectorRef sink, Produced<K, V> produced) {
-        if (sink.isSource()) {
-            throw new TopologyException(sink.topic() + " is a source, and takes nothing");
-        }
-        graph.builder().add(sink);
-        to(sink.topic(), produced);
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.splashdam.streams.engine.topology;
 
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.TopologyDescription;
-import io.splashdam.streams.kstream.ConnectorRef;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -42,16 +41,7 @@ public final class ProcessorTopology {
         Map<String, Repartition> byTopic = repartitions.stream()
                 .collect(Collectors.toMap(topic -> topic, topic -> new Repartition(topic, 0, false)));
         return new ProcessorTopology(new TopologyGraph(
-                Map.of(),
-                Map.of(),
-                Map.of(),
-                byTopic,
-                Map.of(),
-                parts,
-                List.of(),
-                List.of(),
-                List.of(),
-                new CallSites()));
+                Map.of(), Map.of(), Map.of(), byTopic, Map.of(), parts, List.of(), List.of(), new CallSites()));
     }
 
     private TopologyGraph graph() {
@@ -91,11 +81,6 @@ public final class ProcessorTopology {
     /** Returns a copy in which {@code rename} has replaced the names of the repartition topics. */
     public ProcessorTopology withRepartitionNames(UnaryOperator<String> rename) {
         return new ProcessorTopology(graph().withRepartitionNames(rename));
-    }
-
-    /** Returns the connectors that must run together with this topology. */
-    public List<ConnectorRef> connectors() {
-        return graph().connectors();
     }
 
     List<TableUse> tableUses() {

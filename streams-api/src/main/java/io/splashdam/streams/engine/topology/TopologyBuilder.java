@@ -3,7 +3,6 @@ package io.splashdam.streams.engine.topology;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.store.Expiry;
 import io.splashdam.streams.errors.TopologyException;
-import io.splashdam.streams.kstream.ConnectorRef;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -26,7 +25,6 @@ public final class TopologyBuilder {
     private final Map<String, Set<String>> joined = new LinkedHashMap<>();
     private final Set<String> globalSources = new LinkedHashSet<>();
     private final Set<String> globalStores = new LinkedHashSet<>();
-    private final List<ConnectorRef> connectors = new ArrayList<>();
     private final List<TableUse> tableUses = new ArrayList<>();
     private final CallSites callSites = new CallSites();
     private @Nullable CallSite earlierCall;
@@ -48,7 +46,6 @@ public final class TopologyBuilder {
         graph.joined().forEach((join, inputs) -> copy.joined.put(join, new LinkedHashSet<>(inputs)));
         graph.globals()
                 .forEach(part -> copy.globalSources.add(part.sources().get(0).name()));
-        copy.connectors.addAll(graph.connectors());
         copy.tableUses.addAll(graph.tableUses());
         copy.callSites.nodes().putAll(graph.callSites().nodes());
         copy.callSites.stores().putAll(graph.callSites().stores());
@@ -354,22 +351,6 @@ public final class TopologyBuilder {
         return this;
     }
 
-    /**
-     * Adds a connector that runs together with the topology.
-     *
-     * @throws TopologyException if another connector uses the same topic
-     */
-    public TopologyBuilder add(ConnectorRef connectorRef) {
-        for (ConnectorRef other : connectors) {
-            if (other.topic().equals(connectorRef.topic())) {
-                throw new TopologyException("two connectors are named " + connectorRef.topic()
-                        + "; give one of them another name and its own topic");
-            }
-        }
-        connectors.add(connectorRef);
-        return this;
-    }
-
     /** Declares a {@link TableUse}. */
     public void useTable(TableUse.Table table, String store, String... path) {
         tableUses.add(new TableUse(store, List.of(path), table));
@@ -401,7 +382,6 @@ public final class TopologyBuilder {
                 repartitions,
                 joined,
                 globalSources,
-                connectors,
                 tableUses,
                 callSites.copy(),
                 earlierParts);

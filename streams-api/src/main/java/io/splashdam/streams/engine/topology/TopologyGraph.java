@@ -1,7 +1,6 @@
 package io.splashdam.streams.engine.topology;
 
 import io.splashdam.state.StoreSpec;
-import io.splashdam.streams.kstream.ConnectorRef;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -23,7 +22,6 @@ import java.util.stream.Collectors;
  * @param joined for each operator that joins by key: the names of its input nodes
  * @param subTopologies the sub-topologies that tasks run
  * @param globals the sub-topologies that fill a global store
- * @param connectors the connectors that run together with the topology
  * @param tableUses in the order in which they were added
  * @param callSites where the application has added the nodes and stores
  */
@@ -35,7 +33,6 @@ public record TopologyGraph(
         Map<String, Set<String>> joined,
         List<SubTopology> subTopologies,
         List<SubTopology> globals,
-        List<ConnectorRef> connectors,
         List<TableUse> tableUses,
         CallSites callSites) {
     /** Copies the collections, so that the record is immutable. */
@@ -47,7 +44,6 @@ public record TopologyGraph(
         joined = Collections.unmodifiableMap(new LinkedHashMap<>(joined));
         subTopologies = List.copyOf(subTopologies);
         globals = List.copyOf(globals);
-        connectors = List.copyOf(connectors);
         tableUses = List.copyOf(tableUses);
     }
 
@@ -59,7 +55,6 @@ public record TopologyGraph(
             Map<String, Repartition> repartitions,
             Map<String, Set<String>> joined,
             Set<String> globalSources,
-            List<ConnectorRef> connectors,
             List<TableUse> tableUses,
             CallSites callSites,
             List<SubTopology> earlierParts) {
@@ -75,7 +70,6 @@ public record TopologyGraph(
                 joined,
                 cut.getOrDefault(false, List.of()),
                 cut.getOrDefault(true, List.of()),
-                connectors,
                 tableUses,
                 callSites);
     }
@@ -107,8 +101,7 @@ public record TopologyGraph(
             ofPart.forEach(node -> changed.put(node.name(), node));
             parts.add(new SubTopology(part.id(), ofPart, part.stores()));
         }
-        return new TopologyGraph(
-                changed, stores, storeSerdes, topics, joined, parts, globals, connectors, tableUses, callSites);
+        return new TopologyGraph(changed, stores, storeSerdes, topics, joined, parts, globals, tableUses, callSites);
     }
 
     TopologyGraph merged() {
@@ -122,8 +115,7 @@ public record TopologyGraph(
                 .filter(node -> names.contains(node.name()))
                 .toList();
         List<SubTopology> one = all.isEmpty() ? List.of() : List.of(new SubTopology(0, all, used));
-        return new TopologyGraph(
-                nodes, stores, storeSerdes, repartitions, joined, one, globals, connectors, tableUses, callSites);
+        return new TopologyGraph(nodes, stores, storeSerdes, repartitions, joined, one, globals, tableUses, callSites);
     }
 
     /** Returns a copy in which {@code change} has replaced the specifications of the stores. */
@@ -146,7 +138,6 @@ public record TopologyGraph(
                 joined,
                 parts.apply(subTopologies),
                 parts.apply(globals),
-                connectors,
                 tableUses,
                 callSites);
     }

@@ -3,8 +3,7 @@ package io.splashdam.tests.cluster;
 import io.splashdam.broker.NodeBuilder;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.FileTail;
-import io.splashdam.connect.pipeline.Pipeline;
-import io.splashdam.connect.pipeline.Sources;
+import io.splashdam.pipeline.Pipeline;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
@@ -97,15 +96,15 @@ final class SumPrograms {
             splashdam.client().createTopicIfAbsent("lines", 3, Map.of());
 
             StreamsBuilder builder = new StreamsBuilder();
-            addUp(
-                    builder.stream(
-                            Sources.of("lines", FileTail.of(Path.of(args[4]))),
-                            Consumed.with(Serdes.String(), Serdes.String())),
-                    EMBEDDED);
-            Pipeline pipeline = new Pipeline(
-                    builder.build(),
-                    config(EMBEDDED, data.resolve("streams")).with("exchange", args[6]),
-                    Embedded.on(splashdam, ProcessCluster.CLIENT_TIMES));
+            addUp(builder.stream("lines", Consumed.with(Serdes.String(), Serdes.String())), EMBEDDED);
+            var sums = Pipeline.builder(EMBEDDED)
+                    .source("lines", FileTail.of(Path.of(args[4])))
+                    .application("sums", builder.build())
+                    .set("exchange", args[6]);
+            config(EMBEDDED, data.resolve("streams"))
+                    .originals()
+                    .forEach((key, value) -> sums.set("app.sums." + key, value));
+            Pipeline pipeline = sums.build(Embedded.on(splashdam, ProcessCluster.CLIENT_TIMES));
             Runtime.getRuntime().addShutdownHook(new Thread(() -> {
                 pipeline.close();
                 splashdam.close();

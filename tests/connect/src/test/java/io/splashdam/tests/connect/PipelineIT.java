@@ -37,7 +37,7 @@ class PipelineIT extends WithPlugins {
         machine.write("input", "a", "b");
         machine.write("Job.java", """
                 import io.splashdam.broker.Splashdam;
-                import io.splashdam.connect.pipeline.Pipeline;
+                import io.splashdam.pipeline.Pipeline;
                 import io.splashdam.streams.embedded.Embedded;
                 import java.nio.file.Path;
 

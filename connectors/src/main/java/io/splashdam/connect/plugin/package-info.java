@@ -1,8 +1,0 @@
-/**
- * Describes the plugins of Kafka Connect in a pipeline, and the border to the class loaders that run and install them
- * (ADR 96). No class of Kafka crosses that border. Has no threads.
- */
-@NullMarked
-package io.splashdam.connect.plugin;
-
-import org.jspecify.annotations.NullMarked;

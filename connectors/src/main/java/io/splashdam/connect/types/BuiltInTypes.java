@@ -1,0 +1,52 @@
+package io.splashdam.connect.types;
+
+import static io.splashdam.pipeline.definition.PipelineSettings.take;
+import static io.splashdam.pipeline.definition.PipelineSettings.usage;
+
+import io.splashdam.pipeline.SinkConnector;
+import io.splashdam.pipeline.SourceConnector;
+import io.splashdam.pipeline.definition.ConnectorProperties;
+import io.splashdam.pipeline.definition.ConnectorTypes;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Provides the connectors of this module to the keys of a pipeline. It is public because it is loaded as a service. */
+public final class BuiltInTypes implements ConnectorTypes {
+    /** Replaces {@code sink.out.database=shop} with the keys behind {@code database.shop.}, unless the sink has its own. */
+    @Override
+    public void insertShared(Map<String, String> connectors, Map<String, String> others) {
+        Map<String, Map<String, String>> databases = new TreeMap<>();
+        Map<String, String> references = take(
+                connectors,
+                key -> key.matches("[^.]+\\.[^.]+\\.database")
+                        && "jdbc".equals(connectors.get(key.replaceFirst("database$", "type"))));
+        references.forEach((reference, name) -> {
+            String from = "database." + name + ".";
+            Map<String, String> keys =
+                    databases.computeIfAbsent(name, any -> take(others, key -> key.startsWith(from)));
+            if (!keys.containsKey(from + "url")) {
+                throw usage(reference + "=" + name + ": there is no such database; correct the name, or add " + from
+                        + "url");
+            }
+            keys.forEach((key, value) -> {
+                String setting = key.substring(from.length());
+                if (!setting.matches("url|user|password|driver\\..+|connection\\.timeout\\.ms")) {
+                    throw usage(
+                            key
+                                    + " is not a known setting; expected url, user, password, driver.… or connection.timeout.ms");
+                }
+                connectors.putIfAbsent(reference.replaceFirst("database$", "") + setting, value);
+            });
+        });
+    }
+
+    @Override
+    public SourceConnector source(ConnectorProperties properties) {
+        return SourceTypes.of(properties);
+    }
+
+    @Override
+    public SinkConnector sink(ConnectorProperties properties) {
+        return SinkTypes.of(properties);
+    }
+}

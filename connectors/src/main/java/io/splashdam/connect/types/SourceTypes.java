@@ -1,0 +1,187 @@
+package io.splashdam.connect.types;
+
+import io.splashdam.connect.file.DirectoryWatch;
+import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.format.CsvLines;
+import io.splashdam.connect.format.JsonLines;
+import io.splashdam.connect.format.RecordFormat;
+import io.splashdam.connect.format.TextEncoding;
+import io.splashdam.connect.format.TextLines;
+import io.splashdam.connect.jdbc.Database;
+import io.splashdam.connect.jdbc.JdbcSource;
+import io.splashdam.connect.jdbc.JdbcTableSource;
+import io.splashdam.connect.topic.TopicSource;
+import io.splashdam.pipeline.SourceConnector;
+import io.splashdam.pipeline.definition.ConnectorProperties;
+import io.splashdam.streams.engine.kafka.KafkaCluster;
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Properties;
+import org.jspecify.annotations.Nullable;
+
+/** Creates source connectors from their settings. */
+final class SourceTypes {
+    private SourceTypes() {}
+
+    /**
+     * Creates the connector that the setting {@code type} names.
+     *
+     * @throws IllegalArgumentException with one line if a setting is invalid
+     */
+    static SourceConnector of(ConnectorProperties connectorProperties) {
+        String type = connectorProperties.required("type");
+        return switch (type) {
+            case "file" -> file(connectorProperties);
+            case "directory" -> directory(connectorProperties);
+            case "jdbc" -> jdbc(connectorProperties);
+            case "topic" -> topic(connectorProperties);
+            default -> throw new IllegalArgumentException("type=" + type + ": expected file, directory, jdbc or topic");
+        };
+    }
+
+    private static SourceConnector file(ConnectorProperties connectorProperties) {
+        FileTail byDefault = FileTail.of(Path.of(connectorProperties.required("path")));
+        RecordFormat format = format(connectorProperties, "text");
+        if (format == null) {
+            throw new IllegalArgumentException("format=whole: expected text, utf8, json or csv, or type=directory");
+        }
+        return new FileTail(
+                byDefault.path(),
+                format,
+                charset(connectorProperties),
+                connectorProperties.flag("once"),
+                connectorProperties.number("max.record.bytes", byDefault.maxRecordBytes()),
+                connectorProperties.number("rotation.wait.ms", (int) byDefault.rotationWaitMs()),
+                connectorProperties.list("rotated.files"),
+                InstantSource.system());
+    }
+
+    private static SourceConnector directory(ConnectorProperties connectorProperties) {
+        DirectoryWatch byDefault = DirectoryWatch.of(Path.of(connectorProperties.required("directory")));
+        String done = connectorProperties.optional("done");
+        Path moved = done == null ? byDefault.done() : Path.of(done);
+        RecordFormat format = format(connectorProperties, "whole");
+        boolean deletes = connectorProperties.flag("delete");
+        connectorProperties.warnUnless(!deletes, "done", "delete=false");
+        connectorProperties.warnUnless(format == null, "max.file.bytes", "format=whole");
+        connectorProperties.warnUnless(format != null, "charset", "format=text, utf8, json or csv");
+        return new DirectoryWatch(
+                byDefault.directory(),
+                format,
+                charset(connectorProperties),
+                deletes ? null : moved,
+                Path.of(connectorProperties.text("bad", byDefault.bad().toString())),
+                connectorProperties.flag("once"),
+                connectorProperties.number("settle.ms", (int) byDefault.settleMs()),
+                connectorProperties.number("max.file.bytes", byDefault.maxFileBytes()),
+                connectorProperties.number("max.record.bytes", byDefault.maxRecordBytes()),
+                byDefault.clock());
+    }
+
+    private static @Nullable Charset charset(ConnectorProperties connectorProperties) {
+        String name = connectorProperties.optional("charset");
+        return name == null ? null : TextEncoding.charset(name);
+    }
+
+    private static @Nullable RecordFormat format(ConnectorProperties connectorProperties, String byDefault) {
+        String format = connectorProperties.text("format", byDefault);
+        String key = connectorProperties.optional("key");
+        String separator = connectorProperties.text("csv.separator", ",").replace("\\t", "\t");
+        connectorProperties.warnUnless(format.equals("json") || format.equals("csv"), "key", "format=json or csv");
+        connectorProperties.warnUnless(format.equals("csv"), "csv.separator", "format=csv");
+        if (separator.length() != 1) {
+            throw new IllegalArgumentException("csv.separator=" + separator + ": expected one character");
+        }
+        return switch (format) {
+            case "whole" -> null;
+            case "text" -> new TextLines(false);
+            case "utf8" -> new TextLines(true);
+            case "json" -> new JsonLines(key);
+            case "csv" -> new CsvLines(separator.charAt(0), key);
+            default ->
+                throw new IllegalArgumentException("format=" + format + ": expected text, utf8, json or csv"
+                        + (byDefault.equals("whole") ? ", or whole" : ""));
+        };
+    }
+
+    static Database database(ConnectorProperties connectorProperties) {
+        Map<String, String> properties = new HashMap<>(connectorProperties.withPrefix("driver."));
+        properties.put("user", connectorProperties.text("user", ""));
+        properties.put("password", connectorProperties.text("password", ""));
+        return new Database(
+                connectorProperties.required("url"),
+                properties,
+                connectorProperties.number("connection.timeout.ms", 60_000));
+    }
+
+    private static SourceConnector jdbc(ConnectorProperties connectorProperties) {
+        String incrementing = connectorProperties.optional("incrementing");
+        String timestamp = connectorProperties.optional("timestamp");
+        if (incrementing == null && timestamp == null) {
+            return new JdbcTableSource(
+                    database(connectorProperties),
+                    connectorProperties.required("table"),
+                    connectorProperties.list("key"),
+                    Duration.ofMillis(connectorProperties.number("refresh.ms", JdbcTableSource.REFRESH_MS)),
+                    connectorProperties.number("max.rows", JdbcTableSource.MAX_ROWS),
+                    connectorProperties.flag("once"),
+                    InstantSource.system());
+        }
+        if (incrementing == null || incrementing.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "incrementing is missing; name a column with unique values, or remove timestamp to read the whole table");
+        }
+        connectorProperties.warnUnless(timestamp != null, "timestamp.delay.ms", "timestamp");
+        return new JdbcSource(
+                database(connectorProperties),
+                connectorProperties.required("table"),
+                incrementing,
+                timestamp,
+                timeZone(connectorProperties),
+                Duration.ofMillis(connectorProperties.number("timestamp.delay.ms", 0)),
+                connectorProperties.number("batch.max.rows", 1000),
+                connectorProperties.flag("once"));
+    }
+
+    private static @Nullable ZoneId timeZone(ConnectorProperties connectorProperties) {
+        String zone = connectorProperties.optional("db.timezone");
+        try {
+            return zone == null ? null : ZoneId.of(zone);
+        } catch (DateTimeException e) {
+            throw new IllegalArgumentException(
+                    "db.timezone=" + zone + ": expected a time zone such as Europe/Berlin, UTC or +02:00", e);
+        }
+    }
+
+    private static SourceConnector topic(ConnectorProperties connectorProperties) {
+        String bootstrap = connectorProperties.required("bootstrap");
+        Map<String, String> client = readClientFile(connectorProperties.optional("command.config"));
+        client.putAll(connectorProperties.withPrefix("client."));
+        return new TopicSource(() -> KafkaCluster.at(bootstrap, client), connectorProperties.required("from"));
+    }
+
+    private static Map<String, String> readClientFile(@Nullable String file) {
+        Map<String, String> client = new HashMap<>();
+        if (file == null) {
+            return client;
+        }
+        try (Reader reader = Files.newBufferedReader(Path.of(file))) {
+            var properties = new Properties();
+            properties.load(reader);
+            properties.forEach((key, value) -> client.put((String) key, (String) value));
+            return client;
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "command.config=" + file + ": expected a readable file with settings of a Kafka client", e);
+        }
+    }
+}

@@ -1,0 +1,218 @@
+package io.splashdam.pipeline;
+
+import io.splashdam.pipeline.task.ConnectorHold;
+import io.splashdam.pipeline.task.ConnectorSites;
+import io.splashdam.pipeline.task.ConnectorTask;
+import io.splashdam.pipeline.task.ShownConnector;
+import io.splashdam.pipeline.task.SinkTask;
+import io.splashdam.pipeline.task.SourceTask;
+import io.splashdam.schemas.client.RegistryClient;
+import io.splashdam.streams.LogConnection;
+import io.splashdam.streams.engine.log.HostBroker;
+import io.splashdam.streams.engine.log.LogClient;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the connectors of an application, embedded or on a cluster.
+ *
+ * <pre>{@code
+ * try (ConnectRunner connectors = new ConnectRunner("orders", Embedded.on(splashdam))) {
+ *     connectors.source("in", "lines", FileTail.of(Path.of("orders.log")), ConnectSettings.defaults());
+ *     connectors.sink("out", List.of("lines"), FileSink.into(Path.of("copies")), ConnectSettings.defaults());
+ *     ...
+ *     connectors.status().forEach(System.out::println);
+ * }
+ * }</pre>
+ *
+ * Thread-safe. {@link #close} waits until the connectors have finished their current write, but at most 30 s.
+ */
+public final class ConnectRunner implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(ConnectRunner.class);
+    private static final long CLOSE_TIMEOUT_MS = 30_000;
+
+    private final String applicationId;
+    private final LogClient logClient;
+    private final Map<String, Object> registrySettings;
+    private final RandomGenerator random = new SplittableRandom(new SecureRandom().nextLong());
+    /** By name. Guarded by {@code this}. */
+    private final Map<String, ConnectorTask> tasks = new LinkedHashMap<>();
+
+    private final ConnectorSites sites;
+    private final ConnectorHold hold = new ConnectorHold();
+    private Consumer<ConnectorStatus> failureListener = status -> {};
+
+    /**
+     * Creates a runner without connectors.
+     *
+     * @param connection is not closed by this class. The caller closes it after the runner
+     */
+    public ConnectRunner(String applicationId, LogConnection connection) {
+        this(applicationId, connection, Map.of());
+    }
+
+    /** Creates a runner whose sinks use the schema registry that the settings name, or else that of an embedded broker. */
+    public ConnectRunner(String applicationId, LogConnection connection, Map<String, ?> registrySettings) {
+        this.applicationId = applicationId;
+        this.logClient = connection.unwrap(LogClient.class);
+        this.sites = new ConnectorSites(logClient);
+        this.registrySettings = new HashMap<>(registrySettings);
+        HostBroker broker = logClient.host();
+        if (broker != null && !registrySettings.containsKey(RegistryClient.URL)) {
+            this.registrySettings.putAll(broker.registrySettings());
+        }
+    }
+
+    /**
+     * Starts to copy records from {@code connector} to a topic, which is created if it does not exist.
+     *
+     * @param name must stay the same across restarts, because the progress is stored under it
+     */
+    public void source(String name, String topic, SourceConnector connector, ConnectSettings settings) {
+        startTask(new SourceTask(
+                applicationId, checked(name), topic, connector, logClient, settings, InstantSource.system(), random()));
+    }
+
+    /**
+     * Starts to copy records from existing topics to {@code connector}.
+     *
+     * @param name must stay the same across restarts, because the progress is stored under it
+     */
+    public void sink(String name, List<String> topics, SinkConnector connector, ConnectSettings settings) {
+        startTask(new SinkTask(
+                applicationId,
+                checked(name),
+                topics,
+                connector,
+                logClient,
+                settings,
+                registrySettings,
+                InstantSource.system(),
+                random()));
+    }
+
+    private RandomGenerator random() {
+        synchronized (this) {
+            return new SplittableRandom(random.nextLong());
+        }
+    }
+
+    private static String checked(String name) {
+        if (!name.matches("[a-zA-Z0-9._-]{1,100}")) {
+            throw new IllegalArgumentException(
+                    "connector name " + name + ": expected letters, digits, '.', '_' and '-', at most 100");
+        }
+        return name;
+    }
+
+    /**
+     * Sets the listener for connectors that fail. It applies to connectors that are started later, and is called on the
+     * connector's thread.
+     */
+    public synchronized void onFailure(Consumer<ConnectorStatus> listener) {
+        failureListener = listener;
+    }
+
+    private synchronized void startTask(ConnectorTask task) {
+        if (tasks.putIfAbsent(task.name, task) != null) {
+            throw new IllegalArgumentException(
+                    "connector " + task.name + ": there is already a connector of this name; expected a unique name");
+        }
+        hold.add(task);
+        sites.show(new ShownConnector(applicationId, task));
+        task.start(failureListener);
+    }
+
+    /**
+     * Closes the source or sink of a connector until {@link #resume} is called. Records that were not committed are
+     * read again then.
+     */
+    public void pause(String name) {
+        task(name).pause();
+    }
+
+    /** Resumes a connector that was paused. */
+    public void resume(String name) {
+        task(name).resume();
+    }
+
+    /**
+     * Closes a connector and opens it again at the last committed offsets. Use it for a connector that has failed,
+     * after the cause is fixed.
+     */
+    public void restart(String name) {
+        task(name).restart();
+    }
+
+    /** Returns the current status of a connector. */
+    public ConnectorStatus status(String name) {
+        return task(name).status();
+    }
+
+    /** Returns the status of all connectors, in the order in which they were started. */
+    public synchronized List<ConnectorStatus> status() {
+        return tasks.values().stream().map(ConnectorTask::status).toList();
+    }
+
+    /**
+     * Returns true when every source has ended. Sources end only if they were created with {@link
+     * SourceConnector#once}.
+     */
+    public boolean isExhausted() {
+        return status().stream().allMatch(each -> !each.isSource() || each.state() == ConnectorState.EXHAUSTED);
+    }
+
+    /** Returns true when the sinks have written all records that their topics contain now. */
+    public boolean isWritten() {
+        return status().stream().allMatch(each -> isWritten(each.name()));
+    }
+
+    /** Returns true when a sink has written all records that its topics contain now, and for a source. */
+    public boolean isWritten(String name) {
+        return !(task(name) instanceof SinkTask sink) || sink.isWritten();
+    }
+
+    private synchronized ConnectorTask task(String name) {
+        ConnectorTask task = tasks.get(name);
+        if (task == null) {
+            throw new IllegalArgumentException("there is no connector " + name + "; expected one of " + tasks.keySet());
+        }
+        return task;
+    }
+
+    @Override
+    public void close() {
+        List<ConnectorTask> all;
+        synchronized (this) {
+            all = List.copyOf(tasks.values());
+            sites.leave();
+        }
+        all.forEach(ConnectorTask::stop);
+        try {
+            for (ConnectorTask task : all) {
+                if (!task.join(CLOSE_TIMEOUT_MS)) {
+                    log.warn(
+                            "{} did not stop within {} ms; records that it has not committed are copied again",
+                            task.name,
+                            CLOSE_TIMEOUT_MS);
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns the internal side of this object, for Splashdam's own modules. The result is not part of the public API. */
+    public <T> T unwrap(Class<T> type) {
+        return type.cast(type == ConnectorHold.class ? hold : sites);
+    }
+}

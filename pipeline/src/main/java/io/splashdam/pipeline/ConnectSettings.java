@@ -1,0 +1,146 @@
+package io.splashdam.pipeline;
+
+import io.splashdam.broker.config.NumericSetting;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the settings of a connector that do not depend on its type. The names are those of Kafka Connect where the
+ * meaning is the same.
+ *
+ * @param commitIntervalMs {@code commit.interval.ms}: how long records wait for others before they are committed
+ *     together
+ * @param maxCommitBytes {@code commit.max.bytes}: the size at which a commit happens before the interval ends. It also
+ *     limits the memory of a task
+ * @param pollIntervalMs {@code poll.interval.ms}: the delay before the next poll of a source that had no records
+ * @param skipsBadRecords {@code errors.tolerance}: {@code none} stops the connector at the first bad record, {@code
+ *     all} skips bad records
+ * @param deadLetterTopic {@code errors.dead.letter.queue.topic.name}: receives the bad records, with the reason and the
+ *     position in headers; null only logs them
+ * @param retryTimeoutMs {@code errors.retry.timeout.ms}: how long temporary failures are retried; -1 for no limit
+ * @param retryMaxDelayMs {@code errors.retry.delay.max.ms}: the maximum delay between two attempts
+ * @param topicPartitions {@code topic.partitions}: the number of partitions of topics that the connector creates; -1
+ *     for the default
+ * @param topicConfig {@code topic.config.NAME}: settings of the topics that the connector creates, by Kafka's names
+ *     such as {@code max.message.bytes}
+ */
+public record ConnectSettings(
+        long commitIntervalMs,
+        long maxCommitBytes,
+        long pollIntervalMs,
+        boolean skipsBadRecords,
+        @Nullable String deadLetterTopic,
+        long retryTimeoutMs,
+        long retryMaxDelayMs,
+        int topicPartitions,
+        Map<String, String> topicConfig) {
+    private static final String CONNECT_DEAD_LETTERS = "errors.deadletterqueue.topic.name";
+    private static final String TOPIC_CONFIG = "topic.config.";
+
+    /** The names of all settings except those that begin with {@code topic.config.}. */
+    public static final Set<String> KEYS = Set.of(
+            "commit.interval.ms",
+            "commit.max.bytes",
+            "poll.interval.ms",
+            "errors.tolerance",
+            "errors.dead.letter.queue.topic.name",
+            "errors.retry.timeout.ms",
+            "errors.retry.delay.max.ms",
+            "topic.partitions");
+
+    /** Validates the settings. */
+    public ConnectSettings {
+        atLeast("commit.interval.ms", 0, commitIntervalMs);
+        atLeast("commit.max.bytes", 1, maxCommitBytes);
+        atLeast("poll.interval.ms", 1, pollIntervalMs);
+        atLeast("errors.retry.timeout.ms", -1, retryTimeoutMs);
+        atLeast("errors.retry.delay.max.ms", 1, retryMaxDelayMs);
+        if (topicPartitions != -1) {
+            atLeast("topic.partitions", 1, topicPartitions);
+        }
+        topicConfig = Map.copyOf(topicConfig);
+        if (deadLetterTopic != null && !skipsBadRecords) {
+            throw new IllegalArgumentException("errors.dead.letter.queue.topic.name=" + deadLetterTopic
+                    + ": expected errors.tolerance=all too, otherwise the first bad record stops the connector");
+        }
+    }
+
+    private static void atLeast(String key, long least, long found) {
+        if (found < least) {
+            throw new IllegalArgumentException(key + "=" + found + ": expected at least " + least);
+        }
+    }
+
+    /** Returns the settings of the dead letter topic. It is never compacted, because dead letters may have no key. */
+    public Map<String, String> deadLetterTopicConfig() {
+        Map<String, String> config = new LinkedHashMap<>(topicConfig);
+        config.remove("cleanup.policy");
+        return config;
+    }
+
+    /** Returns the default settings. */
+    public static ConnectSettings defaults() {
+        return parse(Map.of());
+    }
+
+    /**
+     * Parses settings; those that are missing have their defaults.
+     *
+     * @throws IllegalArgumentException if a setting is unknown or its value is invalid
+     */
+    public static ConnectSettings parse(Map<String, String> settings) {
+        Map<String, String> given = new LinkedHashMap<>(settings);
+        if (given.containsKey(CONNECT_DEAD_LETTERS)) {
+            throw new IllegalArgumentException(CONNECT_DEAD_LETTERS
+                    + " is the name in Kafka Connect; write errors.dead.letter.queue.topic.name, as for applications");
+        }
+        ConnectSettings parsed = new ConnectSettings(
+                number(given, "commit.interval.ms", 100),
+                number(given, "commit.max.bytes", 1 << 20),
+                number(given, "poll.interval.ms", 100),
+                tolerance(given),
+                given.remove("errors.dead.letter.queue.topic.name"),
+                number(given, "errors.retry.timeout.ms", 300_000),
+                number(given, "errors.retry.delay.max.ms", 10_000),
+                (int) Math.min(Integer.MAX_VALUE, number(given, "topic.partitions", -1)),
+                topicConfig(given));
+        if (!given.isEmpty()) {
+            throw new IllegalArgumentException(given.keySet().iterator().next()
+                    + " is not a setting of connectors; expected one of "
+                    + String.join(", ", KEYS.stream().sorted().toList()));
+        }
+        return parsed;
+    }
+
+    /** Returns true if {@link #parse} knows this setting. */
+    public static boolean isKey(String key) {
+        return KEYS.contains(key) || key.equals(CONNECT_DEAD_LETTERS) || key.startsWith(TOPIC_CONFIG);
+    }
+
+    private static Map<String, String> topicConfig(Map<String, String> given) {
+        Map<String, String> config = new LinkedHashMap<>();
+        given.forEach((key, value) -> {
+            if (key.startsWith(TOPIC_CONFIG)) {
+                config.put(key.substring(TOPIC_CONFIG.length()), value);
+            }
+        });
+        given.keySet().removeIf(key -> key.startsWith(TOPIC_CONFIG));
+        return config;
+    }
+
+    private static long number(Map<String, String> given, String key, long byDefault) {
+        return NumericSetting.number(key, given.remove(key), byDefault);
+    }
+
+    private static boolean tolerance(Map<String, String> given) {
+        String text = given.remove("errors.tolerance");
+        return switch (text == null ? "none" : text.trim().toLowerCase(Locale.ROOT)) {
+            case "none" -> false;
+            case "all" -> true;
+            default -> throw new IllegalArgumentException("errors.tolerance=" + text + ": expected none or all");
+        };
+    }
+}

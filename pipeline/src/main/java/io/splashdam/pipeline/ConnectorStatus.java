@@ -1,0 +1,41 @@
+package io.splashdam.pipeline;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds a snapshot of a connector's state and counters. {@link #toString} returns it as one line.
+ *
+ * @param isSource true for a source, false for a sink
+ * @param records the number of records committed since the start
+ * @param rejected the number of bad records that were skipped or written to the dead letter topic since the start
+ * @param retries the number of retries after temporary failures since the start
+ * @param missed the number of input offsets that were skipped since the start, because retention or a tool had deleted them
+ * @param error the reason why the connector is retrying or has failed; null otherwise
+ */
+public record ConnectorStatus(
+        String name,
+        boolean isSource,
+        ConnectorState state,
+        long records,
+        long rejected,
+        long retries,
+        long missed,
+        @Nullable String error) {
+    /** Creates the status of a connector that has missed no input. */
+    public ConnectorStatus(
+            String name,
+            boolean isSource,
+            ConnectorState state,
+            long records,
+            long rejected,
+            long retries,
+            @Nullable String error) {
+        this(name, isSource, state, records, rejected, retries, 0, error);
+    }
+
+    @Override
+    public String toString() {
+        return name + " " + state + " records=" + records + " rejected=" + rejected + " retries=" + retries
+                + (missed == 0 ? "" : " missed=" + missed) + (error == null ? "" : " error=" + error);
+    }
+}

@@ -1,0 +1,232 @@
+package io.splashdam.pipeline;
+
+import io.splashdam.pipeline.PipelineException.Reason;
+import io.splashdam.pipeline.definition.PipelineApplication;
+import io.splashdam.pipeline.definition.PipelineDefinition;
+import io.splashdam.pipeline.definition.PipelineFile;
+import io.splashdam.pipeline.definition.PipelineParts;
+import io.splashdam.pipeline.definition.PipelinePicture;
+import io.splashdam.pipeline.definition.PipelineSettings;
+import io.splashdam.pipeline.reset.ResetOptions;
+import io.splashdam.pipeline.reset.StoppedPipeline;
+import io.splashdam.pipeline.runtime.Launcher;
+import io.splashdam.pipeline.runtime.PipelineInstance;
+import io.splashdam.pipeline.runtime.PipelineRun;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.LogConnection;
+import io.splashdam.streams.StreamsConfig;
+import io.splashdam.streams.Topology;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Runs sources, applications and sinks that are connected by topics. docs/guides/pipelines.md has the rules.
+ *
+ * <pre>{@code
+ * try (Pipeline pipeline = Pipeline.builder("quakes")
+ *         .source("raw", FileTail.of(Path.of("quakes.csv")))
+ *         .application("clean", Clean.topology())
+ *         .application("daily", Daily.topology())
+ *         .sink("daily", FileSink.into(Path.of("out")))
+ *         .build(Embedded.on(splashdam))) {
+ *     System.out.print(pipeline.runToEnd());
+ *     System.out.println(pipeline.app("daily").store("counts").get("Alaska"));
+ * }
+ * }</pre>
+ *
+ * A batch job calls {@link #runToEnd}. A service calls {@link #start}, and {@link #awaitTermination} if its thread has
+ * nothing else to do. A pipeline starts only once.
+ *
+ * <p>Several processes can run the same pipeline on a cluster. They share the tasks of the applications. Each connector,
+ * and an application with {@code exchange=local}, runs in one elected process, and the others stand by.
+ *
+ * <p>An embedded broker closes its pipelines before it stops. Thread-safe.
+ */
+public final class Pipeline implements AutoCloseable {
+    private final PipelineParts parts;
+
+    private final PipelineInstance instance;
+    private final PipelineRun run;
+
+    /** Wraps an application that otherwise runs alone, for example to reset or rescale it. It closes the connection. */
+    public Pipeline(Topology topology, StreamsConfig config, LogConnection connection) {
+        this(definition(new PipelineApplication(config.applicationId(), config, topology)), connection);
+    }
+
+    Pipeline(PipelineDefinition definition, LogConnection connection) {
+        this.parts = definition.parts();
+        this.run = new PipelineRun(definition, connection, Launcher.NONE);
+        this.instance = run.instance();
+    }
+
+    private static PipelineDefinition definition(PipelineApplication app) {
+        var parts = new PipelineParts(app.name(), List.of(app), List.of(), List.of());
+        return new PipelineDefinition(PipelineSettings.of(Map.of("console", "off"), true), parts);
+    }
+
+    /** Returns an empty builder. Progress and state are stored under the id, so it must be the same in each run. */
+    public static PipelineBuilder builder(String id) {
+        return new PipelineBuilder(Map.of("application.id", id));
+    }
+
+    /**
+     * Returns a builder with the keys of a file for {@code splashdam run}. A {@code classpath} in the file becomes the
+     * context class loader of the thread that builds the pipeline.
+     *
+     * @throws PipelineException if the file cannot be read
+     */
+    public static PipelineBuilder load(Path file) {
+        return new PipelineBuilder(PipelineFile.read(file));
+    }
+
+    /** Returns the parts and their topics in the format {@code text}, {@code mermaid} or {@code svg}. */
+    public String describe(String format) {
+        return PipelinePicture.of(parts, format);
+    }
+
+    /**
+     * Returns what a start would do. Changes nothing.
+     *
+     * @throws PipelineException if there is no plan, for example because an input topic is missing
+     */
+    public PipelinePlan plan() {
+        return run.plan();
+    }
+
+    /**
+     * Starts the pipeline, processes all existing data, and closes the last windows, as {@code --exit-at-end} does. The
+     * stores can be queried until {@link #close}. Only a pipeline without sources may have been started before.
+     *
+     * <p>If several instances call this method, one of them takes over all tasks to close the windows. The others close
+     * their pipelines, and return when that instance has finished.
+     *
+     * @throws PipelineException if a check or a part fails, which closes the pipeline, or if the summary has losses
+     */
+    public PipelineSummary runToEnd() throws InterruptedException {
+        return run.runToEnd(true);
+    }
+
+    /** Runs like {@link #runToEnd}, but keeps the last windows open, so that the next run continues them. */
+    public PipelineSummary runToEndKeepingWindows() throws InterruptedException {
+        return run.runToEnd(false);
+    }
+
+    /**
+     * Runs all checks, creates the missing topics, and starts all parts. Returns when the stores have been restored,
+     * and the sources of joined tables have filled them. A connector that fails later does not stop the other parts:
+     * {@link #status} returns the reason, and {@link ConnectRunner#restart} continues.
+     *
+     * @throws PipelineException if a check or a part fails, which closes the pipeline
+     */
+    public void start() {
+        try {
+            run.start();
+        } catch (InterruptedException e) {
+            close();
+            Thread.currentThread().interrupt();
+            throw new PipelineException(Reason.STOPPED, "The start of " + parts.id() + " was interrupted", e);
+        }
+    }
+
+    /**
+     * Waits until the sources in this process find no more data, and the present records have passed all applications
+     * and sinks. The pipeline keeps running, and its windows stay open. Returns false on timeout.
+     *
+     * @throws PipelineException if a part has failed
+     */
+    public boolean awaitCaughtUp(Duration timeout) throws InterruptedException {
+        return run.awaitCaughtUp(timeout);
+    }
+
+    /**
+     * Waits until a started pipeline has been closed, or a part fails.
+     *
+     * @throws PipelineException if a part has failed. The pipeline is closed first
+     */
+    public void awaitTermination() throws InterruptedException {
+
+        run.awaitTermination();
+    }
+
+    /** Returns the application with this name or id, for example for queries, or throws a {@link PipelineException}. */
+    public KafkaStreams app(String name) {
+        return instance.apps().get(parts.indexOf(name));
+    }
+
+    /** Returns the only application, or throws an {@link IllegalStateException}. */
+    public KafkaStreams app() {
+        if (instance.apps().size() != 1) {
+            throw new IllegalStateException(
+                    "Expected one application, but found " + parts.applications() + "; use app(name)");
+        }
+        return instance.apps().get(0);
+    }
+
+    /** Returns the runner of the connectors, which can pause and restart them. */
+    public ConnectRunner connectors() {
+        return instance.connectors();
+    }
+
+    /** Returns the status of each connector. */
+    public List<ConnectorStatus> status() {
+        return connectors().status();
+    }
+
+    /** Returns what the pipeline has done so far, also after it has been closed. */
+    public PipelineSummary summary() {
+        return run.summary();
+    }
+
+    /** Resets all applications, so that the next run calculates their results again. Sources keep their topics. */
+    public ResetReport reset() {
+        return reset(new ResetOptions());
+    }
+
+    /**
+     * Deletes the state of applications, <b>empties their output topics</b>, and sets their offsets, as {@code splashdam
+     * reset --execute} does. Call it before the start or after {@link #close}. It can be repeated after a failure.
+     *
+     * @throws PipelineException if an affected part is running, or the options have to decide about a topic
+     */
+    public ResetReport reset(ResetOptions options) {
+        return new StoppedPipeline(run).reset(options);
+    }
+
+    /**
+     * Copies the state and the offsets of all applications to a new or empty directory, as {@code splashdam savepoint} does.
+     * {@link ResetOptions#toSavepoint} returns to them. Call it before the start or after {@link #close}. Producers may go on.
+     *
+     * @throws PipelineException if an application is running, or the directory cannot be used
+     */
+    public ResetReport savepoint(Path directory) {
+        return savepoint(directory, new ResetOptions());
+    }
+
+    /** Like {@link #savepoint(Path)}, with the options {@code timeout} and {@code onProgress}. */
+    public ResetReport savepoint(Path directory, ResetOptions options) {
+        return new StoppedPipeline(run).savepoint(directory, options);
+    }
+
+    /**
+     * Spreads each store over this number of tasks, as {@code splashdam rescale --execute} does. The report names the stores
+     * that keep their tasks. Call it before the start or after {@link #close}. It can be repeated, also after a failure.
+     *
+     * @throws PipelineException if an application is running, or {@code tasks} is not a multiple of a present number
+     */
+    public ResetReport rescale(int tasks) {
+        return rescale(tasks, new ResetOptions());
+    }
+
+    /** Like {@link #rescale(int)}, with the options {@code application}, {@code keyedStore}, {@code dryRun}, {@code timeout} and {@code onProgress}. */
+    public ResetReport rescale(int tasks, ResetOptions options) {
+        return new StoppedPipeline(run).rescale(tasks, options);
+    }
+
+    /** Commits and stops the applications, for which it waits up to 30 seconds, and then stops the connectors. */
+    @Override
+    public void close() {
+        run.close();
+    }
+}

@@ -1,0 +1,147 @@
+package io.splashdam.pipeline;
+
+import io.splashdam.pipeline.definition.ConnectorDefinition;
+import io.splashdam.pipeline.definition.PipelineDefinition;
+import io.splashdam.pipeline.definition.PipelineParts;
+import io.splashdam.pipeline.definition.PipelineSettings;
+import io.splashdam.streams.Application;
+import io.splashdam.streams.LogConnection;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.Topology;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Collects the parts of a {@link Pipeline}, which has an example. The order of the calls does not affect the results.
+ * No argument may be null. Not thread-safe.
+ */
+public final class PipelineBuilder {
+    private static final Logger log = LoggerFactory.getLogger(Pipeline.class);
+
+    private final Map<String, String> keys = new TreeMap<>(Map.of("console", "off"));
+    private final Map<String, Object> objects = new LinkedHashMap<>();
+    private final List<ConnectorDefinition> connectors = new ArrayList<>();
+    private boolean hasConnectors = true;
+
+    PipelineBuilder(Map<String, String> initial) {
+        keys.putAll(initial);
+    }
+
+    /** Adds a source that writes a topic. Its progress is stored under the name of the topic. */
+    public PipelineBuilder source(String topic, SourceConnector source) {
+        if (hasConnector(topic)) {
+            throw PipelineSettings.usage("topic " + topic + " has two sources; give the new one a name for its"
+                    + " progress: source(NAME, \"" + topic + "\", …)");
+        }
+        return source(topic, topic, source);
+    }
+
+    /** Adds one of several sources of a topic. Its progress is stored under {@code name}. */
+    public PipelineBuilder source(String name, String topic, SourceConnector source) {
+        return source(name, topic, source, ConnectSettings.defaults());
+    }
+
+    /** Adds a source with settings. Its progress is stored under {@code name}. */
+    public PipelineBuilder source(String name, String topic, SourceConnector source, ConnectSettings settings) {
+        connectors.add(new ConnectorDefinition(name, List.of(topic), Objects.requireNonNull(source), null, settings));
+        return this;
+    }
+
+    /** Adds an application. Its {@code application.id} is the id of the pipeline, a hyphen and {@code name}, with {@code .app} if a sink has that name. */
+    public PipelineBuilder application(String name, Topology topology) {
+        String key = "app." + name + ".class";
+        if (keys.containsKey(key) || !name.matches("[\\w-]+")) {
+            throw PipelineSettings.usage(
+                    "application " + name + ": expected a unique name of letters, digits, _ and -");
+        }
+        return set(key, (Application) config -> topology);
+    }
+
+    /** Adds an application whose topology {@code definition} adds to a new builder. */
+    public PipelineBuilder application(String name, Consumer<StreamsBuilder> definition) {
+        StreamsBuilder builder = new StreamsBuilder();
+        definition.accept(builder);
+        return application(name, builder.build());
+    }
+
+    /** Adds a sink that reads a topic. Its progress is stored under the name {@code TOPIC-sink}. */
+    public PipelineBuilder sink(String topic, SinkConnector sink) {
+        if (hasConnector(topic + "-sink")) {
+            throw PipelineSettings.usage("topic " + topic + " has two sinks; give the new one a name for its"
+                    + " progress: sink(NAME, \"" + topic + "\", …)");
+        }
+        return sink(topic + "-sink", topic, sink);
+    }
+
+    /** Adds one of several sinks of a topic. Its progress is stored under {@code name}. */
+    public PipelineBuilder sink(String name, String topic, SinkConnector sink) {
+        return sink(name, List.of(topic), sink, ConnectSettings.defaults());
+    }
+
+    /** Adds a sink with settings. Its progress is stored under {@code name}. */
+    public PipelineBuilder sink(String name, List<String> topics, SinkConnector sink, ConnectSettings settings) {
+        connectors.add(
+                new ConnectorDefinition(name, List.copyOf(topics), null, Objects.requireNonNull(sink), settings));
+        return this;
+    }
+
+    private boolean hasConnector(String name) {
+        return connectors.stream().anyMatch(each -> each.name().equals(name));
+    }
+
+    /** Declares a topic. New topics that are joined with it or derived from it get as many partitions. */
+    public PipelineBuilder topic(String name, int partitions) {
+        return set("topic." + name + ".partitions", partitions);
+    }
+
+    /** Declares a topic with settings, such as {@code retention.ms} or {@code replication.factor}. */
+    public PipelineBuilder topic(String name, int partitions, Map<String, ?> settings) {
+        settings.forEach((key, value) -> set("topic." + name + "." + key, value));
+        return topic(name, partitions);
+    }
+
+    /**
+     * Sets any key of a pipeline file (docs/reference/pipelines.md), such as {@code num.stream.threads} for all applications, or
+     * {@code app.NAME.num.stream.threads} for one. Settings of applications may be objects, such as a serde.
+     */
+    public PipelineBuilder set(String key, Object value) {
+        keys.put(key, value instanceof Class<?> type ? type.getName() : value.toString());
+        objects.put(key, value instanceof Class<?> type && key.matches("app\\.[^.]+\\.class") ? type.getName() : value);
+        return this;
+    }
+
+    /** Leaves out all sources and sinks, so that a test can write and read their topics. A start creates the topics. */
+    public PipelineBuilder withoutConnectors() {
+        hasConnectors = false;
+        return this;
+    }
+
+    /**
+     * Returns a new pipeline that has not started. May be called again for the next run.
+     *
+     * @param connection replaces the keys {@code embedded} and {@code bootstrap}, and is closed with the pipeline
+     * @throws PipelineException if the definition is invalid, or a class cannot be loaded
+     */
+    public Pipeline build(LogConnection connection) {
+        Map<String, String> own = new TreeMap<>(keys);
+        own.keySet().removeAll(Set.of("embedded", "bootstrap", "bootstrap.servers"));
+        own.keySet().stream()
+                .filter(key -> key.matches("listen|schemas|broker\\..*"))
+                .forEach(key -> log.warn("{} has no effect, because the program has opened the broker", key));
+        return new Pipeline(define(PipelineSettings.of(own, hasConnectors), objects), connection);
+    }
+
+    private PipelineDefinition define(PipelineSettings settings, Map<String, Object> values) {
+        PipelineParts parts =
+                PipelineDefinition.of(settings, values, connectors).parts();
+        return new PipelineDefinition(settings, hasConnectors ? parts : parts.withoutConnectors());
+    }
+}

@@ -1,0 +1,48 @@
+package io.splashdam.pipeline;
+
+import io.splashdam.streams.KafkaStreams;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Counts what a pipeline has done in this process since its start. Its text has a line for each part. Immutable.
+ *
+ * @param losses describes the input that was deleted before it was read, and each operator that has dropped more than
+ *     {@code late.records.max.percent} of its records
+ */
+public record PipelineSummary(List<Counts> applications, List<ConnectorStatus> connectors, List<String> losses) {
+    /**
+     * Counts the records of an application, without those of its internal topics.
+     *
+     * @param saved the dead letters, and the late records that {@code withLateRecords} has received
+     * @param dropped the lost records. {@link KafkaStreams#droppedRecords} has the causes
+     */
+    public record Counts(String name, String applicationId, long read, long written, long saved, long dropped) {}
+
+    /** Returns the counts of the application with this name, or throws an {@link IllegalArgumentException}. */
+    public Counts application(String name) {
+        return applications.stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("there is no application " + name + "; expected one of "
+                        + applications.stream().map(Counts::name).toList()));
+    }
+
+    @Override
+    public String toString() {
+        String ofApplications = applications.stream()
+                .map(it -> "app." + it.name() + ": " + it.read() + " read, " + it.written() + " written, " + it.saved()
+                        + " saved, " + it.dropped() + " dropped\n")
+                .collect(Collectors.joining());
+        return lines(true, "source.%s: %s read, %s rejected\n")
+                + ofApplications
+                + lines(false, "sink.%s: %s written, %s rejected\n");
+    }
+
+    private String lines(boolean ofSources, String format) {
+        return connectors.stream()
+                .filter(each -> each.isSource() == ofSources)
+                .map(each -> format.formatted(each.name(), each.records(), each.rejected()))
+                .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,71 @@
+package io.splashdam.pipeline;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Describes an external system to write to. Immutable; a new {@link Sink} is opened after each failure. */
+public interface SinkConnector {
+    /**
+     * Opens the target for writing.
+     *
+     * @throws RetriableFailure when the call may succeed later
+     * @throws IOException for any other failure, with one line that says what failed, where, and what to do
+     */
+    Sink open(Context context) throws IOException;
+
+    /** Returns the type of the connector with its file, table or host, for people. It must not contain credentials. */
+    default String system() {
+        return getClass().getSimpleName();
+    }
+
+    /** Returns what the user has to do before the target receives the results of a reset, without a full stop. */
+    default String resetAdvice() {
+        return "its target keeps what it has received; empty it, or it gets these results twice."
+                + " Emptying loses the results whose input is not read again";
+    }
+
+    /**
+     * Returns the fields of a JSON value that name the row that a record replaces, or an empty list if the key of the record
+     * names the row. The result is absent if the target only appends. A return to a savepoint uses it to correct the rows.
+     *
+     * @throws IOException if the target has to be asked, and is not available
+     */
+    default Optional<List<String>> keyFields() throws IOException {
+        return Optional.empty();
+    }
+
+    /** Returns what the sink receives instead of keys and values with the id of a schema, if there is a registry. */
+    default Decoding decoding() {
+        return Decoding.NOTHING;
+    }
+
+    /** Specifies which parts of a record are decoded. */
+    enum Decoding {
+        NOTHING,
+        /** A value becomes one line of JSON. */
+        VALUES,
+        /** In addition, the key of a record without a value becomes JSON too, or a plain text if it is a string. */
+        VALUES_AND_DELETED_KEYS,
+        /** All keys are decoded in this way. */
+        VALUES_AND_KEYS
+    }
+
+    /**
+     * Holds the parameters for opening a sink.
+     *
+     * @param id identifies the connector among all that write to the same target: {@code application.id-name}
+     * @param partitions the partitions that the connector reads
+     * @param committed the consumer group's committed offsets, by partition. All records before them were written. A
+     *     partition without a committed offset is missing
+     * @param topicIds the ids of the topics, as far as the brokers report them. Offsets that the target has stored with
+     *     another id belong to a topic that has been deleted
+     */
+    record Context(
+            String id,
+            List<TopicPartition> partitions,
+            Map<TopicPartition, Long> committed,
+            Map<String, String> topicIds) {}
+}

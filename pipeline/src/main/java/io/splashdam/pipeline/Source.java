@@ -1,0 +1,44 @@
+package io.splashdam.pipeline;
+
+import java.io.IOException;
+
+/**
+ * Reads records from an external system. Used by one thread only.
+ *
+ * <p>After a restart, the source is opened at the last committed offsets. It must then return exactly the records after
+ * them. The source must limit how much it reads ahead.
+ */
+public interface Source extends AutoCloseable {
+    /**
+     * Passes the next records, and the source offsets that follow them, to {@code output}. Returns soon if there are no
+     * new records.
+     *
+     * @param maxBytes the approximate maximum size of the records of this call
+     * @throws RetriableFailure when reading may succeed later, from the last committed offsets
+     * @throws IOException for any other failure, with one line that names the source, the position in it and the remedy
+     */
+    void poll(SourceOutput output, long maxBytes) throws IOException;
+
+    /**
+     * Called after a commit: all records that were passed on so far are durable, so the source may delete or move its
+     * input. This call is missing if the process is killed after the commit. The source must then repeat the step when
+     * it is opened again.
+     */
+    default void onCommitted() throws IOException {}
+
+    /**
+     * Returns true if the last poll has left existing input unread. A starting pipeline may delay its applications until
+     * this is false for the first time.
+     */
+    default boolean hasBacklog() {
+        return false;
+    }
+
+    /** Returns true if the source has ended and will return no more records. */
+    default boolean isExhausted() {
+        return false;
+    }
+
+    @Override
+    void close() throws IOException;
+}

@@ -1,0 +1,59 @@
+package io.splashdam.pipeline;
+
+import java.io.IOException;
+import java.util.Map;
+
+/** Describes an external system to read from. Immutable; a new {@link Source} is opened after each failure. */
+public interface SourceConnector {
+    /**
+     * Opens the source at the last committed offsets.
+     *
+     * @param committed the last offset that was passed to {@link SourceOutput#setOffset}, by source partition. A source
+     *     partition that was never read is missing
+     * @throws RetriableFailure when the call may succeed later
+     * @throws IOException for any other failure, with one line that says what failed, where, and what to do
+     */
+    Source open(Map<String, String> committed) throws IOException;
+
+    /** Returns the type of the connector with its file, table or host, for people. It must not contain credentials. */
+    default String system() {
+        return getClass().getSimpleName();
+    }
+
+    /** Returns a source offset as the console shows it, or an empty string to leave it out. */
+    default String position(String sourcePartition, String offset) {
+        return sourcePartition + ": " + offset;
+    }
+
+    /** Returns the settings with which the topic of this source is created, unless the user gives others. */
+    default Map<String, String> topicDefaults() {
+        return Map.of();
+    }
+
+    /** Returns true if all keys are text, also numeric ids. A pipeline then refuses a table that expects binary numbers. */
+    default boolean hasTextKeys() {
+        return false;
+    }
+
+    /**
+     * Returns true if this source copies another log with its timestamps. Its records can then be old, and its partitions
+     * advance at different speeds, so applications with state wait until the existing records have been copied.
+     */
+    default boolean copiesLog() {
+        return false;
+    }
+
+    /** Returns what the user has to know before the source starts from its beginning again, without a full stop. */
+    default String resetAdvice() {
+        return "it reads only what its origin still has; all other records of its topic are lost";
+    }
+
+    /**
+     * Returns a copy of this connector that ends when there is no more input.
+     *
+     * @throws IllegalArgumentException if this source never ends
+     */
+    default SourceConnector once() {
+        throw new IllegalArgumentException("this source has no end; run it until it is stopped");
+    }
+}

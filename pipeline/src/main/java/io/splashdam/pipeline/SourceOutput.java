@@ -1,0 +1,45 @@
+package io.splashdam.pipeline;
+
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Receives the records that a source has read. They are written with the next commit. Used by the source's thread.
+ *
+ * <p>A source partition is a unit that has its own offset and its own order, such as a file or a table. Records without
+ * a key go to the same topic partition if they belong to the same source partition, so that they stay in order.
+ */
+public interface SourceOutput {
+    /** Adds a record to the next commit. If the topic refuses the record, {@code errors.tolerance} applies. */
+    void add(String sourcePartition, SourceRecord record);
+
+    /**
+     * Adds a record like {@link #add}. Returns false if the topic refuses the record, for example because of its size.
+     *
+     * @param place says where a refused record was found, such as {@code orders.csv line 17}
+     */
+    default boolean offer(String sourcePartition, SourceRecord record, Supplier<String> place) {
+        add(sourcePartition, record);
+        return true;
+    }
+
+    /**
+     * Reports input that cannot be parsed as a record. The setting {@code errors.tolerance} decides whether this stops
+     * the connector, or whether the bytes are skipped or written to the dead letter topic.
+     *
+     * @param place where the bytes were found, such as {@code orders.csv line 17}
+     */
+    void reject(String sourcePartition, String place, byte[] bytes, String reason);
+
+    /**
+     * Reports that the records from one offset up to, but not including, another were deleted before they could be read. The
+     * connector continues, but the console shows the loss, and {@code run --exit-at-end} fails.
+     */
+    default void missed(String sourcePartition, long fromOffset, long toOffset) {}
+
+    /**
+     * Sets the source offset after the records that were added before this call. Null deletes the offset of this source
+     * partition.
+     */
+    void setOffset(String sourcePartition, @Nullable String offset);
+}

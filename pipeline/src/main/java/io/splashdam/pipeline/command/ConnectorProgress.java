@@ -1,0 +1,79 @@
+package io.splashdam.pipeline.command;
+
+import io.splashdam.pipeline.ConnectorStatus;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Formats the progress of the connectors as text. The first line is due after ten seconds. Later lines become less
+ * frequent, and are omitted if there is no progress. Owned by one thread.
+ *
+ * <pre>
+ *   20 s: flights 410,000 read (41,000/s), 7 of them bad; table 395,112 written (39,511/s)
+ * </pre>
+ */
+final class ConnectorProgress {
+    private static final long FIRST_AFTER_NS = 10_000_000_000L;
+    private static final int PART_OF_RUN = 20;
+
+    private final long beginNs;
+    private long reportedNs;
+    private Map<String, Long> reported = Map.of();
+
+    ConnectorProgress(long beginNs) {
+        this.beginNs = beginNs;
+        this.reportedNs = beginNs;
+    }
+
+    /** Returns the next line, or null if none is due. */
+    @Nullable
+    String line(List<ConnectorStatus> done, long nowNs) {
+        Map<String, Long> now = counts(done);
+        if (nowNs - reportedNs < Math.max(FIRST_AFTER_NS, (nowNs - beginNs) / PART_OF_RUN) || now.equals(reported)) {
+            return null;
+        }
+        String line = seconds(nowNs - beginNs) + " s: " + text(done, reported, nowNs - reportedNs);
+        reported = now;
+        reportedNs = nowNs;
+        return line;
+    }
+
+    /** Returns a summary of the whole run, or null if there are no connectors. */
+    @Nullable
+    String summary(List<ConnectorStatus> done, long nowNs) {
+        return done.isEmpty()
+                ? null
+                : "done after " + seconds(nowNs - beginNs) + " s: " + text(done, Map.of(), nowNs - beginNs);
+    }
+
+    private static Map<String, Long> counts(List<ConnectorStatus> done) {
+        Map<String, Long> counts = new HashMap<>();
+        done.forEach(each -> counts.put(each.name(), each.records() + each.rejected()));
+        return counts;
+    }
+
+    private static long seconds(long ns) {
+        return Math.round(ns / 1e9);
+    }
+
+    private static String text(List<ConnectorStatus> done, Map<String, Long> before, long passedNs) {
+        return done.stream().map(each -> text(each, before, passedNs)).collect(Collectors.joining("; "));
+    }
+
+    private static String text(ConnectorStatus each, Map<String, Long> before, long passedNs) {
+        long all = each.records() + each.rejected();
+        long perSecond = Math.round((all - before.getOrDefault(each.name(), 0L)) / Math.max(passedNs / 1e9, 1e-3));
+        return String.format(
+                Locale.ROOT,
+                "%s %,d %s (%,d/s)%s",
+                each.name(),
+                all,
+                each.isSource() ? "read" : "written",
+                perSecond,
+                each.rejected() == 0 ? "" : String.format(Locale.ROOT, ", %,d of them bad", each.rejected()));
+    }
+}

@@ -1,0 +1,50 @@
+package io.splashdam.pipeline.definition;
+
+import io.splashdam.pipeline.ConnectSettings;
+import io.splashdam.pipeline.SinkConnector;
+import io.splashdam.pipeline.SourceConnector;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Describes a connector of a pipeline. Either {@code source} or {@code sink} is null.
+ *
+ * @param name the name under which the progress is stored
+ * @param topics the topic that a source writes, or the topics that a sink reads
+ */
+public record ConnectorDefinition(
+        String name,
+        List<String> topics,
+        @Nullable SourceConnector source,
+        @Nullable SinkConnector sink,
+        ConnectSettings settings) {
+    /** Returns the topic of a source. */
+    public String topic() {
+        return topics.get(0);
+    }
+
+    public boolean isSource() {
+        return source != null;
+    }
+
+    /** Returns the type of the connector with its file, table or host. It contains no credentials. */
+    public String system() {
+        return source != null ? source.system() : Objects.requireNonNull(sink).system();
+    }
+
+    /** Returns a copy whose source ends when there is no more input. */
+    ConnectorDefinition once() {
+        try {
+            return new ConnectorDefinition(name, topics, source == null ? null : source.once(), sink, settings);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(this + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns {@code source.NAME} or {@code sink.NAME}. */
+    @Override
+    public String toString() {
+        return (isSource() ? "source." : "sink.") + name;
+    }
+}

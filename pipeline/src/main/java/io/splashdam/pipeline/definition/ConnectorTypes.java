@@ -1,0 +1,36 @@
+package io.splashdam.pipeline.definition;
+
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.SinkConnector;
+import io.splashdam.pipeline.SourceConnector;
+import java.util.Map;
+import java.util.ServiceLoader;
+
+/**
+ * Creates the connectors that the keys {@code source.NAME.type} and {@code sink.NAME.type} name. The module {@code connectors}
+ * provides this service. Thread-safe.
+ */
+public interface ConnectorTypes {
+    /** Returns the service on the class path, or throws a {@link PipelineException}. */
+    static ConnectorTypes installed() {
+        return ServiceLoader.load(ConnectorTypes.class, ConnectorTypes.class.getClassLoader())
+                .findFirst()
+                .orElseThrow(() -> new PipelineException(
+                        PipelineException.Reason.NOT_FOUND,
+                        "the keys source.* and sink.* need the connectors; add io.splashdam:splashdam-connectors"));
+    }
+
+    /**
+     * Copies settings that are declared once, such as a connection, to the connectors that refer to them.
+     *
+     * @param connectors the keys that begin with {@code source.} or {@code sink.}
+     * @param others the other keys of the pipeline, from which the declarations are removed
+     */
+    void insertShared(Map<String, String> connectors, Map<String, String> others);
+
+    /** Creates a source, or throws an {@link IllegalArgumentException} with one line if a setting is invalid. */
+    SourceConnector source(ConnectorProperties properties);
+
+    /** Creates a sink, or throws an {@link IllegalArgumentException} with one line if a setting is invalid. */
+    SinkConnector sink(ConnectorProperties properties);
+}

@@ -1,0 +1,65 @@
+package io.splashdam.pipeline.definition;
+
+import io.splashdam.streams.StreamsConfig;
+import io.splashdam.streams.Topology;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.SourceNode;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Describes an application of a pipeline.
+ *
+ * @param name identifies it in messages and diagrams
+ * @param config its settings, with an {@code application.id} of its own
+ */
+public record PipelineApplication(String name, StreamsConfig config, Topology definition) {
+    /** Ends the id of an application if a sink has its name, and therefore its usual group. */
+    public static final String BESIDE_SINK = ".app";
+
+    /** Returns the engine's side of the topology. */
+    public ProcessorTopology topology() {
+        return definition.unwrap(ProcessorTopology.class);
+    }
+
+    /** Returns the dead letter topic, or null if there is none. */
+    public @Nullable String deadLetterTopic() {
+        return config.getString("errors.dead.letter.queue.topic.name");
+    }
+
+    /** Returns the output topics and the dead letter topic, without those that are chosen for each record. */
+    public Set<String> writtenTopics() {
+        Set<String> topics = new TreeSet<>();
+        sinks().filter(sink -> sink.topicExtractor() == null && !topology().isRepartition(sink.topic()))
+                .forEach(sink -> topics.add(sink.topic()));
+        Optional.ofNullable(deadLetterTopic()).ifPresent(topics::add);
+        return topics;
+    }
+
+    /** Returns true if a source selects this topic by a pattern. */
+    public boolean matches(String topic) {
+        return topology().subTopologies().stream()
+                .flatMap(part -> part.sources().stream())
+                .map(SourceNode::pattern)
+                .anyMatch(pattern -> pattern != null && pattern.matcher(topic).matches());
+    }
+
+    /** Returns true if the application chooses topics for each record, so that it may write any topic. */
+    public boolean choosesTopics() {
+        return sinks().anyMatch(sink -> sink.topicExtractor() != null);
+    }
+
+    private Stream<SinkNode> sinks() {
+        return topology().subTopologies().stream().flatMap(part -> part.sinks().stream());
+    }
+
+    /** Returns {@code app.NAME}. */
+    @Override
+    public String toString() {
+        return "app." + name;
+    }
+}

@@ -1,0 +1,157 @@
+package io.splashdam.pipeline.definition;
+
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.PipelineException.Reason;
+import io.splashdam.pipeline.plugin.PluginDefinition;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Describes what a pipeline consists of. Immutable.
+ *
+ * @param id the name under which the progress of the connectors is stored
+ * @param topics the declared topics
+ * @param plugins the connectors of Kafka Connect. A worker runs them
+ */
+public record PipelineParts(
+        String id,
+        List<PipelineApplication> applications,
+        List<ConnectorDefinition> connectors,
+        List<TopicDefinition> topics,
+        List<PluginDefinition> plugins) {
+    /** Describes a pipeline without plugins. */
+    public PipelineParts(
+            String id,
+            List<PipelineApplication> applications,
+            List<ConnectorDefinition> connectors,
+            List<TopicDefinition> topics) {
+        this(id, applications, connectors, topics, List.of());
+    }
+
+    /** Throws an {@link IllegalArgumentException} if two parts would store their progress under the same name. */
+    public PipelineParts {
+        applications = List.copyOf(applications);
+        connectors = List.copyOf(connectors);
+        topics = List.copyOf(topics);
+        plugins = List.copyOf(plugins);
+        Map<String, Object> byGroup = new HashMap<>();
+        Map<String, Object> byName = new HashMap<>();
+        for (PipelineApplication application : applications) {
+            claim(byGroup, "consumer group", application.config().applicationId(), application);
+        }
+        plugins.forEach(plugin -> claim(byName, "name", plugin.name(), plugin));
+        if (!plugins.isEmpty()) {
+            claim(byGroup, "consumer group", PluginDefinition.groupOfWorkers(id), "the worker of Kafka Connect");
+        }
+        for (ConnectorDefinition connector : connectors) {
+            claim(byName, "name", connector.name(), connector);
+            if (!connector.isSource()) {
+                claim(byGroup, "consumer group", id + "-" + connector.name(), connector);
+            }
+        }
+    }
+
+    private static void claim(Map<String, Object> owners, String kind, String name, Object owner) {
+        Object other = owners.putIfAbsent(name, owner);
+        if (other != null) {
+            throw new IllegalArgumentException(other + " and " + owner + " have the same " + kind + ", " + name
+                    + ", so that they would share their progress; rename one of them");
+        }
+    }
+
+    /** Returns a copy whose sources end when they have read all existing data. Plugins are ended by their worker. */
+    public PipelineParts once() {
+        for (PluginDefinition plugin : plugins) {
+            if (PluginDefinition.isIceberg(plugin.config())) {
+                throw new IllegalArgumentException(plugin
+                        + ": its offsets do not show when its tables have the records; run without --exit-at-end");
+            }
+        }
+        return new PipelineParts(
+                id,
+                applications,
+                connectors.stream().map(ConnectorDefinition::once).toList(),
+                topics,
+                plugins);
+    }
+
+    /** Returns a copy without connectors, in which their topics are declared. */
+    public PipelineParts withoutConnectors() {
+        Map<String, TopicDefinition> declared = new TreeMap<>();
+        new PipelineParts(id, List.of(), connectors, topics, plugins)
+                .namedTopics()
+                .forEach(topic -> declared.put(topic, new TopicDefinition(topic, -1, Map.of())));
+        topics.forEach(topic -> declared.put(topic.name(), topic));
+        return new PipelineParts(id, applications, List.of(), List.copyOf(declared.values()));
+    }
+
+    /** Returns the index of the application with this id, or else with this name. */
+    public int indexOf(String name) {
+        List<String> ids =
+                applications.stream().map(each -> each.config().applicationId()).toList();
+        List<String> names =
+                applications.stream().map(PipelineApplication::name).toList();
+        if (!ids.contains(name) && !names.contains(name)) {
+            throw new PipelineException(Reason.NOT_FOUND, id + " has no application " + name + "; it has " + ids);
+        }
+        return (ids.contains(name) ? ids : names).indexOf(name);
+    }
+
+    /** Returns a copy with these declared topics. */
+    public PipelineParts withTopics(List<TopicDefinition> declared) {
+        return new PipelineParts(id, applications, connectors, declared, plugins);
+    }
+
+    /** Returns the topics that applications and connectors name. */
+    public Set<String> namedTopics() {
+        Set<String> named = new TreeSet<>(readers().keySet());
+        named.addAll(writers().keySet());
+        return named;
+    }
+
+    /** Returns true if a part names a topic, reads it by a pattern, or may choose it for a record. */
+    public boolean mayUse(String topic) {
+        return namedTopics().contains(topic)
+                || plugins.stream()
+                        .anyMatch(each -> each.topicsAmong(Set.of(topic)).contains(topic))
+                || applications.stream().anyMatch(each -> each.choosesTopics() || each.matches(topic));
+    }
+
+    /** Returns the names of the parts that read each topic. */
+    public Map<String, List<String>> readers() {
+        Map<String, List<String>> readers = new TreeMap<>();
+        applications.forEach(each -> add(readers, each.topology().sourceTopics(), each));
+        connectors.stream().filter(each -> !each.isSource()).forEach(each -> add(readers, each.topics(), each));
+        plugins.stream().filter(each -> !each.isSource()).forEach(each -> add(readers, each.topics(), each));
+        return readers;
+    }
+
+    /** Returns the names of the parts that write each topic. */
+    public Map<String, List<String>> writers() {
+        Map<String, List<String>> writers = new TreeMap<>();
+        for (ConnectorDefinition each : connectors) {
+            add(writers, each.isSource() ? each.topics() : List.of(), each);
+            add(writers, Stream.ofNullable(each.settings().deadLetterTopic()).toList(), each);
+        }
+        applications.forEach(each -> add(writers, each.writtenTopics(), each));
+        plugins.forEach(each -> add(
+                writers,
+                each.isSource()
+                        ? each.topics()
+                        : Stream.ofNullable(each.deadLetterTopic()).toList(),
+                each));
+        return writers;
+    }
+
+    private static void add(Map<String, List<String>> users, Collection<String> topics, Object user) {
+        topics.forEach(
+                topic -> users.computeIfAbsent(topic, any -> new ArrayList<>()).add(user.toString()));
+    }
+}

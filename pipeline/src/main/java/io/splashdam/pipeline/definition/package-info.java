@@ -1,0 +1,11 @@
+/**
+ * Describes what a pipeline consists of. It opens neither a broker nor a connector, and its results are immutable.
+ *
+ * <pre>
+ *   keys of a builder, a PipelineFile or options ─► PipelineSettings ─► PipelineDefinition, with its PipelineParts
+ * </pre>
+ */
+@NullMarked
+package io.splashdam.pipeline.definition;
+
+import org.jspecify.annotations.NullMarked;

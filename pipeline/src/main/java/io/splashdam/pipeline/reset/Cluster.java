@@ -1,0 +1,165 @@
+package io.splashdam.pipeline.reset;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.log.CompactedTopic;
+import io.splashdam.streams.engine.log.LogAccessFailure;
+import io.splashdam.streams.engine.log.LogAdmin;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.ResetMarker;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.errors.AuthorizationException;
+
+/** Reads and writes the log for a reset. */
+record Cluster(LogClient logClient) {
+    LogAdmin admin() {
+        return logClient.admin();
+    }
+
+    Set<String> topics() {
+        return new TreeSet<>(logClient.topics());
+    }
+
+    /** Returns the last value of each key of a compacted topic. */
+    Map<String, String> values(String topic) {
+        return CompactedTopic.read(logClient, topic);
+    }
+
+    Journal.Topic describe(String topic) {
+        Map<String, String> config = new TreeMap<>(admin().ownSettings(topic));
+        config.keySet().removeIf(key -> key.endsWith(".throttled.replicas"));
+        String replicas = logClient.topicSettings(topic).getOrDefault(LogClient.REPLICATION_FACTOR, "1");
+        return new Journal.Topic(logClient.partitionCount(topic), Integer.parseInt(replicas), config);
+    }
+
+    /** Returns an offset of each partition. It is the end if no record is as recent as requested. */
+    Map<TopicPartition, Long> offsets(String topic, ResetOptions.Start start) {
+        Map<TopicPartition, Long> found = new TreeMap<>(Comparator.comparingInt(TopicPartition::partition));
+        found.putAll(logClient.logEndOffsets(IntStream.range(0, logClient.partitionCount(topic))
+                .mapToObj(number -> new TopicPartition(topic, number))
+                .collect(Collectors.toSet())));
+        Instant time = start.time();
+        if (time != null) {
+            // The ends are read first, so that a record that arrives in between is not skipped.
+            found.replaceAll((each, end) -> Math.min(end, logClient.offsetForTime(each, time.toEpochMilli())));
+        } else if (start.equals(ResetOptions.Start.BEGINNING)) {
+            found.replaceAll((each, end) -> logClient.beginningOffset(each));
+        }
+        return found;
+    }
+
+    /** Returns the topics of which a group has offsets. */
+    Set<String> topicsReadBy(String group) {
+        return logClient.latestCommittedOffsets(group).keySet().stream()
+                .map(partition -> partition.topic())
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the same for a group that is not reset. There are none if the user may not describe it. */
+    Set<String> topicsReadByOther(String group) {
+        try {
+            return topicsReadBy(group);
+        } catch (LogAccessFailure e) {
+            if (e.getCause() instanceof AuthorizationException) {
+                return Set.of();
+            }
+            throw e;
+        }
+    }
+
+    /** Deletes those of the topics that exist. */
+    void delete(Set<String> topics) {
+        admin().deleteTopics(topics().stream().filter(topics::contains).collect(Collectors.toSet()));
+    }
+
+    void create(String name, Journal.Topic topic) {
+        admin().createTopic(name, topic.partitions(), topic.replicationFactor(), topic.config());
+        // Waits until a broker knows the topic.
+        logClient.growTopic(name, topic.partitions());
+    }
+
+    /** Returns the end offset of each partition, or none if the topic does not exist. */
+    List<Long> ends(String topic) {
+        return List.copyOf(offsets(topic, ResetOptions.Start.END).values());
+    }
+
+    /** Returns the entries of an application's store definitions. */
+    Map<String, String> definitions(String id) {
+        return topics().contains(id + InternalTopics.DEFINITIONS)
+                ? values(id + InternalTopics.DEFINITIONS)
+                : new TreeMap<>();
+    }
+
+    /** Returns the value of an application's {@link ResetMarker}, which may be empty. */
+    String marker(String id) {
+        return ResetMarker.read(logClient, id).getOrDefault(ResetMarker.KEY, "");
+    }
+
+    /** Sets the value of the {@link ResetMarker} of each application. */
+    void mark(Collection<String> applicationIds, String value) {
+        for (String id : applicationIds) {
+            String topic = ResetMarker.topicOf(id);
+            logClient.createTopicIfAbsent(topic, 1, Map.of("cleanup.policy", "compact"));
+            write(topic, 0, Map.of(ResetMarker.KEY, value));
+        }
+    }
+
+    /** Records how far a marked application has come, so that the rows of its next start follow these events (ADR 173). */
+    void keepReachedTimes(String id) {
+        Map<String, String> entries = new HashMap<>();
+        ResetMarker.reachedMs(logClient, id)
+                .forEach((input, timeMs) -> entries.put(ResetMarker.REACHED + input, timeMs.toString()));
+        write(ResetMarker.topicOf(id), 0, entries);
+    }
+
+    /** Returns the keys in all partitions of a compacted topic. */
+    List<String> keys(String topic) {
+        return IntStream.range(0, logClient.partitionCount(topic))
+                .boxed()
+                .flatMap(partition -> CompactedTopic.read(logClient, topic, partition).keySet().stream())
+                .toList();
+    }
+
+    /** Writes tombstones for the selected keys of a compacted topic. */
+    void deleteKeys(String topic, Predicate<String> isSelected) {
+        for (int partition = logClient.partitionCount(topic) - 1; partition >= 0; partition--) {
+            Set<String> keys = CompactedTopic.read(logClient, topic, partition).keySet();
+            write(topic, partition, keys.stream().filter(isSelected).collect(Collectors.toMap(key -> key, key -> "")));
+        }
+    }
+
+    private void write(String topic, int partition, Map<String, String> entries) {
+        long nowMs = InstantSource.system().millis();
+        try (var writer = logClient.transaction(topic, "reset", ProcessingGuarantee.AT_LEAST_ONCE)) {
+            entries.forEach(
+                    (key, value) -> writer.topic(topic).append(partition, CompactedTopic.row(key, value, nowMs)));
+            writer.commit();
+        }
+    }
+
+    boolean isCompacted(String topic) {
+        return logClient.topicSettings(topic).getOrDefault("cleanup.policy", "").contains("compact");
+    }
+
+    /** Returns true if a topic without compaction has lost records from these offsets on. A missing offset is 0. */
+    boolean hasExpired(String topic, List<Long> from) {
+        return !isCompacted(topic)
+                && offsets(topic, ResetOptions.Start.BEGINNING).entrySet().stream()
+                        .anyMatch(first -> {
+                            int number = first.getKey().partition();
+                            return first.getValue() > (number < from.size() ? from.get(number) : 0);
+                        });
+    }
+}

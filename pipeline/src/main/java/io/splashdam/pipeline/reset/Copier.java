@@ -1,0 +1,140 @@
+package io.splashdam.pipeline.reset;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.PipelineException.Reason;
+import io.splashdam.state.StoreShape;
+import io.splashdam.streams.engine.changes.StoreDefinition;
+import io.splashdam.streams.engine.commit.ProgressTopic;
+import io.splashdam.streams.engine.log.CompactedTopic;
+import io.splashdam.streams.engine.log.LogAccessFailure;
+import io.splashdam.streams.engine.log.LogClient.Commit;
+import io.splashdam.streams.engine.log.RecordSource;
+import io.splashdam.streams.engine.log.RowReceiver;
+import io.splashdam.streams.engine.log.SourceBatch;
+import io.splashdam.streams.engine.operator.RecordBatch;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
+
+/** Copies records between topics and an {@link Archive}, and reports the progress. */
+record Copier(Cluster cluster, Archive archive, Consumer<String> progress) {
+    private static final long REPORTED_RECORDS = 1_000_000;
+
+    /** How long a topic may return nothing, or have an open transaction of another producer. */
+    private static final long TIMEOUT_MS = 90_000;
+
+    /** Reads the committed records of each partition, from an offset or else the beginning, up to an end. */
+    void read(String topic, IntToLongFunction from, List<Long> ends, RowReceiver receiver) {
+        Set<TopicPartition> open = new HashSet<>();
+        RowReceiver counted = counting("reading " + topic, receiver);
+        Row row = Row.reusable();
+        try (RecordSource source = cluster.logClient().source(ProcessingGuarantee.EXACTLY_ONCE)) {
+            for (int number = 0; number < ends.size(); number++) {
+                TopicPartition partition = new TopicPartition(topic, number);
+                long first =
+                        Math.max(from.applyAsLong(number), cluster.logClient().beginningOffset(partition));
+                if (first < ends.get(number)) {
+                    source.assign(partition, first);
+                    open.add(partition);
+                }
+            }
+            while (!open.isEmpty()) {
+                SourceBatch batch = poll(source, open);
+                RecordBatch records = batch.records();
+                long end = ends.get(batch.partition().partition());
+                for (int i = 0; i < records.count() && batch.offset(i) < end; i++) {
+                    row.key()
+                            .wrapBytes(
+                                    records.keys().bytes(),
+                                    records.keys().at(i),
+                                    records.keys().length(i));
+                    row.value()
+                            .wrapBytes(
+                                    records.values().bytes(),
+                                    records.values().at(i),
+                                    records.values().length(i));
+                    counted.accept(
+                            batch.partition().partition(),
+                            batch.offset(i),
+                            row.reuse(records.timestampMs(i), records.headers(i), null));
+                }
+                if (batch.nextOffset() >= end) {
+                    open.remove(batch.partition());
+                }
+            }
+        }
+    }
+
+    private static SourceBatch poll(RecordSource source, Set<TopicPartition> open) {
+        for (long startNs = System.nanoTime(); System.nanoTime() - startNs < TIMEOUT_MS * 1_000_000; ) {
+            SourceBatch batch = source.poll(20);
+            if (batch != null) {
+                return batch;
+            }
+        }
+        throw LogAccessFailure.timeout(
+                open + " cannot be read to the end within " + TIMEOUT_MS + " ms; a transaction may be open", null);
+    }
+
+    private RowReceiver counting(String action, RowReceiver next) {
+        progress.accept(action);
+        long[] count = {0};
+        return (partition, offset, row) -> {
+            if (++count[0] % REPORTED_RECORDS == 0) {
+                progress.accept(action + ": " + count[0] + " records");
+            }
+            next.accept(partition, offset, row);
+        };
+    }
+
+    /** Appends saved records to a topic. Returns the offset of the first one for each partition. */
+    List<Long> append(String topic, Manifest.Part records, boolean hasWindows) {
+        List<Long> before = cluster.ends(topic);
+        long[] counts = new long[before.size()];
+        try (Appender appender = new Appender(cluster, topic)) {
+            archive.read(records, counting("writing " + topic, (partition, index, row) -> {
+                counts[partition]++;
+                if (hasWindows) {
+                    StoreShape.renumber(
+                            row.key().bytes(), row.key().at(), row.key().length(), counts[partition]);
+                }
+                appender.accept(partition, index, row);
+            }));
+            appender.finish();
+        }
+        List<Long> after = cluster.ends(topic);
+        if (IntStream.range(0, counts.length)
+                .anyMatch(i -> counts[i] > 0 && before.get(i) + counts[i] != after.get(i))) {
+            throw new PipelineException(Reason.CONFLICT, "another producer writes to topic " + topic + "; stop it");
+        }
+        return before;
+    }
+
+    /** Replaces the saved topics and the store definitions of an application, and sets offsets. */
+    void install(String id, Manifest.Application saved, Map<TopicPartition, Commit> offsets) {
+        cluster.delete(saved.topics().keySet());
+        saved.topics().forEach((name, internal) -> {
+            cluster.create(name, internal.topic());
+            String store = name.substring(id.length() + 1, name.lastIndexOf('-'));
+            String kind = StoreDefinition.parse(saved.definitions().getOrDefault(store, ""))
+                    .get(StoreDefinition.KIND);
+            append(name, internal.records(), name.endsWith(InternalTopics.CHANGELOG) && kind.equals("window"));
+        });
+        saved.grown().forEach(cluster.logClient()::growTopic);
+        Map<String, String> entries = cluster.definitions(id);
+        entries.replaceAll((key, value) -> "");
+        entries.putAll(saved.definitions());
+        if (!entries.isEmpty()) {
+            CompactedTopic.write(
+                    cluster.logClient(), id, id + InternalTopics.DEFINITIONS, entries, System.currentTimeMillis());
+        }
+        ProgressTopic.writeCommits(cluster.logClient(), id, offsets);
+    }
+}

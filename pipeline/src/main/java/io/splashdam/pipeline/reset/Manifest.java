@@ -1,0 +1,72 @@
+package io.splashdam.pipeline.reset;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.log.LogClient.Commit;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists the content of an {@link Archive}. It is stored as JSON, so the names are part of the format.
+ *
+ * @param topicIds of the inputs and the outputs
+ */
+record Manifest(
+        long timeMs, Map<String, Application> applications, Map<String, Output> outputs, Map<String, String> topicIds) {
+    /**
+     * @param definitions the entries of the store definitions
+     * @param topics the changelogs, and the unread parts of the repartition topics
+     * @param grown the topics that keep their records, and get further partitions
+     */
+    record Application(
+            Map<String, String> definitions,
+            List<Offset> offsets,
+            Map<String, Internal> topics,
+            Map<String, Integer> grown) {}
+
+    record Internal(Journal.Topic topic, Part records) {}
+
+    /** @param inCopy the same position among the saved records of the partition, if there are such */
+    record Offset(
+            String topic,
+            int partition,
+            Commit commit,
+            @Nullable Commit inCopy) {
+        TopicPartition input() {
+            return new TopicPartition(topic, partition);
+        }
+    }
+
+    /**
+     * @param content null unless the topic is compacted, or its sinks keep a row for each key
+     * @param unread null unless an application of the pipeline reads the topic
+     * @param keyFields the fields of a value by which all sinks replace rows; empty for the key of a record, or else null
+     * @param hasExpired true if the sinks may have rows that are older than the content
+     */
+    record Output(
+            List<Long> ends,
+            @Nullable Part content,
+            @Nullable Part unread,
+            @Nullable List<String> keyFields,
+            boolean hasExpired) {}
+
+    /** Describes a file of records. The checksum is a CRC-32C. */
+    record Part(String file, long records, long checksum) {}
+
+    Stream<Part> parts() {
+        return Stream.concat(
+                applications.values().stream()
+                        .flatMap(each -> each.topics.values().stream())
+                        .map(Internal::records),
+                outputs.values().stream()
+                        .flatMap(each ->
+                                Stream.concat(Stream.ofNullable(each.content), Stream.ofNullable(each.unread))));
+    }
+
+    Stream<Offset> offsetsIn(String topic) {
+        return applications().values().stream()
+                .flatMap(each -> each.offsets().stream())
+                .filter(each -> each.topic().equals(topic));
+    }
+}

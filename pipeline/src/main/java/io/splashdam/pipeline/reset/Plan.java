@@ -1,0 +1,23 @@
+package io.splashdam.pipeline.reset;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.ResetReport;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Describes a reset.
+ *
+ * @param offsets the new offsets of each application
+ * @param steps the same for the user
+ * @param notes what the user has to do or know
+ */
+record Plan(
+        Journal journal,
+        Map<String, Map<TopicPartition, Long>> offsets,
+        List<ResetReport.Step> steps,
+        List<String> notes) {
+    boolean changesAnything() {
+        return !offsets.isEmpty() || !journal.emptied().isEmpty();
+    }
+}

@@ -1,0 +1,302 @@
+package io.splashdam.pipeline.reset;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.PipelineException.Reason;
+import io.splashdam.pipeline.ResetReport;
+import io.splashdam.pipeline.definition.TopicDefinition;
+import io.splashdam.pipeline.plugin.PluginDefinition;
+import io.splashdam.pipeline.reset.ResetOptions.Start;
+import io.splashdam.streams.engine.changes.StoreDefinitions;
+import io.splashdam.streams.engine.operator.ReplayTarget;
+import io.splashdam.streams.engine.plan.Layout;
+import io.splashdam.streams.engine.topology.CallStore;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Reads the cluster, and lists the steps of a reset. Changes nothing. */
+final class Planner {
+    private final Cluster cluster;
+    private final Scope scope;
+    private final Request request;
+    private final Journal interrupted;
+    private final Set<String> topics;
+    private final Set<String> groups;
+    private final Map<String, Set<String>> claims = new HashMap<>();
+    private final Plan plan = new Plan(Journal.empty(), new TreeMap<>(), new ArrayList<>(), new ArrayList<>());
+
+    /** @param interrupted the changes of earlier resets that have not finished */
+    Planner(Cluster cluster, Scope scope, Request request, Journal interrupted) {
+        this.cluster = cluster;
+        this.scope = scope;
+        this.request = request;
+        this.interrupted = interrupted;
+        this.topics = cluster.topics();
+        this.groups = cluster.admin().groups().keySet();
+    }
+
+    Plan plan() {
+        scope.applications().forEach(this::deleteInternalTopics);
+        Set<String> deleted = new HashSet<>();
+        plan.journal().deleted().values().forEach(deleted::addAll);
+        scope.emptied().stream().filter(topic -> !deleted.contains(topic)).forEach(this::empty);
+        for (ResetStage stage : scope.reset()) {
+            StageApplication application = stage.application();
+            if (application != null) {
+                setOffsets(stage, application);
+                step(
+                        "delete state",
+                        application.stateDirectory().resolve(stage.id()),
+                        "other machines delete theirs at the next start");
+            } else if (stage.kind() == StageKind.SOURCE) {
+                step("read again", stage, "into " + String.join(", ", stage.writes()));
+                Optional.ofNullable(stage.plugin()).ifPresent(this::noteUndeclaredTopics);
+            } else {
+                describeSink(stage);
+            }
+            if (!stage.advice().isEmpty()) {
+                plan.notes().add(stage + ": " + stage.advice());
+            }
+        }
+        scope.unaffected()
+                .forEach(stage -> step(
+                        "keep",
+                        stage,
+                        switch (stage.kind()) {
+                            case SOURCE -> "position and topic stay; --reread-sources starts it again";
+                            case APPLICATION -> "offsets, state and outputs stay";
+                            case SINK -> "its position stays, so do not empty its target";
+                        }));
+        scope.writtenAgain()
+                .forEach(topic ->
+                        plan.notes().add("topic " + topic + " keeps its records, and gets the new ones after them"));
+        noteKeptRows();
+        noteOtherReaders();
+        return plan;
+    }
+
+    InternalTopics internalTopics(ResetStage stage) {
+        Set<String> known = new HashSet<>(groups);
+        scope.all().stream().filter(other -> other.application() != null).forEach(other -> known.add(other.id()));
+        topics.stream()
+                .filter(topic -> topic.endsWith(InternalTopics.DEFINITIONS))
+                .forEach(topic -> known.add(topic.substring(0, topic.length() - InternalTopics.DEFINITIONS.length())));
+        Set<String> candidates = new TreeSet<>(topics);
+        // The topics of the pipeline may have names like those of internal topics.
+        candidates.removeIf(topic -> scope.isUsed(topic) && !claims(stage.id()).contains(topic));
+        boolean hasTopology = namesOfTopology(stage.id()).isPresent();
+        return InternalTopics.of(stage.id(), hasTopology, candidates, known, this::claims);
+    }
+
+    private void deleteInternalTopics(ResetStage stage) {
+        boolean hasTopology = namesOfTopology(stage.id()).isPresent();
+        InternalTopics found = internalTopics(stage);
+        if (cluster.definitions(stage.id()).keySet().stream()
+                .anyMatch(key -> key.startsWith(StoreDefinitions.LAYOUT + Layout.PARTITIONS))) {
+            plan.notes().add(stage + " loses the tasks that a rescale has added; start it once, and rescale it again");
+        }
+        for (String topic : found.doubtful()) {
+            String doubt = "topic " + topic + " may belong to " + stage + " or to something else";
+            if (request.options().emptied.contains(topic)) {
+                found.own().add(topic);
+            } else if (!request.options().kept.contains(topic) && !hasTopology) {
+                throw new PipelineException(
+                        Reason.INVALID,
+                        doubt + "; name the pipeline file, or add --empty-topic or --keep-topic " + topic);
+            } else {
+                plan.notes().add(doubt + "; it is kept unless you add --empty-topic " + topic);
+            }
+        }
+        // The user may know better if only the name says that a topic is internal.
+        found.own()
+                .removeIf(topic -> request.options().kept.contains(topic)
+                        && !claims(stage.id()).contains(topic));
+        for (String topic : found.own()) {
+            if (request.options().kept.contains(topic)) {
+                throw new PipelineException(
+                        Reason.INVALID,
+                        "--keep-topic " + topic + ": it has the state of " + stage + "; remove the option");
+            }
+            step("delete topic", topic, "internal topic of " + stage.id());
+        }
+        plan.journal().deleted().put(stage.id(), found.own());
+    }
+
+    private Optional<Set<String>> namesOfTopology(String id) {
+        return scope.all().stream()
+                .filter(stage -> stage.id().equals(id))
+                .flatMap(stage -> Stream.ofNullable(stage.application()))
+                .flatMap(application -> Stream.ofNullable(application.internalTopics()))
+                .findFirst();
+    }
+
+    /** Returns the internal topics that an application has in its topology, its store definitions or its offsets. */
+    private Set<String> claims(String id) {
+        return claims.computeIfAbsent(id, unused -> {
+            Set<String> own = new HashSet<>(interrupted.deleted().getOrDefault(id, Set.of()));
+            namesOfTopology(id).ifPresent(own::addAll);
+            topics.stream().filter(topic -> CallStore.isChangelog(id, topic)).forEach(own::add);
+            if (topics.contains(id + InternalTopics.DEFINITIONS)) {
+                own.add(id + InternalTopics.DEFINITIONS);
+                // The keys are stores, and repartition topics that were given up.
+                for (String key :
+                        cluster.values(id + InternalTopics.DEFINITIONS).keySet()) {
+                    String name = id + "-" + key;
+                    own.addAll(
+                            InternalTopics.isRepartition(id, name)
+                                    ? List.of(name)
+                                    : List.of(
+                                            name + InternalTopics.CHANGELOG,
+                                            name + "-expiry" + InternalTopics.CHANGELOG));
+                }
+            }
+            own.addAll(own.stream()
+                    .filter(topic -> topic.endsWith("-store" + InternalTopics.CHANGELOG))
+                    .map(topic -> topic.substring(0, topic.lastIndexOf('-')) + ReplayTarget.TOPIC_SUFFIX)
+                    .toList());
+            cluster.topicsReadBy(id).stream()
+                    .filter(topic -> InternalTopics.isRepartition(id, topic) && !scope.isUsed(topic))
+                    .forEach(own::add);
+            return own;
+        });
+    }
+
+    private void empty(String topic) {
+        Journal.Topic before = interrupted.emptied().get(topic);
+        if (before == null && !topics.contains(topic)) {
+            return;
+        }
+        Journal.Topic wanted = before != null ? before : cluster.describe(topic);
+        for (TopicDefinition declared : request.declared()) {
+            wanted = declared.name().equals(topic) ? wanted.with(declared) : wanted;
+        }
+        plan.journal().emptied().put(topic, wanted);
+        step("empty topic", topic, "created again with its settings and partitions=" + wanted.partitions());
+    }
+
+    private void setOffsets(ResetStage stage, StageApplication application) {
+        Map<TopicPartition, Long> next = new HashMap<>();
+        for (String topic : new TreeSet<>(stage.reads())) {
+            if (application.globals().contains(topic)) {
+                continue;
+            }
+            Journal.Topic emptied = plan.journal().emptied().get(topic);
+            if (emptied != null) {
+                IntStream.range(0, emptied.partitions())
+                        .forEach(number -> next.put(new TopicPartition(topic, number), 0L));
+                step("set offsets", stage.id(), topic + " from its beginning");
+            } else if (topics.contains(topic)) {
+                next.putAll(start(stage, topic, application.tables().contains(topic)));
+            }
+        }
+        plan.offsets().put(stage.id(), next);
+    }
+
+    private Map<TopicPartition, Long> start(ResetStage stage, String topic, boolean isTable) {
+        // The old records of an output that is kept would be counted together with the new ones.
+        boolean isOutput = scope.writtenAgain().contains(topic) && !scope.mayHaveInput(topic);
+        Start start = isOutput ? Start.END : isTable ? Start.BEGINNING : request.options().start;
+        Map<TopicPartition, Long> offsets = cluster.offsets(topic, start);
+        step(
+                "set offsets",
+                stage.id(),
+                topic + " from " + start.text() + (isTable && !isOutput ? ", as a table " : " ") + offsets.values());
+        Map<TopicPartition, Long> first = cluster.offsets(topic, Start.BEGINNING);
+        if (!start.equals(Start.END)
+                && first.entrySet().stream()
+                        .anyMatch(each -> each.getValue() > 0 && each.getValue().equals(offsets.get(each.getKey())))) {
+            plan.notes()
+                    .add("topic " + topic + " no longer has its records before the offsets " + first.values()
+                            + ", so the new results of " + stage.id() + " lack them");
+        }
+        if (start.time() != null) {
+            boolean readsAll = offsets.equals(first);
+            boolean readsNone = offsets.equals(cluster.offsets(topic, Start.END));
+            // Both are true for an empty topic.
+            if (readsAll != readsNone) {
+                plan.notes()
+                        .add(stage.id() + " reads " + (readsAll ? "all" : "none") + " of the records in topic " + topic
+                                + ", because " + (readsAll ? "none is" : "all are") + " before " + start.text()
+                                + "; the timestamps in the log count, not those of a timestamp extractor");
+            }
+        }
+        return offsets;
+    }
+
+    /** Kafka Connect records in its status topic which topics a connector has written (KIP-558). */
+    private void noteUndeclaredTopics(PluginDefinition source) {
+        String status = PluginDefinition.groupOfWorkers(source.pipeline()) + "-status";
+        Set<String> keys = topics.contains(status) ? Set.copyOf(cluster.keys(status)) : Set.of();
+        for (String topic : topics) {
+            if (keys.contains("status-topic-" + topic + ":connector-" + source.connector())
+                    && !scope.emptied().contains(topic)) {
+                plan.notes()
+                        .add(source + " has also written topic " + topic
+                                + ", which keeps its records and may get them twice; add it to " + source + ".writes");
+            }
+        }
+    }
+
+    private void describeSink(ResetStage sink) {
+        Set<String> unchanged = new TreeSet<>(sink.reads());
+        unchanged.removeAll(scope.emptied());
+        Set<String> again = new TreeSet<>(sink.reads());
+        again.removeAll(unchanged);
+        step("write again", sink, String.join(", ", again) + "; the reset does not change its target");
+        if (!unchanged.isEmpty()) {
+            plan.notes().add(sink + " does not write " + unchanged + " again; keep these records in its target");
+        }
+    }
+
+    /** Only the user knows whether a later row is a change, or the correction of an error. */
+    private void noteKeptRows() {
+        Set<String> kept = new TreeSet<>();
+        scope.reset().stream()
+                .flatMap(stage -> Stream.ofNullable(stage.application()))
+                .forEach(application -> kept.addAll(application.loadedRows()));
+        kept.removeIf(topic -> scope.emptied().contains(topic) || !topics.contains(topic));
+        if (!kept.isEmpty() && !request.options().start.equals(Start.END)) {
+            String losses = scope.all().stream()
+                    .filter(stage -> stage.kind() == StageKind.SOURCE
+                            && stage.writes().stream().anyMatch(kept::contains))
+                    .map(source -> source + ": " + source.advice())
+                    .collect(Collectors.joining("; "));
+            plan.notes()
+                    .add("old events do not see the later rows of " + String.join(", ", kept)
+                            + "; to give them all rows, as after a correction, add --empty-topic "
+                            + String.join(" --empty-topic ", kept) + " (" + losses + ")");
+        }
+    }
+
+    private void noteOtherReaders() {
+        Set<String> others = new TreeSet<>(plan.journal().emptied().isEmpty() ? Set.of() : groups);
+        for (ResetStage stage : scope.reset()) {
+            others.remove(stage.application() != null ? stage.id() : request.pipelineId() + "-" + stage.id());
+            Optional.ofNullable(stage.plugin())
+                    .ifPresent(plugin -> others.remove(PluginDefinition.groupOfSink(plugin.config())));
+        }
+        for (String group : others) {
+            Set<String> read = new TreeSet<>(cluster.topicsReadByOther(group));
+            read.retainAll(plan.journal().emptied().keySet());
+            if (!read.isEmpty()) {
+                plan.notes()
+                        .add("group " + group + " also reads " + read
+                                + ", and gets the results again; reset it if it has state");
+            }
+        }
+    }
+
+    private void step(String action, Object name, String detail) {
+        plan.steps().add(new ResetReport.Step(action, name.toString(), detail));
+    }
+}

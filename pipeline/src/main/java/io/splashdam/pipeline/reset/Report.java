@@ -1,0 +1,41 @@
+package io.splashdam.pipeline.reset;
+
+import io.splashdam.pipeline.ResetReport;
+import io.splashdam.streams.engine.changes.StoreDefinition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Collects a {@link ResetReport}. Used by one thread. */
+final class Report {
+    private final List<ResetReport.Step> steps = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+
+    void step(String action, Object name, String detail) {
+        steps.add(new ResetReport.Step(action, name.toString(), detail));
+    }
+
+    void note(String text) {
+        notes.add(text);
+    }
+
+    void noteUnsavedStores(String id, Map<String, String> definitions, String command) {
+        definitions.forEach((store, text) -> {
+            StoreDefinition definition = StoreDefinition.parse(text);
+            String changelog = definition.get(StoreDefinition.CHANGELOG);
+            if (Set.of(StoreDefinition.NONE, StoreDefinition.INPUT).contains(changelog)
+                    && definition.get(StoreDefinition.GIVEN_UP).isEmpty()) {
+                note("store " + store + " of " + id
+                        + " has no changelog of its own, and is not saved; after " + command + ", it "
+                        + (changelog.equals(StoreDefinition.NONE)
+                                ? "is empty"
+                                : "has what compaction has left of its input"));
+            }
+        });
+    }
+
+    ResetReport build(boolean hasChanges) {
+        return new ResetReport(List.copyOf(steps), List.copyOf(notes), hasChanges);
+    }
+}

@@ -1,0 +1,174 @@
+package io.splashdam.pipeline.reset;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.PipelineException.Reason;
+import io.splashdam.pipeline.ResetReport;
+import io.splashdam.pipeline.definition.TopicDefinition;
+import io.splashdam.streams.engine.changes.Rescaling;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.LogClient.Commit;
+import io.splashdam.streams.engine.log.ResetMarker;
+import io.splashdam.streams.engine.plan.ExecutionPlan;
+import io.splashdam.streams.engine.plan.StartFailure;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+
+/**
+ * Gives the stores of stopped applications more tasks (ADR 160). It can be repeated.
+ *
+ * <pre>
+ *   copy to a {@link TopicArchive}, by key ─► verify ─► mark as pending ─► install ─► mark as done ─► delete the archive
+ *   └──── the application can run as before ─────┘
+ * </pre>
+ */
+public final class Rescale {
+    private static final String COMMAND = "\nrescale --tasks ";
+
+    private final Cluster cluster;
+    private final Request request;
+    private final int tasks;
+    private final BiFunction<String, Set<String>, Rescaling> planner;
+    private final Report report = new Report();
+
+    /** @param planner returns the plan for the id of an application, and the stores that the user has declared as keyed */
+    public Rescale(
+            LogClient logClient, Request request, int tasks, BiFunction<String, Set<String>, Rescaling> planner) {
+        request.options().expectOnly("a rescale", "application-id|keyed-store");
+        if (tasks < 1) {
+            throw new PipelineException(Reason.INVALID, "--tasks " + tasks + ": expected at least 1");
+        }
+        this.cluster = new Cluster(logClient);
+        this.request = request;
+        this.tasks = tasks;
+        this.planner = planner;
+    }
+
+    /** Executes the rescale, or only plans it. */
+    public ResetReport run(List<ResetStage> stages) {
+        List<ResetStage> applications = Scope.ofApplications(stages).applications();
+        List<String> all = applications.stream().map(ResetStage::id).toList();
+        List<String> named = request.options().applications.stream()
+                .map(request.idOf())
+                .distinct()
+                .toList();
+        List<String> ids = named.isEmpty() ? all : named;
+        List<String> interrupted =
+                all.stream().filter(id -> cluster.marker(id).contains(COMMAND)).toList();
+        interrupted.forEach(id -> report.step("complete", id, "an earlier rescale was interrupted"));
+        // The other applications of the pipeline wait for the tasks that they know.
+        try (Stopped stopped = new Stopped(cluster, request, stages, applications)) {
+            if (request.options().isDryRun) {
+                stopped.running().forEach(name -> report.note(name + " is running; stop it before the rescale"));
+                return report.build(!interrupted.isEmpty() || !plan(ids).isEmpty());
+            }
+            stopped.await();
+            interrupted.forEach(id -> install(id, stopped));
+            Set<String> copied = stopped.read(() -> copy(all, plan(ids)));
+            copied.forEach(id -> install(id, stopped));
+            return report.build(!interrupted.isEmpty() || !copied.isEmpty());
+        }
+    }
+
+    /** Returns the plans of the applications that change. */
+    private Map<String, Rescaling> plan(List<String> ids) {
+        Map<String, Rescaling> plans = new LinkedHashMap<>();
+        Set<String> unknown = new TreeSet<>(request.options().keyedStores);
+        for (String id : ids) {
+            var unused = ResetMarker.generation(cluster.logClient(), id);
+            Rescaling rescaling = planner.apply(id, request.options().keyedStores);
+            ExecutionPlan plan = rescaling.tasks().plan();
+            unknown.removeAll(plan.topology().storeNames());
+            rescaling.tasks().kept().forEach((store, reason) -> report.step("keep store", id + " " + store, reason));
+            if (rescaling.moves().isEmpty()) {
+                report.step("keep", id, "tasks: " + plan.tasks().taskCount());
+                continue;
+            }
+            plans.put(id, rescaling);
+            report.noteUnsavedStores(id, cluster.definitions(id), "the rescale");
+            for (Rescaling.Move move : rescaling.moves()) {
+                report.step(
+                        move.store().isEmpty() ? "repartition" : "move store",
+                        move.store().isEmpty() ? move.topic() : id + " " + move.store(),
+                        "from " + move.before() + " to " + move.partitions() + " tasks");
+            }
+            report.step(
+                    "run",
+                    id,
+                    plan.tasks().taskCount() + " tasks, "
+                            + (plan.exchange().hasTopics()
+                                    ? "which threads and instances can share"
+                                    : "on one instance (exchange=local), because " + plan.reasonForOneInstance()));
+        }
+        if (!unknown.isEmpty()) {
+            throw new PipelineException(
+                    Reason.NOT_FOUND, "--keyed-store " + unknown + ": there is no such store; check the name");
+        }
+        return plans;
+    }
+
+    private Set<String> copy(List<String> all, Map<String, Rescaling> plans) {
+        all.forEach(id -> new TopicArchive(cluster, id).delete());
+        try {
+            plans.forEach(this::copy);
+        } catch (StartFailure refusal) {
+            all.forEach(id -> new TopicArchive(cluster, id).delete());
+            throw refusal;
+        }
+        return plans.keySet();
+    }
+
+    private void copy(String id, Rescaling rescaling) {
+        TopicArchive archive = new TopicArchive(cluster, id);
+        Copier copier = new Copier(cluster, archive, request.options().progress);
+        int replicas = cluster.describe(id + InternalTopics.DEFINITIONS).replicationFactor();
+        archive.prepare(replicas);
+        var saved = new Manifest.Application(
+                cluster.definitions(id), new ArrayList<>(), new TreeMap<>(), rescaling.grown());
+        rescaling.definitions().forEach((key, definition) -> saved.definitions().put(key, definition.toString()));
+        rescaling
+                .offsets()
+                .forEach((input, commit) ->
+                        saved.offsets().add(new Manifest.Offset(input.topic(), input.partition(), commit, null)));
+        Map<TopicPartition, Long> committed = cluster.logClient().committedOffsets(id);
+        for (Rescaling.Move move : rescaling.moves()) {
+            String name = move.topic();
+            List<Long> ends = cluster.ends(name);
+            Journal.Topic old =
+                    ends.isEmpty() ? new Journal.Topic(0, replicas, move.settings()) : cluster.describe(name);
+            Manifest.Part records = archive.write(file -> copier.read(
+                    name,
+                    number -> committed.getOrDefault(new TopicPartition(name, number), 0L),
+                    ends,
+                    move.router().apply(file)));
+            saved.topics()
+                    .put(
+                            name,
+                            new Manifest.Internal(
+                                    old.with(new TopicDefinition(name, move.partitions(), Map.of())), records));
+        }
+        archive.complete(new Manifest(System.currentTimeMillis(), Map.of(id, saved), Map.of(), Map.of()));
+    }
+
+    private void install(String id, Stopped stopped) {
+        TopicArchive archive = new TopicArchive(cluster, id);
+        Manifest.Application saved =
+                Objects.requireNonNull(archive.verify().applications().get(id));
+        Map<TopicPartition, Commit> offsets =
+                saved.offsets().stream().collect(Collectors.toMap(Manifest.Offset::input, Manifest.Offset::commit));
+        String marker = new Journal(Map.of(id, saved.topics().keySet()), Map.of()).asPending() + COMMAND + tasks;
+        stopped.change(
+                Set.of(id),
+                marker,
+                () -> new Copier(cluster, archive, request.options().progress).install(id, saved, offsets));
+        archive.delete();
+    }
+}

@@ -1,0 +1,159 @@
+package io.splashdam.pipeline.reset;
+
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.PipelineException.Reason;
+import io.splashdam.pipeline.ResetReport;
+import io.splashdam.pipeline.plugin.PluginDefinition;
+import io.splashdam.streams.engine.commit.ProgressTopic;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.LogClient.Commit;
+import io.splashdam.streams.engine.log.ResetMarker;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Plans and executes a reset. Each step can be repeated.
+ *
+ * <pre>
+ *   stopped? ─► mark as pending ─► fence ─► delete topics ─► create ─► offsets ─► local state ─► mark as done
+ *                     └───────────────── the applications refuse to start ─────────────────────────┘
+ * </pre>
+ */
+public final class Reset {
+
+    private final Cluster cluster;
+    private final Request request;
+    private final List<ResetStage> stages;
+    private final Journal interrupted = Journal.empty();
+    private final Scope scope;
+
+    private Reset(Cluster cluster, Request request, List<ResetStage> stages) {
+        this.cluster = cluster;
+        this.request = request;
+        this.stages = stages;
+        Set<String> topics = cluster.topics();
+        Stream.concat(
+                        Stream.of(request.pipelineId()),
+                        stages.stream()
+                                .filter(stage -> stage.application() != null)
+                                .map(ResetStage::id))
+                .distinct()
+                .map(cluster::marker)
+                .forEach(interrupted::addPending);
+        for (String topic : request.options().emptied) {
+            if (!topics.contains(topic)
+                    && !interrupted.emptied().containsKey(topic)
+                    && interrupted.deleted().values().stream().noneMatch(own -> own.contains(topic))) {
+                throw new PipelineException(
+                        Reason.NOT_FOUND, "--empty-topic " + topic + ": there is no such topic; check the name");
+            }
+        }
+        for (String topic : request.options().kept) {
+            if (!topics.contains(topic)) {
+                throw new PipelineException(
+                        Reason.NOT_FOUND, "--keep-topic " + topic + ": there is no such topic; check the name");
+            }
+        }
+        this.scope = scope();
+    }
+
+    /** Executes a reset, or only plans it. */
+    public static ResetReport run(LogClient logClient, Request request, List<ResetStage> stages) {
+        ResetOptions options = request.options();
+        Cluster cluster = new Cluster(logClient);
+        if (options.savepoint != null) {
+            return new Restore(cluster, request, stages, options.savepoint).run();
+        }
+        options.expectOnly("a reset without --to-savepoint", "application-id|to-.*|reread-sources|(empty|keep)-topic");
+        Reset reset = new Reset(cluster, request, stages);
+        try (Stopped stopped = new Stopped(cluster, request, stages, reset.scope.reset())) {
+            Plan plan = options.isDryRun ? reset.plan(stopped) : reset.execute(stopped);
+            return new ResetReport(List.copyOf(plan.steps()), List.copyOf(plan.notes()), plan.changesAnything());
+        }
+    }
+
+    /** A reset that has not finished is completed, even if the user now asks for less. */
+    private Scope scope() {
+        Set<String> emptied = new TreeSet<>(request.options().emptied);
+        emptied.addAll(interrupted.emptied().keySet());
+        if (request.options().rereadsSources) {
+            stages.stream()
+                    .filter(stage -> stage.kind() == StageKind.SOURCE)
+                    .forEach(source -> emptied.addAll(source.writes()));
+        }
+        for (String topic : request.options().kept) {
+            if (emptied.contains(topic)) {
+                throw new PipelineException(
+                        Reason.INVALID,
+                        "--keep-topic " + topic
+                                + ": another option or an unfinished reset empties it; remove the option");
+            }
+        }
+        List<String> ids =
+                request.options().applications.stream().map(request.idOf()).toList();
+        List<ResetStage> selected = stages.stream()
+                .filter(stage -> stage.application() != null)
+                .filter(stage -> ids.isEmpty()
+                        || ids.contains(stage.id())
+                        // An unfinished rescale or return to a savepoint can still keep the state.
+                        || (interrupted.deleted().containsKey(stage.id())
+                                && !cluster.marker(stage.id()).contains("\n")))
+                .toList();
+        return new Scope(stages, selected, emptied, request.options().kept);
+    }
+
+    /** Returns what {@link #execute} would do. */
+    private Plan plan(Stopped stopped) {
+        Plan plan = new Planner(cluster, scope, request, interrupted).plan();
+        stopped.running().forEach(name -> plan.notes().add(name + " is running; stop it before the reset"));
+        return plan;
+    }
+
+    /** Executes the reset, and returns what it has done. */
+    private Plan execute(Stopped stopped) {
+        stopped.await();
+        Plan plan = new Planner(cluster, scope, request, interrupted).plan();
+        // Without applications, the progress is recorded under the id of the pipeline.
+        Set<String> marked = plan.offsets().isEmpty()
+                ? Set.of(request.pipelineId())
+                : plan.offsets().keySet();
+        if (plan.changesAnything()) {
+            stopped.change(marked, plan.journal().asPending(), () -> change(plan));
+        }
+        return plan;
+    }
+
+    private void change(Plan plan) {
+        plan.offsets().keySet().forEach(cluster::keepReachedTimes);
+        scope.reset().stream()
+                .flatMap(stage -> Stream.ofNullable(stage.plugin()))
+                .filter(PluginDefinition::isSource)
+                .forEach(this::deleteOffsets);
+        Set<String> deleted = new TreeSet<>(plan.journal().emptied().keySet());
+        plan.journal().deleted().values().forEach(deleted::addAll);
+        cluster.delete(deleted);
+        plan.journal().emptied().forEach(cluster::create);
+        plan.offsets().forEach((group, offsets) -> {
+            Map<TopicPartition, Commit> commits = new HashMap<>();
+            offsets.forEach(
+                    (partition, offset) -> commits.put(partition, new Commit(offset, ResetMarker.OFFSET_METADATA)));
+            ProgressTopic.writeCommits(cluster.logClient(), group, commits);
+        });
+    }
+
+    /** The keys of Kafka Connect's offsets are JSON arrays that begin with the name of the connector. */
+    private void deleteOffsets(PluginDefinition source) {
+        String prefix = "[" + new TextNode(source.connector()) + ",";
+        Stream.of(
+                        PluginDefinition.groupOfWorkers(source.pipeline()) + "-offsets",
+                        source.config().getOrDefault("offsets.storage.topic", ""))
+                .filter(cluster.topics()::contains)
+                .forEach(topic -> cluster.deleteKeys(topic, key -> key.startsWith(prefix)));
+    }
+}

@@ -1,0 +1,96 @@
+package io.splashdam.pipeline.reset;
+
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.PipelineException.Reason;
+import io.splashdam.pipeline.plugin.PluginDefinition;
+import io.splashdam.streams.engine.changes.StoreDefinition;
+import io.splashdam.streams.engine.changes.TopologySummary;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.ResetMarker;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An application or a connector of a pipeline, with its topics.
+ *
+ * @param id the application id, or the name of a connector
+ * @param reads all topics that it reads
+ * @param writes the topics that it writes, without the one for dead letters
+ * @param advice what the user has to do or know if it is reset; may be empty
+ * @param application null for a connector
+ * @param plugin null unless it is a connector of Kafka Connect
+ */
+public record ResetStage(
+        StageKind kind,
+        String id,
+        Set<String> reads,
+        Set<String> writes,
+        @Nullable String deadLetters,
+        String advice,
+        @Nullable StageApplication application,
+        @Nullable PluginDefinition plugin) {
+    public ResetStage(
+            StageKind kind,
+            String id,
+            Set<String> reads,
+            Set<String> writes,
+            @Nullable String deadLetters,
+            String advice,
+            @Nullable StageApplication application) {
+        this(kind, id, reads, writes, deadLetters, advice, application, null);
+    }
+
+    /**
+     * Returns an application whose topology is unknown. Its offsets show what it reads.
+     *
+     * @throws PipelineException if the cluster does not know it
+     */
+    public static ResetStage of(String id, Path stateDirectory, LogClient logClient) {
+        Cluster cluster = new Cluster(logClient);
+        Set<String> topics = cluster.topics();
+        Set<String> reads = new TreeSet<>(cluster.topicsReadBy(id));
+        if (reads.isEmpty()
+                && !topics.contains(id + InternalTopics.DEFINITIONS)
+                && !topics.contains(ResetMarker.topicOf(id))
+                && !cluster.admin().groups().containsKey(id)) {
+            throw new PipelineException(
+                    Reason.NOT_FOUND, "there is no application " + id + "; `splashdam groups --list` shows the ids");
+        }
+        reads.removeIf(topic -> InternalTopics.isRepartition(id, topic));
+        return new ResetStage(
+                StageKind.APPLICATION,
+                id,
+                reads,
+                Set.of(),
+                null,
+                "without the pipeline file, its outputs keep their records, so their readers get the results twice, and"
+                        + " tables start at the same position as streams; name the file, or add --empty-topic",
+                new StageApplication(Set.of(), Set.of(), Set.of(), null, stateDirectory));
+    }
+
+    /** Adds the outputs that an application with an unknown topology has announced to its readers. */
+    ResetStage withAnnouncedOutputs(Cluster cluster) {
+        if (application == null
+                || application.internalTopics() != null
+                || !cluster.topics().contains(TopologySummary.TOPIC)) {
+            return this;
+        }
+        var summary = new TopologySummary(
+                id, StoreDefinition.parse(cluster.values(TopologySummary.TOPIC).getOrDefault(id, "")));
+        return new ResetStage(
+                kind, id, reads, summary.topics("outputs").collect(Collectors.toSet()), null, advice, application);
+    }
+
+    boolean isWriterOf(String topic) {
+        return writes.contains(topic) || topic.equals(deadLetters);
+    }
+
+    @Override
+    public String toString() {
+        return kind.name().toLowerCase(Locale.ROOT) + " " + id;
+    }
+}

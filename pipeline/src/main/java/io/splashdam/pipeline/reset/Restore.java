@@ -1,0 +1,309 @@
+package io.splashdam.pipeline.reset;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.PipelineException.Reason;
+import io.splashdam.pipeline.ResetReport;
+import io.splashdam.pipeline.task.Withdrawal;
+import io.splashdam.state.StateException;
+import io.splashdam.streams.engine.input.InputRows;
+import io.splashdam.streams.engine.log.CompactedTopic;
+import io.splashdam.streams.engine.log.LogClient.Commit;
+import io.splashdam.streams.engine.log.ResetMarker;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Returns applications to a savepoint (ADR 159). It can be repeated. An output keeps its records, and the applications
+ * that read it continue behind them:
+ *
+ * <pre>
+ *   processed │ unread │ since the savepoint │ corrections │ copy of the unread │ new results
+ *             ▲ saved offset                               ▲ restored offset
+ * </pre>
+ */
+final class Restore {
+    private final Cluster cluster;
+    private final Request request;
+    private final Path directory;
+    private final Scope scope;
+    private final Copier copier;
+    private final Manifest manifest;
+    private final Journal journal = Journal.empty();
+    private final Report report = new Report();
+
+    /** The outputs that have changed since the savepoint. */
+    private final Map<String, Manifest.Output> changed = new TreeMap<>();
+
+    Restore(Cluster cluster, Request request, List<ResetStage> stages, Path directory) {
+        request.options().expectOnly("the savepoint of a pipeline", "to-savepoint|(keep|skip)-topic");
+        if (!Files.isDirectory(directory)) {
+            throw new PipelineException(
+                    Reason.NOT_FOUND, "--to-savepoint " + directory + ": there is no such directory; check the path");
+        }
+        this.cluster = cluster;
+        this.request = request;
+        this.directory = directory;
+        this.scope = Scope.ofApplications(stages.stream()
+                .map(stage -> stage.withAnnouncedOutputs(cluster))
+                .toList());
+        this.copier = new Copier(cluster, new DirectoryArchive(directory), request.options().progress);
+        copier.progress().accept("verifying " + directory);
+        this.manifest = copier.archive().verify();
+    }
+
+    ResetReport run() {
+        Set<String> ids =
+                scope.applications().stream().map(ResetStage::id).collect(Collectors.toCollection(TreeSet::new));
+        if (!ids.equals(manifest.applications().keySet())) {
+            throw new PipelineException(
+                    Reason.INVALID,
+                    copier.archive() + " has the applications "
+                            + manifest.applications().keySet() + ", and not " + ids
+                            + "; name the pipeline file with which it was written");
+        }
+        try (Stopped stopped = new Stopped(cluster, request, scope.all(), scope.applications())) {
+            if (request.options().isDryRun) {
+                plan();
+                stopped.running().forEach(name -> report.note(name + " is running; stop it before the reset"));
+            } else {
+                stopped.await();
+                stopped.fence();
+                plan();
+                stopped.change(ids, journal.asPending() + "\nreset --to-savepoint " + directory, this::change);
+            }
+        }
+        return report.build(true);
+    }
+
+    private void plan() {
+        manifest.applications().keySet().forEach(id -> journal.addPending(cluster.marker(id)));
+        Stream.concat(request.options().kept.stream(), request.options().skipped.stream())
+                .filter(topic -> !manifest.outputs().containsKey(topic))
+                .forEach(topic -> {
+                    throw new PipelineException(
+                            Reason.NOT_FOUND,
+                            "topic " + topic + " is none of the saved outputs "
+                                    + manifest.outputs().keySet());
+                });
+        manifest.outputs().forEach(this::planOutput);
+        Planner planner = new Planner(cluster, scope, request, journal);
+        scope.applications()
+                .forEach(stage ->
+                        planApplication(stage, planner.internalTopics(stage).own()));
+        scope.unaffected().forEach(this::planConnector);
+        Set<String> others = new TreeSet<>(cluster.admin().groups().keySet());
+        scope.all()
+                .forEach(stage -> others.remove(
+                        stage.application() != null ? stage.id() : request.pipelineId() + "-" + stage.id()));
+        others.stream()
+                .filter(group -> !Collections.disjoint(cluster.topicsReadByOther(group), changed.keySet()))
+                .forEach(group -> report.note(
+                        "group " + group + " also reads the outputs, and gets the results since the savepoint again"));
+    }
+
+    private void planOutput(String topic, Manifest.Output output) {
+        List<Long> ends = cluster.ends(topic);
+        if (request.options().kept.contains(topic)
+                || (isSameTopic(topic)
+                        && ends.equals(output.ends())
+                        && firstLost(topic).isEmpty())) {
+            report.step("keep output", topic, "its records stay, and new results follow them");
+            return;
+        }
+        if (ends.size() < output.ends().size()) {
+            throw new PipelineException(
+                    Reason.NOT_FOUND,
+                    "topic " + topic + " is missing or has lost partitions; create it with "
+                            + output.ends().size() + " partitions");
+        }
+        if (scope.mayHaveInput(topic) && !request.options().skipped.contains(topic)) {
+            throw new PipelineException(
+                    Reason.INVALID,
+                    "topic " + topic + " has results since the savepoint, but may also have input; add --skip-topic "
+                            + topic + ", which loses that input, or --keep-topic " + topic
+                            + ", whose readers then get the results twice");
+        }
+        changed.put(topic, output);
+        if (output.content() != null) {
+            report.step("correct output", topic, "each key that has changed gets its saved value, or a tombstone");
+        } else {
+            report.step("keep output", topic, "the records since the savepoint stay, and the new results follow them");
+        }
+        if (output.unread() != null) {
+            report.step(
+                    "skip records",
+                    topic,
+                    "the applications skip those since the savepoint; "
+                            + output.unread().records() + " unread ones are written again");
+        }
+        if (output.content() != null || output.unread() != null) {
+            report.note("what other producers have written to topic " + topic
+                    + " since the savepoint is undone too, unless you add --keep-topic " + topic);
+        }
+    }
+
+    private void planApplication(ResetStage stage, Set<String> present) {
+        Manifest.Application saved =
+                Objects.requireNonNull(manifest.applications().get(stage.id()));
+        present.remove(stage.id() + InternalTopics.DEFINITIONS);
+        present.removeAll(saved.topics().keySet());
+        present.forEach(topic -> report.step("delete topic", topic, "internal topic of " + stage.id()));
+        saved.topics()
+                .forEach((topic, internal) ->
+                        report.step("restore topic", topic, internal.records().records() + " records"));
+        present.addAll(saved.topics().keySet());
+        journal.deleted().put(stage.id(), present);
+        // The inputs of other versions of the program may be gone.
+        Predicate<Manifest.Offset> isNeeded = each -> stage.reads().contains(each.topic())
+                || present.contains(each.topic())
+                || Objects.requireNonNull(stage.application()).internalTopics() == null;
+        saved.offsets().removeIf(isNeeded.negate().and(each -> !isSameTopic(each.topic())));
+        saved.offsets().stream()
+                .filter(isNeeded)
+                .filter(each -> !present.contains(each.topic()) && !changed.containsKey(each.topic()))
+                .collect(Collectors.groupingBy(
+                        Manifest.Offset::topic,
+                        TreeMap::new,
+                        Collectors.mapping(each -> each.commit().offset(), Collectors.toList())))
+                .forEach((topic, offsets) -> {
+                    expectInput(topic);
+                    report.step(
+                            "set offsets",
+                            stage.id(),
+                            topic + " from " + offsets + ", as at " + Instant.ofEpochSecond(manifest.timeMs() / 1000));
+                });
+        report.noteUnsavedStores(stage.id(), saved.definitions(), "a return");
+        if (!stage.advice().isEmpty()) {
+            report.note(
+                    stage
+                            + " may have further outputs, which keep their records and get the results since the savepoint again");
+        }
+    }
+
+    private void expectInput(String topic) {
+        String problem = isSameTopic(topic)
+                ? firstLost(topic)
+                        .map(input -> input + " no longer has all records since the savepoint")
+                        .orElse("")
+                : "topic " + topic + " has been deleted since the savepoint, or is in another cluster";
+        if (!problem.isEmpty()) {
+            throw new PipelineException(
+                    Reason.CONFLICT, problem + "; use a later savepoint, or " + StateException.RESET);
+        }
+    }
+
+    private boolean isSameTopic(String topic) {
+        return cluster.logClient().topicId(topic).equals(manifest.topicIds().get(topic));
+    }
+
+    /** Returns a partition in which a saved offset is out of range. */
+    private Optional<TopicPartition> firstLost(String topic) {
+        List<Long> ends = cluster.ends(topic);
+        return manifest.offsetsIn(topic)
+                .filter(each -> each.commit().offset() < cluster.logClient().beginningOffset(each.input())
+                        || each.commit().offset() > ends.get(each.partition()))
+                .map(Manifest.Offset::input)
+                .findFirst();
+    }
+
+    private void planConnector(ResetStage stage) {
+        List<String> topics =
+                changed.keySet().stream().filter(stage.reads()::contains).toList();
+        if (topics.isEmpty()) {
+            report.step("keep", stage, "it continues at its position");
+        }
+        for (String topic : topics) {
+            Manifest.Output output = Objects.requireNonNull(changed.get(topic));
+            report.step("write again", stage, topic + (output.content() != null ? " with its corrections" : ""));
+            String keeps = stage + " keeps what the undone version has written, unless new results replace it: ";
+            if (output.keyFields() == null) {
+                report.note(keeps + "the records of " + topic
+                        + (isSameTopic(topic)
+                                ? " from the offsets " + output.ends() + " to before " + cluster.ends(topic)
+                                : " since the savepoint"));
+                continue;
+            }
+            String kept = correct(topic, output, true, true);
+            if (!kept.isEmpty()) {
+                report.note(keeps + "the rows " + kept
+                        + ". Their earlier records may have expired, or they are not plain JSON;"
+                        + " delete those that are new before the next start");
+            }
+            if (!isSameTopic(topic) || cluster.hasExpired(topic, output.ends())) {
+                report.note(keeps + "the rows whose records have been deleted from " + topic + " since the savepoint");
+            }
+        }
+    }
+
+    private String correct(String topic, Manifest.Output output, boolean isOfRows, boolean isDryRun) {
+        return new Corrections(copier, topic, output, isOfRows, isDryRun).write(isSameTopic(topic), manifest.timeMs());
+    }
+
+    private void change() {
+        Map<String, List<Long>> copies = new HashMap<>();
+        changed.forEach((topic, output) -> {
+            if (scope.unaffected().stream().anyMatch(sink -> sink.reads().contains(topic))) {
+                withdraw(topic, isSameTopic(topic) ? output.ends() : List.of());
+            }
+            if (output.keyFields() != null) {
+                correct(topic, output, true, false);
+            }
+            if (output.content() != null && (output.keyFields() == null || cluster.isCompacted(topic))) {
+                correct(topic, output, false, false);
+            }
+            if (output.keyFields() != null) {
+                // An empty range tells the sinks where the corrections end.
+                withdraw(topic, cluster.ends(topic));
+            }
+            if (output.unread() != null) {
+                copies.put(topic, copier.append(topic, output.unread(), false));
+            }
+        });
+        manifest.applications().forEach((id, saved) -> {
+            Set<String> deleted = journal.deleted().getOrDefault(id, Set.of());
+            cluster.delete(deleted.stream()
+                    .filter(topic -> !saved.topics().containsKey(topic))
+                    .collect(Collectors.toSet()));
+            Map<TopicPartition, Commit> offsets = new HashMap<>();
+            // These remain for the partitions that only a later run has read.
+            for (TopicPartition input : cluster.logClient().committedOffsets(id).keySet()) {
+                if (!deleted.contains(input.topic())) {
+                    List<Long> copy = copies.get(input.topic());
+                    offsets.put(
+                            input,
+                            new Commit(copy == null ? 0 : copy.get(input.partition()), ResetMarker.OFFSET_METADATA));
+                }
+            }
+            for (Manifest.Offset each : saved.offsets()) {
+                List<Long> copy = copies.get(each.topic());
+                long first = copy == null ? 0 : copy.get(each.partition());
+                offsets.put(
+                        each.input(),
+                        copy == null && !deleted.contains(each.topic())
+                                ? each.commit()
+                                : new InputRows(Objects.requireNonNull(each.inCopy())).inCopy(index -> first + index));
+            }
+            copier.install(id, saved, offsets);
+        });
+    }
+
+    private void withdraw(String topic, List<Long> from) {
+        String id = request.pipelineId();
+        var entries = Withdrawal.entries(cluster.logClient().topicId(topic), from, cluster.ends(topic));
+        CompactedTopic.write(cluster.logClient(), id, ResetMarker.topicOf(id), entries, System.currentTimeMillis());
+    }
+}

@@ -1,0 +1,174 @@
+package io.splashdam.pipeline.reset;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.PipelineException.Reason;
+import io.splashdam.pipeline.ResetReport;
+import io.splashdam.streams.engine.commit.ProgressTopic;
+import io.splashdam.streams.engine.input.InputRows;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.LogClient.Commit;
+import io.splashdam.streams.engine.log.ResetMarker;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Copies the state and the offsets of stopped applications to a directory (ADR 159). Changes nothing in the log. */
+public final class Savepoint {
+    private final Cluster cluster;
+    private final Request request;
+    private final Scope scope;
+    private final Copier copier;
+    private final Manifest manifest =
+            new Manifest(System.currentTimeMillis(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+    private final Report report = new Report();
+
+    private Savepoint(Copier copier, Request request, Scope scope) {
+        this.cluster = copier.cluster();
+        this.request = request;
+        this.scope = scope;
+        this.copier = copier;
+    }
+
+    /** Writes a savepoint of all applications. The outputs {@code tables} are saved with their key fields. */
+    public static ResetReport write(
+            LogClient logClient,
+            Request request,
+            List<ResetStage> stages,
+            Map<String, List<String>> tables,
+            Path directory) {
+        request.options().expectOnly("the savepoint of a pipeline", "");
+        if (request.options().isDryRun) {
+            throw new PipelineException(Reason.INVALID, "a savepoint changes nothing, and has no dry run");
+        }
+        Cluster cluster = new Cluster(logClient);
+        Scope scope = Scope.ofApplications(stages.stream()
+                .map(stage -> stage.withAnnouncedOutputs(cluster))
+                .toList());
+        if (scope.applications().stream()
+                .allMatch(stage -> cluster.topicsReadBy(stage.id()).isEmpty())) {
+            throw new PipelineException(
+                    Reason.NOT_FOUND,
+                    "no application of " + request.pipelineId()
+                            + " has committed offsets here, so there is nothing to save");
+        }
+        DirectoryArchive archive = new DirectoryArchive(directory);
+        Savepoint savepoint = new Savepoint(new Copier(cluster, archive, request.options().progress), request, scope);
+        try (Stopped stopped = new Stopped(cluster, request, stages, scope.applications())) {
+            stopped.await();
+            archive.prepare();
+            archive.complete(stopped.read(() -> savepoint.save(tables)));
+        }
+        return savepoint.report.build(true);
+    }
+
+    private Manifest save(Map<String, List<String>> tables) {
+        Planner planner = new Planner(cluster, scope, request, Journal.empty());
+        scope.applications().forEach(stage -> save(stage, planner.internalTopics(stage)));
+        scope.writtenAgain().stream()
+                .filter(cluster.topics()::contains)
+                .forEach(topic -> saveOutput(topic, tables.get(topic)));
+        return manifest;
+    }
+
+    private void save(ResetStage stage, InternalTopics found) {
+        String id = stage.id();
+        var unused = ResetMarker.generation(cluster.logClient(), id);
+        var saved = new Manifest.Application(cluster.definitions(id), new ArrayList<>(), new TreeMap<>(), Map.of());
+        if (saved.definitions().isEmpty()
+                && !found.doubtful().isEmpty()
+                && Objects.requireNonNull(stage.application()).internalTopics() == null) {
+            throw new PipelineException(
+                    Reason.INVALID,
+                    found.doubtful() + " may belong to " + stage + " or to something else; name the pipeline file");
+        }
+        manifest.applications().put(id, saved);
+        Set<String> inputs = new TreeSet<>(stage.reads());
+        inputs.removeAll(Objects.requireNonNull(stage.application()).globals());
+        // The state may be from an earlier version of the program, with other inputs.
+        cluster.topicsReadBy(id).stream()
+                .filter(topic ->
+                        !found.own().contains(topic) && !scope.writtenAgain().contains(topic))
+                .forEach(inputs::add);
+        inputs.forEach(
+                topic -> manifest.topicIds().put(topic, cluster.logClient().topicId(topic)));
+        report.step("save offsets", id, String.join(", ", inputs));
+        found.own().stream()
+                .filter(topic -> InternalTopics.isRepartition(id, topic))
+                .forEach(inputs::add);
+        Map<TopicPartition, Commit> commits = ProgressTopic.readCommits(cluster.logClient(), id);
+        inputs.forEach(topic -> cluster.offsets(topic, ResetOptions.Start.BEGINNING)
+                .forEach((input, first) -> saved.offsets()
+                        .add(new Manifest.Offset(
+                                topic,
+                                input.partition(),
+                                commits.getOrDefault(input, new Commit(first, ResetMarker.OFFSET_METADATA)),
+                                null))));
+        for (String topic : found.own()) {
+            if (InternalTopics.hasInternalName(id, topic)) {
+                Manifest.Part records = inputs.contains(topic)
+                        ? saveUnread(topic, cluster.ends(topic))
+                        : saveAll("save state", topic, cluster.ends(topic));
+                saved.topics().put(topic, new Manifest.Internal(cluster.describe(topic), records));
+            }
+        }
+        report.noteUnsavedStores(id, saved.definitions(), "a return");
+    }
+
+    private void saveOutput(String topic, @Nullable List<String> keyFields) {
+        List<Long> ends = cluster.ends(topic);
+        manifest.topicIds().put(topic, cluster.logClient().topicId(topic));
+        manifest.outputs()
+                .put(
+                        topic,
+                        new Manifest.Output(
+                                ends,
+                                keyFields != null || cluster.isCompacted(topic)
+                                        ? saveAll("save output", topic, ends)
+                                        : null,
+                                manifest.offsetsIn(topic).findAny().isPresent() ? saveUnread(topic, ends) : null,
+                                keyFields,
+                                cluster.hasExpired(topic, List.of())));
+    }
+
+    private Manifest.Part saveAll(String action, String topic, List<Long> ends) {
+        Manifest.Part part = copier.archive().write(file -> copier.read(topic, any -> 0, ends, file));
+        report.step(action, topic, part.records() + " records");
+        return part;
+    }
+
+    /** Saves the records that are on their way between two tasks, and notes where each reader is among them. */
+    private Manifest.Part saveUnread(String topic, List<Long> ends) {
+        // For each offset to which a commit refers, the number of records up to the next such offset.
+        List<TreeMap<Long, Long>> counts =
+                ends.stream().map(end -> new TreeMap<>(Map.of(end, 0L))).toList();
+        manifest.offsetsIn(topic)
+                .forEach(each -> new InputRows(each.commit())
+                        .offsets()
+                        .forEach(offset -> counts.get(each.partition()).put(offset, 0L)));
+        Manifest.Part part = copier.archive()
+                .write(file ->
+                        copier.read(topic, number -> counts.get(number).firstKey(), ends, (partition, offset, row) -> {
+                            counts.get(partition).merge(counts.get(partition).floorKey(offset), 1L, Long::sum);
+                            file.accept(partition, offset, row);
+                        }));
+        for (Manifest.Application reader : manifest.applications().values()) {
+            reader.offsets()
+                    .replaceAll(each -> each.topic().equals(topic) ? inCopy(each, counts.get(each.partition())) : each);
+        }
+        report.step("save unread", topic, part.records() + " records");
+        return part;
+    }
+
+    private static Manifest.Offset inCopy(Manifest.Offset old, TreeMap<Long, Long> counts) {
+        Commit moved = new InputRows(old.commit())
+                .inCopy(offset -> counts.headMap(offset).values().stream().reduce(0L, Long::sum));
+        return new Manifest.Offset(old.topic(), old.partition(), old.commit(), moved);
+    }
+}

@@ -1,0 +1,174 @@
+package io.splashdam.pipeline.reset;
+
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.PipelineException.Reason;
+import io.splashdam.pipeline.plugin.PluginDefinition;
+import io.splashdam.streams.engine.localstate.StateDirectory;
+import io.splashdam.streams.engine.log.LogAccessFailure;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.ResetMarker;
+import io.splashdam.streams.engine.plan.StartFailure;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Makes sure that some parts of a pipeline do not run while their state is read or changed. Used by one thread. */
+final class Stopped implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(Reset.class);
+    private static final long CHECK_INTERVAL_NS = 200_000_000;
+
+    /** What follows the application id in the transactional id of a thread, or of a member of the group. */
+    private static final String THREAD = "-(\\d+(-\\d+)?|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}-\\d+)";
+
+    private final Cluster cluster;
+    private final Request request;
+    private final List<ResetStage> all;
+    private final List<ResetStage> selected;
+    private final Map<String, StateDirectory> locked = new HashMap<>();
+
+    Stopped(Cluster cluster, Request request, List<ResetStage> all, List<ResetStage> selected) {
+        this.cluster = cluster;
+        this.request = request;
+        this.all = all;
+        this.selected = selected;
+    }
+
+    /** Locks the local stores, and waits for the sessions of instances that were killed. */
+    void await() {
+        selected.stream()
+                .filter(stage -> stage.application() != null)
+                .forEach(stage -> lock(stage).ifPresent(it -> locked.put(stage.id(), it)));
+        awaitStopped(request.options().timeout.toMillis());
+    }
+
+    /** Ends the open transactions. Fails if an instance has started meanwhile. */
+    void fence() {
+        awaitStopped(0);
+        List<String> known = Stream.concat(
+                        cluster.admin().groups().keySet().stream(),
+                        all.stream()
+                                .filter(stage -> stage.application() != null)
+                                .map(ResetStage::id))
+                .toList();
+        cluster.admin().fence(id -> selected.stream().anyMatch(stage -> isTransactionOf(stage, id, known)));
+    }
+
+    /** Runs an action that reads the state, and fails if an application has run meanwhile. */
+    <T> T read(Supplier<T> action) {
+        fence();
+        Supplier<List<?>> commits = () -> selected.stream()
+                .map(stage -> cluster.logClient().committedOffsets(stage.id()))
+                .toList();
+        List<?> before = commits.get();
+        T result = action.get();
+        awaitStopped(0);
+        if (!before.equals(commits.get())) {
+            throw new PipelineException(
+                    Reason.CONFLICT, "one of " + selected + " has run while its state was read; repeat the command");
+        }
+        return result;
+    }
+
+    /** Runs an action that changes the state of applications. They refuse to start until it has succeeded. */
+    void change(Set<String> ids, String pendingMarker, Runnable action) {
+        cluster.mark(ids, pendingMarker);
+        try {
+            // An instance may have started before it could see the marker.
+            fence();
+            action.run();
+            ids.stream().map(locked::get).filter(Objects::nonNull).forEach(StateDirectory::clean);
+        } catch (RuntimeException e) {
+            Reason ofLog = LogAccessFailure.isTimeout(e) ? Reason.UNREACHABLE : Reason.FAILED;
+            throw new PipelineException(
+                    e instanceof PipelineException own ? own.reason() : ofLog,
+                    e.getMessage() + "; the applications cannot start until the command has been repeated",
+                    e);
+        }
+        cluster.mark(ids, ResetMarker.DONE + Instant.now());
+    }
+
+    @Override
+    public void close() {
+        locked.values().forEach(StateDirectory::close);
+    }
+
+    /** @param known the ids of all applications and groups */
+    private boolean isTransactionOf(ResetStage stage, String transactionalId, List<String> known) {
+        if (stage.plugin() != null) {
+            // An open transaction of any task would hide the offsets behind it.
+            return transactionalId.startsWith(work(stage) + "-" + request.pipelineId() + "-");
+        }
+        return stage.application() == null
+                ? transactionalId.equals(work(stage))
+                : transactionalId.matches(Pattern.quote(stage.id()) + THREAD)
+                        // Thread 0 of the application a-1 and thread 1-0 of a have the same id.
+                        && known.stream()
+                                .noneMatch(other -> other.length() > stage.id().length()
+                                        && transactionalId.startsWith(other + "-"));
+    }
+
+    /** Returns the name under which a stage takes part in elections. It is the transactional id of a connector. */
+    private String work(ResetStage stage) {
+        if (stage.plugin() != null) {
+            return PluginDefinition.groupOfWorkers(request.pipelineId());
+        }
+        return switch (stage.kind()) {
+            case SOURCE -> request.pipelineId() + "-source-" + stage.id();
+            case APPLICATION -> stage.id();
+            case SINK -> request.pipelineId() + "-" + stage.id() + "-sink";
+        };
+    }
+
+    private static Optional<StateDirectory> lock(ResetStage stage) {
+        Path root = Objects.requireNonNull(stage.application()).stateDirectory();
+        try {
+            return Files.isDirectory(root.resolve(stage.id()))
+                    ? Optional.of(StateDirectory.open(root, stage.id()))
+                    : Optional.empty();
+        } catch (StartFailure e) {
+            throw e.kind() == StartFailure.Kind.LOCKED_STATE_DIRECTORY
+                    ? new PipelineException(
+                            Reason.CONFLICT, stage + " is running with its state in " + root + "; stop it first")
+                    : new PipelineException(Reason.FAILED, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void awaitStopped(long timeoutMs) {
+        long deadlineNs = System.nanoTime() + timeoutMs * 1_000_000L;
+        List<ResetStage> running = running();
+        if (!running.isEmpty() && timeoutMs > 0) {
+            log.warn("waiting up to {} ms for {} to stop", timeoutMs, running);
+        }
+        while (!running.isEmpty()) {
+            if (System.nanoTime() >= deadlineNs) {
+                throw new PipelineException(
+                        Reason.CONFLICT,
+                        running.get(0) + " is running; stop all its instances;"
+                                + " one that was killed counts until its session.timeout.ms has passed");
+            }
+            LockSupport.parkNanos(CHECK_INTERVAL_NS);
+            running = running();
+        }
+    }
+
+    List<ResetStage> running() {
+        Map<String, Boolean> active = cluster.admin().groups();
+        return selected.stream()
+                .filter(stage -> active.getOrDefault(work(stage), false)
+                        || active.getOrDefault(work(stage) + "-election", false)
+                        || cluster.admin().hasMembers(LogClient.presenceGroup(work(stage))))
+                .toList();
+    }
+}

@@ -1,0 +1,90 @@
+package io.splashdam.pipeline.runtime;
+
+import io.splashdam.broker.config.ConsoleConfig;
+import io.splashdam.broker.console.Site;
+import io.splashdam.pipeline.definition.PipelineApplication;
+import io.splashdam.pipeline.definition.PipelineDefinition;
+import io.splashdam.pipeline.definition.PipelineSettings;
+import io.splashdam.pipeline.task.ConnectorSites;
+import io.splashdam.streams.StreamsConfig;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.http.ApplicationConsole;
+import io.splashdam.streams.http.StateServer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Holds the HTTP servers of a run: that of {@code --http}, and the console unless an embedded broker serves it. */
+final class HttpServers implements AutoCloseable {
+    /** The settings that also apply to a pipeline without applications. */
+    static final List<String> SETTINGS = List.of("state.server.login.required", "state.server.host.names");
+
+    private static final Logger log = LoggerFactory.getLogger(HttpServers.class);
+
+    private @Nullable StateServer http;
+    private @Nullable ApplicationConsole console;
+
+    /** Opens the servers for a pipeline that has not started. Logins are checked with the settings of its first application. */
+    void open(PipelineDefinition definition, PipelineInstance pipeline, LogClient logClient) {
+        PipelineSettings settings = definition.settings();
+        List<PipelineApplication> applications = definition.parts().applications();
+        StreamsConfig first = applications.isEmpty()
+                ? withoutApplications(definition)
+                : applications.get(0).config();
+        StreamsConfig config = applications.size() > 1 ? first.with("application.id", definition.id()) : first;
+        LogClient connection =
+                logClient.withSettings(applications.isEmpty() ? definition.clientSettings() : first.originals());
+        String address = settings.http();
+        if (address != null) {
+            http = StateServer.start(config, connection, address);
+            pipeline.apps().forEach(http::add);
+            pipeline.connectors().unwrap(ConnectorSites.class).showOn(http.unwrap(Site.class));
+        }
+        ConsoleConfig at = ConsoleConfig.OF_APPLICATIONS.withListener(settings.console());
+        if (settings.embedded() == null && at.listen() != null) {
+            openConsole(config, connection, at, pipeline);
+        }
+    }
+
+    private static StreamsConfig withoutApplications(PipelineDefinition definition) {
+        StreamsConfig config = StreamsConfig.of(definition.id());
+        for (String key : SETTINGS) {
+            String value = definition.settings().shared().get(key);
+            config = value == null ? config : config.with(key, value);
+        }
+        return config;
+    }
+
+    private void openConsole(StreamsConfig config, LogClient connection, ConsoleConfig at, PipelineInstance pipeline) {
+        try {
+            console = ApplicationConsole.start(config, connection, at, pipeline.apps());
+            pipeline.connectors().unwrap(ConnectorSites.class).showOn(console.site());
+        } catch (StartFailure e) {
+            // A console that nobody has asked for must not stop an application that logs in with a certificate or
+            // token.
+            if (!at.isAuto()) {
+                throw e;
+            }
+            log.info("The console is off. {}", e.getMessage());
+        }
+    }
+
+    /** Returns the fields for the line {@code running}, each after a space. */
+    String addresses() {
+        return (console == null ? "" : " console=" + console.url()) + (http == null ? "" : " http=" + http);
+    }
+
+    @Override
+    public synchronized void close() {
+        if (http != null) {
+            http.close();
+            http = null;
+        }
+        if (console != null) {
+            console.close();
+            console = null;
+        }
+    }
+}

@@ -1,0 +1,358 @@
+package io.splashdam.pipeline.runtime;
+
+import io.splashdam.pipeline.ConnectorState;
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.PipelineException.Reason;
+import io.splashdam.pipeline.PipelinePlan;
+import io.splashdam.pipeline.PipelineSummary;
+import io.splashdam.pipeline.definition.PipelineDefinition;
+import io.splashdam.pipeline.definition.PipelineParts;
+import io.splashdam.pipeline.plugin.PluginDefinition;
+import io.splashdam.pipeline.plugin.PluginWorker;
+import io.splashdam.pipeline.runtime.PluginRunner.Step;
+import io.splashdam.pipeline.task.ConnectorHold;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.LogConnection;
+import io.splashdam.streams.engine.log.HostBroker;
+import io.splashdam.streams.engine.log.LogAccessFailure;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.plan.StartFailure;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes a pipeline through its steps, on the thread that waits for them. Any thread may close it.
+ *
+ * <pre>
+ *   check ─► open, held ─► PipelineLoad ─► release ─► the sources end ─► PipelineEnd
+ * </pre>
+ */
+public final class PipelineRun implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(PipelineRun.class);
+    private static final long STEP_CHECK_MS = 10;
+    private static final long CHECK_MS = 100;
+    private static final long SLOW_START_NS = 30_000_000_000L;
+
+    private final PipelineDefinition definition;
+    private final PipelineParts parts;
+    private final LogClient connection;
+    private final PipelineInstance instance;
+    private final Launcher launcher;
+    private final HttpServers servers = new HttpServers();
+    private volatile Runnable leaveHost = () -> {};
+    private volatile @Nullable PipelineException connectorFailure;
+    private volatile Optional<PluginRunner> plugins = Optional.empty();
+    private volatile boolean isStarted;
+    private volatile boolean isClosed;
+    private boolean arePluginsStarted;
+
+    /** Creates a run that has not started. It closes the connection. */
+    public PipelineRun(PipelineDefinition definition, LogConnection connection, Launcher launcher) {
+        this.definition = definition;
+        this.parts = definition.parts();
+        this.connection = connection.unwrap(LogClient.class);
+        this.instance = new PipelineInstance(parts, this.connection, definition.clientSettings());
+        this.launcher = launcher;
+        warnOfUnusedSettings();
+    }
+
+    private void warnOfUnusedSettings() {
+        if (parts.applications().isEmpty()) {
+            definition.settings().shared().keySet().stream()
+                    .filter(key -> !key.equals("application.id") && !key.equals("state.dir"))
+                    .filter(key -> !HttpServers.SETTINGS.contains(key)
+                            && !definition.clientSettings().containsKey(key))
+                    .forEach(key -> log.warn(
+                            "{} has no effect without an application; the settings of a connector begin with"
+                                    + " source.NAME. or sink.NAME.",
+                            key));
+        }
+    }
+
+    public PipelineDefinition definition() {
+        return definition;
+    }
+
+    public PipelineInstance instance() {
+        return instance;
+    }
+
+    /** Returns what a start would do. Changes nothing. */
+    public PipelinePlan plan() {
+        try {
+            return PlanPreview.of(parts, instance.previews());
+        } catch (RuntimeException e) {
+            throw failure(e);
+        }
+    }
+
+    /** Returns what the pipeline has done so far, also after it has been closed. */
+    public PipelineSummary summary() {
+        return RunTotals.of(parts, instance.apps(), instance.connectors().status());
+    }
+
+    /** Starts a service, whose sources do not end. */
+    public void start() throws InterruptedException {
+        start(false);
+    }
+
+    private void start(boolean isEnding) throws InterruptedException {
+        if (isStarted || isClosed) {
+            throw new IllegalStateException("Pipeline " + parts.id() + " can start only once; build a new one");
+        }
+        isStarted = true;
+        HostBroker host = connection.host();
+        if (host != null) {
+            leaveHost = host.beforeClose(this::close);
+        }
+        try {
+            servers.open(definition, instance, connection);
+            String worker = parts.plugins().isEmpty() ? "" : " connect=" + openPlugins();
+            startHeld(isEnding);
+            awaitOpen();
+            launcher.onOpen(servers.addresses() + worker);
+            new PipelineLoad(parts, instance, this, isEnding).run();
+            instance.release();
+            startPlugins(PluginWorker.Load.NONE);
+        } catch (RuntimeException e) {
+            close();
+            throw failure(e);
+        }
+    }
+
+    private String openPlugins() throws InterruptedException {
+        PluginRunner runner = ServiceLoader.load(PluginRunner.class)
+                .findFirst()
+                .orElseThrow(
+                        () -> new PipelineException(
+                                Reason.NOT_FOUND,
+                                parts.plugins()
+                                        + ": plugins need the worker of Kafka Connect; put lib/* of the archive on the class path"));
+        CompletableFuture<String> address = runner.open(definition, connection, instance.connectors());
+        plugins = Optional.of(runner);
+        if (isClosed) {
+            runner.close();
+        }
+        await(address::isDone);
+        return address.join();
+    }
+
+    /** Starts all plugins, unless that has been done, and waits for their load. */
+    void startPlugins(PluginWorker.Load load) throws InterruptedException {
+        if (plugins.isPresent() && !arePluginsStarted) {
+            arePluginsStarted = true;
+            await(plugins.get().start(load)::isDone);
+            pause();
+        }
+    }
+
+    private void awaitPlugins(Step step) throws InterruptedException {
+        if (plugins.isPresent()) {
+            await(plugins.get().begin(step)::isDone);
+            pause();
+        }
+    }
+
+    private void startHeld(boolean isEnding) {
+        try {
+            instance.startHeld(isEnding);
+        } catch (StartFailure e) {
+            if (e.kind() == StartFailure.Kind.CHANGED_STATE) {
+                PlanPreview.throwConflicts(parts, instance.previews());
+            }
+            throw e;
+        }
+    }
+
+    /** Names the parts that delay the start, at intervals that double. */
+    private void awaitOpen() throws InterruptedException {
+        long beginNs = System.nanoTime();
+        for (long reportNs = SLOW_START_NS; !instance.isOpen(); pause()) {
+            if (System.nanoTime() - beginNs > reportNs) {
+                log.warn("After {} s, the start still waits for {}", reportNs / 1_000_000_000, starting());
+                reportNs *= 2;
+            }
+        }
+    }
+
+    private String starting() {
+        List<KafkaStreams> apps = instance.apps();
+        return Stream.concat(
+                        IntStream.range(0, apps.size())
+                                .filter(i -> apps.get(i).state() != KafkaStreams.State.RUNNING)
+                                .mapToObj(
+                                        i -> String.valueOf(parts.applications().get(i))),
+                        instance.connectors().status().stream()
+                                .filter(each -> each.state() == ConnectorState.STARTING)
+                                .map(each -> "connector " + each.name()))
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Processes all existing data, and throws a {@link PipelineException} if the summary has losses. */
+    public PipelineSummary runToEnd(boolean closesWindows) throws InterruptedException {
+        if (!isStarted || isClosed) {
+            start(true);
+        } else if (!instance.connectors().isExhausted()) {
+            throw new IllegalStateException("Sources do not end after start(); call runToEnd() without start()");
+        }
+        // Plugins are stopped before the pipeline is drained, so that no record arrives behind a closed window.
+        awaitPlugins(Step.END_SOURCES);
+        await(instance.connectors()::isExhausted);
+        drain(closesWindows);
+        // Plugins are drained last, but their dead letters can be the input of any other part.
+        for (PluginDefinition plugin : parts.plugins()) {
+            if (plugin.deadLetterTopic() != null) {
+                drain(false);
+            }
+        }
+        PipelineSummary summary = summary();
+        if (!summary.losses().isEmpty()) {
+            String losses = String.join(".\n", summary.losses());
+            throw new PipelineException(Reason.INCOMPLETE, "the results are incomplete. " + losses);
+        }
+        return summary;
+    }
+
+    private void drain(boolean closesWindows) throws InterruptedException {
+        try (PipelineEnd end = instance.end(closesWindows)) {
+            while (!end.advance()) {
+                pause();
+            }
+            awaitPlugins(Step.DRAIN);
+            pause();
+            // The command exits now. A program may keep the pipeline open, and expects the complete results.
+            while (launcher.equals(Launcher.NONE) && end.isEndedElsewhere()) {
+                close();
+                throwFailure();
+                Thread.sleep(CHECK_MS);
+            }
+        } catch (RuntimeException e) {
+            // An application that fails while it closes its windows has the better message.
+            pause();
+            throw failure(e);
+        }
+    }
+
+    /** Waits without a limit, because a restore or a load can take long. */
+    private void await(BooleanSupplier isDone) throws InterruptedException {
+        while (!isDone.getAsBoolean()) {
+            pause();
+        }
+    }
+
+    /** Waits for a moment. Closes the pipeline and throws if a part has stopped. */
+    void pause() throws InterruptedException {
+        if (!keepsRunning()) {
+            awaitTermination();
+            throw new PipelineException(Reason.STOPPED, "Pipeline " + parts.id() + " has been closed");
+        }
+        Thread.sleep(STEP_CHECK_MS);
+    }
+
+    private boolean keepsRunning() {
+        return !isClosed
+                && !instance.hasStopped()
+                && plugins.map(PluginRunner::failure).isEmpty()
+                && launcher.keepsRunning();
+    }
+
+    /** Waits until the present data has passed all parts. Returns false on timeout. */
+    public boolean awaitCaughtUp(Duration timeout) throws InterruptedException {
+        expectStarted();
+        BooleanSupplier sources =
+                instance.connectors().unwrap(ConnectorHold.class).sourcesCaughtUp();
+        boolean isCaughtUp = instance.awaitDrained(sources, timeout);
+        throwFailure();
+        return isCaughtUp;
+    }
+
+    /** Waits until the pipeline has been closed or a part has failed, and throws that failure. */
+    public void awaitTermination() throws InterruptedException {
+        expectStarted();
+        while (keepsRunning()) {
+            Thread.sleep(CHECK_MS);
+        }
+        close();
+        throwFailure();
+        if (!instance.apps().stream().allMatch(app -> app.state().hasCompletedShutdown())) {
+            throw new PipelineException(
+                    Reason.FAILED,
+                    "the application has not stopped within 30 s; the next run continues from its last commit");
+        }
+    }
+
+    private void throwFailure() {
+        List<KafkaStreams> apps = instance.apps();
+        for (int i = 0; i < apps.size(); i++) {
+            Throwable failure = apps.get(i).failure();
+            if (failure != null) {
+                String name = apps.size() == 1 ? "" : parts.applications().get(i) + ": ";
+                throw new PipelineException(reasonOf(failure), name + failure.getMessage(), failure);
+            }
+        }
+        PipelineException failure =
+                plugins.map(PluginRunner::failure).orElse(isClosed ? connectorFailure : failedConnector());
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    private @Nullable PipelineException failedConnector() {
+        return instance.connectors().status().stream()
+                .filter(each -> each.state() == ConnectorState.FAILED)
+                .map(each -> new PipelineException(Reason.FAILED, each.name() + ": " + each.error()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Converts the engine's exceptions, which are not part of the public API, and returns others unchanged. */
+    public static RuntimeException failure(RuntimeException e) {
+        boolean isOfEngine = e instanceof StartFailure || e instanceof LogAccessFailure;
+        return isOfEngine ? new PipelineException(reasonOf(e), String.valueOf(e.getMessage()), e) : e;
+    }
+
+    private static Reason reasonOf(Throwable failure) {
+        if (failure instanceof StartFailure start) {
+            return switch (start.kind()) {
+                case MISSING_SOURCE_TOPIC -> Reason.NOT_FOUND;
+                case LOCKED_STATE_DIRECTORY, CHANGED_STATE -> Reason.CONFLICT;
+                default -> Reason.FAILED;
+            };
+        }
+        if (LogAccessFailure.isTimeout(failure)) {
+            return Reason.UNREACHABLE;
+        }
+        return LogAccessFailure.isConflict(failure) ? Reason.CONFLICT : Reason.FAILED;
+    }
+
+    private void expectStarted() {
+        if (!isStarted) {
+            throw new IllegalStateException("Pipeline " + parts.id() + " has not started; call start() first");
+        }
+    }
+
+    /** The lock makes a second caller wait for the last commits. */
+    @Override
+    public synchronized void close() {
+        if (!isClosed) {
+            connectorFailure = failedConnector();
+            isClosed = true;
+            try (instance;
+                    servers) {
+                plugins.ifPresent(PluginRunner::close);
+            } finally {
+                leaveHost.run();
+            }
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package io.splashdam.pipeline.runtime;
+
+import io.splashdam.pipeline.definition.PipelineApplication;
+import io.splashdam.streams.engine.time.Upstream;
+import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.Reachable;
+import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.topology.TopologyNode;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Follows the records of a topic through the operators of all applications. Immutable. */
+final class RecordPaths {
+    private final List<Step> steps = new ArrayList<>();
+
+    /** Represents a node of a topology. */
+    static final class Step {
+        final PipelineApplication app;
+        private final boolean isGlobal;
+        private final SubTopology part;
+        private final TopologyNode node;
+
+        private Step(PipelineApplication app, SubTopology part, TopologyNode node, boolean isGlobal) {
+            this.app = app;
+            this.part = part;
+            this.node = node;
+            this.isGlobal = isGlobal;
+        }
+
+        boolean hasEventTime() {
+            return node instanceof SourceNode source
+                    && !isGlobal
+                    && (source.timestampExtractor() != null
+                            || app.config().originals().containsKey("default.timestamp.extractor"));
+        }
+
+        Collection<String> globalTopics() {
+            return isGlobal ? ((SourceNode) node).topics() : List.of();
+        }
+
+        boolean readsTable() {
+            return node instanceof SourceNode source && part.isReadAsTable(source);
+        }
+
+        boolean readsTableBesideStream() {
+            return isGlobal || (readsTable() && !part.sources().stream().allMatch(part::isReadAsTable));
+        }
+
+        boolean reads(String topic) {
+            return node instanceof SourceNode source && source.topics().contains(topic);
+        }
+
+        private boolean sendsTo(Step next) {
+            if (node instanceof SinkNode sink) {
+                return next.reads(sink.topic())
+                        && (next.app.equals(app) || !app.topology().isRepartition(sink.topic()));
+            }
+            return next.node.parents().contains(node.name()) && next.app.equals(app);
+        }
+
+        private boolean fillsTableOf(Step other) {
+            return node instanceof ProcessorNode writer
+                    && other.node instanceof ProcessorNode join
+                    && join.mayJoinWithTable()
+                    && !writer.mayJoinWithTable()
+                    && writer.mayWrite(join.stores())
+                    && other.app.equals(app);
+        }
+
+        private boolean mayJoin() {
+            return node instanceof ProcessorNode join && join.mayJoinWithTable();
+        }
+
+        boolean hasWindows() {
+            return new Upstream(app.topology()).hasWindows(node);
+        }
+    }
+
+    RecordPaths(List<PipelineApplication> applications) {
+        for (PipelineApplication app : applications) {
+            for (SubTopology part : app.topology().subTopologies()) {
+                part.nodes().forEach(node -> steps.add(new Step(app, part, node, false)));
+            }
+            for (SubTopology part : app.topology().globals()) {
+                steps.add(new Step(app, part, part.sources().get(0), true));
+            }
+        }
+    }
+
+    Stream<Step> readers(String topic) {
+        return steps.stream().filter(step -> step.reads(topic));
+    }
+
+    /** Returns the steps that the records of a topic pass. */
+    Set<Step> passed(String topic) {
+        return Reachable.from(readers(topic).toList(), step -> steps.stream().filter(step::sendsTo));
+    }
+
+    /** Returns true if the records of some topics arrive at a reader of another one. */
+    boolean reach(Collection<String> topics, String other) {
+        return topics.stream().flatMap(topic -> passed(topic).stream()).anyMatch(step -> step.reads(other));
+    }
+
+    /** Returns the steps whose results depend on a topic, also through the tables that they look up. */
+    Set<Step> affected(String topic) {
+        return affected(readers(topic).toList());
+    }
+
+    private Set<Step> affected(List<Step> inputs) {
+        return Reachable.from(
+                inputs, step -> steps.stream().filter(next -> step.sendsTo(next) || step.fillsTableOf(next)));
+    }
+
+    /**
+     * Returns the number of joins whose tables depend on a topic. If orders are joined with customers, and refunds with
+     * the result, then customers have the rank 2, orders 1 and refunds 0.
+     */
+    long rank(String topic) {
+        Set<Step> passed = passed(topic);
+        return affected(topic).stream()
+                .filter(step -> step.isGlobal || (step.mayJoin() && !passed.contains(step)))
+                .count();
+    }
+
+    /** Returns true if the records of some topics may be joined with a table that depends on another topic. */
+    boolean mayLookUp(Collection<String> topics, String other) {
+        return affected(other).stream().anyMatch(step -> step.isGlobal)
+                || topics.stream().anyMatch(topic -> isLookedUp(other, topic));
+    }
+
+    /** Does the same without global tables. */
+    boolean isLookedUp(String table, String byTopic) {
+        Set<Step> affected = affected(table);
+        return passed(byTopic).stream().anyMatch(step -> step.mayJoin() && affected.contains(step));
+    }
+
+    /** Returns true if an application joins other records with a table that depends on a topic, and that is not global. */
+    boolean isLookedUpBy(String table, PipelineApplication app) {
+        Set<Step> passed = passed(table);
+        return affected(table).stream()
+                .anyMatch(step -> step.app.equals(app) && step.mayJoin() && !passed.contains(step));
+    }
+
+    /** Returns the other inputs of the pipeline on which the joins and processors that a topic passes depend. */
+    List<Step> lookedUp(String topic) {
+        List<Step> joins = passed(topic).stream().filter(Step::mayJoin).toList();
+        return steps.stream()
+                .filter(step -> step.node instanceof SourceNode && !step.reads(topic))
+                .filter(input -> steps.stream().noneMatch(writer -> writer.sendsTo(input)))
+                .filter(input -> !Collections.disjoint(affected(List.of(input)), joins))
+                .toList();
+    }
+}

@@ -1,0 +1,91 @@
+package io.splashdam.pipeline.runtime;
+
+import io.splashdam.broker.console.ConnectorReport;
+import io.splashdam.pipeline.ConnectorStatus;
+import io.splashdam.pipeline.PipelineSummary;
+import io.splashdam.pipeline.PipelineSummary.Counts;
+import io.splashdam.pipeline.definition.PipelineParts;
+import io.splashdam.streams.DroppedRecords;
+import io.splashdam.streams.DroppedRecords.Cause;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.engine.app.Lifecycle;
+import io.splashdam.streams.engine.metrics.AppMeter.Totals;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.TopologyNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Reads the meters of the applications for a {@link PipelineSummary}. */
+final class RunTotals {
+    private RunTotals() {}
+
+    static PipelineSummary of(PipelineParts parts, List<KafkaStreams> apps, List<ConnectorStatus> connectors) {
+        List<Counts> counts = IntStream.range(0, apps.size())
+                .mapToObj(i -> counts(parts.applications().get(i).name(), apps.get(i)))
+                .toList();
+        return new PipelineSummary(counts, connectors, losses(apps, connectors));
+    }
+
+    private static Counts counts(String name, KafkaStreams app) {
+        ProcessorTopology topology = app.unwrap(Lifecycle.class).topology();
+        long read = received(
+                app,
+                node -> node instanceof SourceNode source
+                        && source.topics().stream().noneMatch(topology::isRepartition));
+        long written = received(app, node -> node instanceof SinkNode sink && !topology.isRepartition(sink.topic()));
+        long deadLetters = dropped(app, cause -> cause == Cause.DEAD_LETTER);
+        long lost = dropped(app, cause -> cause != Cause.DEAD_LETTER && cause != Cause.LATE_FOR_SOME_WINDOWS);
+        return new Counts(name, id(app), read, written, sum(app.savedRecords().stream()) + deadLetters, lost);
+    }
+
+    private static List<String> losses(List<KafkaStreams> apps, List<ConnectorStatus> connectors) {
+        List<String> losses = new ArrayList<>();
+        for (KafkaStreams app : apps) {
+            totals(app)
+                    .forEach((node, sums) -> app.unwrap(Lifecycle.class)
+                            .context()
+                            .lateLoss(node, sums.records())
+                            .ifPresent(text -> losses.add(id(app) + ": " + text)));
+            app.droppedRecords().stream()
+                    .filter(each -> each.cause() == Cause.DELETED)
+                    .forEach(each -> losses.add(id(app) + ": " + each));
+        }
+        connectors.stream()
+                .filter(each -> each.missed() > 0)
+                .forEach(each -> losses.add(each.name() + ": " + ConnectorReport.describeMissed(each.missed())));
+        return List.copyOf(losses);
+    }
+
+    private static long received(KafkaStreams app, Predicate<TopologyNode> isCounted) {
+        Map<String, Totals> totals = totals(app);
+        return app.unwrap(Lifecycle.class).topology().subTopologies().stream()
+                .flatMap(part -> part.nodes().stream())
+                .filter(isCounted)
+                .mapToLong(node -> totals.getOrDefault(node.name(), Totals.NONE).records())
+                .sum();
+    }
+
+    private static long dropped(KafkaStreams app, Predicate<Cause> isCounted) {
+        return sum(app.droppedRecords().stream().filter(each -> isCounted.test(each.cause())));
+    }
+
+    private static long sum(Stream<DroppedRecords> counts) {
+        return counts.mapToLong(DroppedRecords::count).sum();
+    }
+
+    private static Map<String, Totals> totals(KafkaStreams app) {
+        return new TreeMap<>(
+                app.unwrap(Lifecycle.class).context().metrics().meter().totals());
+    }
+
+    private static String id(KafkaStreams app) {
+        return app.unwrap(Lifecycle.class).context().settings().applicationId();
+    }
+}

@@ -1,0 +1,265 @@
+package io.splashdam.pipeline.runtime;
+
+import io.splashdam.broker.config.NearestKey;
+import io.splashdam.pipeline.ConnectSettings;
+import io.splashdam.pipeline.definition.ConnectorDefinition;
+import io.splashdam.pipeline.definition.PipelineApplication;
+import io.splashdam.pipeline.definition.PipelineParts;
+import io.splashdam.pipeline.definition.TopicDefinition;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.topology.Copartition;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.Repartition;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Decides which topics a pipeline creates, and compares the existing ones with their declarations. It changes nothing. */
+final class TopicPlan {
+    private static final Logger log = LoggerFactory.getLogger(TopicPlan.class);
+    private static final String CLEANUP = "cleanup.policy";
+    private static final String CREATE = "create.missing.topics";
+
+    private final PipelineParts parts;
+    private final LogClient logClient;
+    private final Map<String, List<String>> readers;
+    private final Map<String, List<String>> writers;
+    private final Map<String, TopicDefinition> declared = new TreeMap<>();
+
+    /** The numbers of partitions that are known so far. */
+    private final Map<String, Integer> counts = new HashMap<>();
+
+    private final Set<String> missing = new TreeSet<>();
+
+    private TopicPlan(PipelineParts parts, LogClient logClient) {
+        this.parts = parts;
+        this.logClient = logClient;
+        this.readers = parts.readers();
+        this.writers = parts.writers();
+        parts.topics().forEach(topic -> declared.put(topic.name(), topic));
+    }
+
+    /**
+     * Returns the topics that have to be created.
+     *
+     * @throws StartFailure with all topics that are missing and must not be created, or else with all that differ from
+     *     their declarations
+     */
+    static List<TopicDefinition> missingTopics(PipelineParts parts, LogClient logClient) {
+        TextKeys.check(parts);
+        TopicPlan plan = new TopicPlan(parts, logClient);
+        plan.findMissing();
+        parts.connectors().forEach(plan::declareTopicsOf);
+        plan.expectCreatable();
+        plan.expectAsDeclared();
+        plan.choosePartitions();
+        return plan.missing.stream().map(plan::definition).toList();
+    }
+
+    private void findMissing() {
+        Set<String> all = parts.namedTopics();
+        all.addAll(declared.keySet());
+        for (String topic : all) {
+            int count = logClient.partitionCount(topic);
+            if (count < 0) {
+                missing.add(topic);
+            } else {
+                counts.put(topic, count);
+            }
+        }
+    }
+
+    /** A connector's {@code topic.partitions} and {@code topic.config.} apply only to topics that do not exist. */
+    private void declareTopicsOf(ConnectorDefinition connector) {
+        ConnectSettings settings = connector.settings();
+        if (settings.topicPartitions() < 0 && settings.topicConfig().isEmpty()) {
+            return;
+        }
+        for (String topic : connector.topics()) {
+            var wanted = new TopicDefinition(topic, settings.topicPartitions(), settings.topicConfig());
+            if (missing.contains(topic)) {
+                declared.merge(topic, wanted, (other, own) -> merged(other, own, connector));
+            } else {
+                differences(wanted)
+                        .forEach(difference -> log.warn("A setting of {} has no effect: {}", connector, difference));
+            }
+        }
+    }
+
+    private static TopicDefinition merged(TopicDefinition other, TopicDefinition own, ConnectorDefinition connector) {
+        Map<String, String> settings = new HashMap<>(own.settings());
+        settings.putAll(other.settings());
+        boolean hasTwoCounts = other.partitions() > 0 && own.partitions() > 0 && other.partitions() != own.partitions();
+        if (hasTwoCounts || !settings.entrySet().containsAll(own.settings().entrySet())) {
+            throw new IllegalArgumentException(connector + ".topic.* contradicts another declaration of topic "
+                    + own.name() + "; keep only the keys topic." + own.name() + ".*");
+        }
+        return new TopicDefinition(own.name(), Math.max(other.partitions(), own.partitions()), settings);
+    }
+
+    private void expectCreatable() {
+        List<String> refused = new ArrayList<>();
+        for (String topic : missing) {
+            if (declared.containsKey(topic) || isCreatedAsInput(topic)) {
+                continue;
+            }
+            if (!writers.containsKey(topic)) {
+                Set<String> known = new HashSet<>(logClient.topics());
+                known.addAll(writers.keySet());
+                String nearest = NearestKey.find(topic, known, 3);
+                refused.add("Topic " + topic + ", which " + String.join(" and ", readers.getOrDefault(topic, List.of()))
+                        + " reads and nothing in the pipeline writes, does not exist"
+                        + (nearest == null ? "" : " (did you mean " + nearest + "?)"));
+            } else if (isForbidden(topic)) {
+                refused.add("Topic " + topic + ", which " + String.join(" and ", writers.get(topic)) + " writes with "
+                        + CREATE + "=false, does not exist");
+            }
+        }
+        if (!refused.isEmpty()) {
+            throw new StartFailure(
+                    StartFailure.Kind.MISSING_SOURCE_TOPIC,
+                    String.join(". ", refused)
+                            + "; correct the name, create the topic, or declare it with topic.NAME.partitions=N");
+        }
+    }
+
+    private boolean isCreatedAsInput(String topic) {
+        return parts.applications().stream()
+                        .anyMatch(each -> each.topology().sourceTopics().contains(topic) && creates(each, "true"))
+                || parts.connectors().stream()
+                        .anyMatch(each -> each.isSource() && each.topic().equals(topic));
+    }
+
+    private boolean isForbidden(String topic) {
+        return parts.applications().stream()
+                .anyMatch(each -> each.writtenTopics().contains(topic) && creates(each, "false"));
+    }
+
+    private static boolean creates(PipelineApplication application, String value) {
+        return String.valueOf(application.config().originals().get(CREATE)).equalsIgnoreCase(value);
+    }
+
+    private void expectAsDeclared() {
+        List<String> differences = parts.topics().stream()
+                .filter(topic -> !missing.contains(topic.name()))
+                .flatMap(topic -> differences(topic).stream())
+                .toList();
+        if (!differences.isEmpty()) {
+            throw new StartFailure("Existing topics differ from their declarations: " + String.join("; ", differences)
+                    + ". Declare the present values, or change the topics with `splashdam topics` and `configs`."
+                    + " `splashdam reset` creates the outputs of applications again with the declared partitions");
+        }
+    }
+
+    private List<String> differences(TopicDefinition wanted) {
+        String topic = wanted.name();
+        Map<String, String> values = new TreeMap<>(wanted.settings());
+        Map<String, String> present = new HashMap<>(values.isEmpty() ? Map.of() : logClient.topicSettings(topic));
+        if (wanted.partitions() > 0) {
+            values.put("partitions", Integer.toString(wanted.partitions()));
+            present.put("partitions", String.valueOf(counts.get(topic)));
+        }
+        List<String> differences = new ArrayList<>();
+        values.forEach((key, value) -> {
+            String found = present.get(key);
+            if (found == null) {
+                log.warn("topic.{}.{}={} is not checked, because the log does not report it", topic, key, value);
+            } else if (!isSame(found, value)) {
+                differences.add("topic " + topic + " has " + key + "=" + found + " instead of " + value);
+            }
+        });
+        return differences;
+    }
+
+    /** The order of a list, such as {@code compact,delete}, has no meaning. */
+    private static boolean isSame(String one, String other) {
+        return new HashSet<>(List.of(one.split(", *"))).equals(new HashSet<>(List.of(other.split(", *"))));
+    }
+
+    /** Declarations come first, then joins, and then the number of partitions of the writer's input. */
+    private void choosePartitions() {
+        declared.values().stream()
+                .filter(topic -> topic.partitions() > 0)
+                .forEach(topic -> counts.putIfAbsent(topic.name(), topic.partitions()));
+        while (followJoin() || followInput()) {
+            // Each step determines one more topic.
+        }
+    }
+
+    private boolean followJoin() {
+        for (PipelineApplication application : parts.applications()) {
+            ProcessorTopology topology = application.topology();
+            for (Copartition join : topology.copartitions()) {
+                int chosen = topology.repartitions().stream()
+                        .filter(each -> join.topics().contains(each.topic()))
+                        .mapToInt(Repartition::partitions)
+                        .max()
+                        .orElse(-1);
+                if (setFirstOpen(join.topics(), Math.max(chosen, widest(join.topics())))) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private boolean followInput() {
+        for (PipelineApplication application : parts.applications()) {
+            if (setFirstOpen(
+                    application.writtenTopics(), widest(application.topology().sourceTopics()))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private int widest(Collection<String> topics) {
+        return topics.stream()
+                .mapToInt(topic -> counts.getOrDefault(topic, -1))
+                .max()
+                .orElse(-1);
+    }
+
+    private boolean setFirstOpen(Collection<String> topics, int count) {
+        for (String topic : topics) {
+            if (count > 0 && missing.contains(topic) && counts.putIfAbsent(topic, count) == null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private TopicDefinition definition(String topic) {
+        Map<String, String> settings = new HashMap<>();
+        int partitions = counts.getOrDefault(topic, -1);
+        for (ConnectorDefinition connector : parts.connectors()) {
+            if (topic.equals(connector.settings().deadLetterTopic())) {
+                settings.putAll(connector.settings().deadLetterTopicConfig());
+            }
+        }
+        TopicDefinition given = declared.get(topic);
+        settings.putAll(given == null ? Map.of() : given.settings());
+        if (parts.applications().stream()
+                        .anyMatch(each -> each.topology().restoredTopics().contains(topic))
+                && !settings.containsKey(CLEANUP)) {
+            // Retention would lose entries of the store, and compaction the records that other readers have not read.
+            boolean isShared = readers.getOrDefault(topic, List.of()).size() > 1;
+            settings.putIfAbsent(isShared ? "retention.ms" : CLEANUP, isShared ? "-1" : "compact");
+        }
+        for (ConnectorDefinition connector : parts.connectors()) {
+            if (connector.source() != null && connector.topic().equals(topic)) {
+                connector.source().topicDefaults().forEach(settings::putIfAbsent);
+            }
+        }
+        return new TopicDefinition(topic, partitions, settings);
+    }
+}

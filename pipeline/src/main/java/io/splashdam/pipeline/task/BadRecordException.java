@@ -1,0 +1,13 @@
+package io.splashdam.pipeline.task;
+
+/**
+ * Thrown for a record that cannot be processed when {@code errors.tolerance} is {@code none}. The message names the
+ * record, the reason and the remedy.
+ */
+final class BadRecordException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    BadRecordException(String message) {
+        super(message);
+    }
+}

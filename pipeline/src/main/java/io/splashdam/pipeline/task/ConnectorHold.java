@@ -1,0 +1,89 @@
+package io.splashdam.pipeline.task;
+
+import io.splashdam.pipeline.ConnectorState;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.header.Header;
+
+/** Keeps the connectors of a runner from copying records until their pipeline is ready for them. Thread-safe. */
+public final class ConnectorHold {
+    private final List<ConnectorTask> tasks = new CopyOnWriteArrayList<>();
+    private boolean isHeld;
+
+    public ConnectorHold() {}
+
+    public synchronized void add(ConnectorTask task) {
+        task.setHeld(isHeld);
+        tasks.add(task);
+    }
+
+    /** Lets the connectors that are started later open their systems, but copy nothing until {@link #release}. */
+    public synchronized void hold() {
+        isHeld = true;
+    }
+
+    /** Returns true if each connector has been opened, stands by, or retries after a temporary failure. */
+    public boolean isOpen() {
+        return tasks.stream().allMatch(ConnectorTask::hasTriedToOpen);
+    }
+
+    /** Ends a {@link #hold}. */
+    public synchronized void release() {
+        isHeld = false;
+        tasks.forEach(task -> task.setHeld(false));
+        tasks.stream().filter(ConnectorTask::isSource).forEach(ConnectorTask::setLoaded);
+    }
+
+    /**
+     * Ends a {@link #hold} for one source.
+     *
+     * @param marks returns the headers for the records without timestamps of each transaction, in the thread of the source
+     */
+    public void release(String name, Supplier<List<Header>> marks) {
+        if (task(name) instanceof SourceTask source) {
+            source.markWith(marks);
+        }
+        task(name).setHeld(false);
+    }
+
+    /** Lets the other processes of the pipeline stop waiting for a source that runs in this one. */
+    public void setLoaded(String name) {
+        task(name).setLoaded();
+    }
+
+    /** Returns true after {@link #setLoaded} or {@link #release()}, in this process or in the one that runs the source. */
+    public boolean isLoaded(String name) {
+        return task(name).isLoaded();
+    }
+
+    /** Returns true if a source has at some time committed all its records, and found no more. */
+    public boolean hasBeenIdle(String name) {
+        return task(name).idlePolls() > 0;
+    }
+
+    /** Returns true until a source has committed the input that it found at its start. */
+    public boolean isLoading(String name) {
+        return task(name).isLoading();
+    }
+
+    /** Returns a test for whether the sources that run in this process have committed what they can read now. */
+    public BooleanSupplier sourcesCaughtUp() {
+        // The poll that is in progress may have missed the latest data.
+        Map<ConnectorTask, Long> wanted = tasks.stream()
+                .filter(ConnectorTask::isSource)
+                .collect(Collectors.toMap(task -> task, task -> task.idlePolls() + 2));
+        Set<ConnectorState> passive = Set.of(ConnectorState.EXHAUSTED, ConnectorState.STANDBY);
+        return () -> wanted.entrySet().stream()
+                .allMatch(each -> each.getKey().idlePolls() >= each.getValue()
+                        || passive.contains(each.getKey().status().state()));
+    }
+
+    private ConnectorTask task(String name) {
+        return tasks.stream().filter(task -> task.name.equals(name)).findAny().orElseThrow();
+    }
+}

@@ -1,0 +1,120 @@
+package io.splashdam.pipeline.task;
+
+import io.splashdam.pipeline.ConnectSettings;
+import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.task.Outputs;
+import io.splashdam.streams.engine.task.Outputs.TopicOutput;
+import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Handles bad records as {@code errors.tolerance} says. The headers of dead letters are those of Kafka Connect ({@code
+ * __connect.errors.…}). In addition, {@code __connect.errors.place} contains the file and line, or the topic, partition
+ * and offset.
+ *
+ * <p>Used by the thread of a task.
+ */
+final class DeadLetters {
+    static final String PREFIX = "__connect.errors.";
+    private static final Logger log = LoggerFactory.getLogger(DeadLetters.class);
+
+    private final String connector;
+    private final ConnectSettings settings;
+    private final InstantSource clock;
+
+    DeadLetters(String connector, ConnectSettings settings, InstantSource clock) {
+        this.connector = connector;
+        this.settings = settings;
+        this.clock = clock;
+    }
+
+    /**
+     * Handles input of a source that cannot be parsed, or that its topic refuses.
+     *
+     * @throws BadRecordException if bad records stop the connector
+     */
+    void reject(Outputs outputs, String place, SourceRecord record, String reason) {
+        List<Header> headers = new ArrayList<>(record.headers());
+        describe(headers, "SOURCE_POLL", place, reason);
+        reject(outputs, place, reason, record.key(), record.value(), headers, record.timestampMs());
+    }
+
+    /**
+     * Handles a record that a sink has rejected.
+     *
+     * @throws BadRecordException if bad records stop the connector
+     */
+    void reject(Outputs outputs, SinkRecord record, String reason) {
+        List<Header> headers = new ArrayList<>(record.headers());
+        headers.add(header("topic", record.partition().topic()));
+        headers.add(header("partition", Integer.toString(record.partition().partition())));
+        headers.add(header("offset", Long.toString(record.offset())));
+        String place = record.partition() + " offset " + record.offset();
+        describe(headers, "TASK_PUT", place, reason);
+        reject(outputs, place, reason, record.key(), record.value(), headers, record.timestampMs());
+    }
+
+    private void describe(List<Header> headers, String stage, String place, String reason) {
+        headers.add(header("connector.name", connector));
+        headers.add(header("stage", stage));
+        headers.add(header("place", place));
+        headers.add(header("exception.message", reason));
+    }
+
+    private static Header header(String name, String value) {
+        return new RecordHeader(PREFIX + name, value.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void reject(
+            Outputs outputs,
+            String place,
+            String reason,
+            byte @Nullable [] key,
+            byte @Nullable [] value,
+            List<Header> headers,
+            long timestampMs) {
+        if (!settings.skipsBadRecords()) {
+            throw new BadRecordException(place + ": " + reason
+                    + "; fix it, or set errors.tolerance=all and errors.dead.letter.queue.topic.name");
+        }
+        String topic = settings.deadLetterTopic();
+        if (topic == null) {
+            log.warn("Connector {} skips {}: {}", connector, place, reason);
+            return;
+        }
+        Row row = Row.reusable();
+        row.key().wrapBytes(key);
+        row.value().wrapBytes(value);
+        TopicOutput output = outputs.topic(topic);
+        if (timestampMs < 0 || output.refusal(row.reuse(timestampMs, headers, null)) != null) {
+            row.reuse(clock.millis(), headers, null);
+        }
+        if (output.refusal(row) instanceof RecordTooLargeException) {
+            log.warn("Connector {} truncates the dead letter of {}, which does not fit {}", connector, place, topic);
+            headers.removeIf(header -> !header.key().startsWith(PREFIX));
+            headers.add(header("truncated", "true"));
+            truncate(row, output);
+        }
+        output.append(0, row);
+    }
+
+    /** Halves the key or the value, whichever is longer, until the topic accepts the record. */
+    private static void truncate(Row row, TopicOutput output) {
+        while (output.refusal(row) != null
+                && (row.key().length() > 0 || row.value().length() > 0)) {
+            var longer = row.key().length() > row.value().length() ? row.key() : row.value();
+            longer.wrapBytes(Arrays.copyOf(longer.bytes(), longer.length() / 2));
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package io.splashdam.pipeline.task;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.RejectedRecords;
+import io.splashdam.pipeline.Sink;
+import io.splashdam.streams.engine.commit.OffsetRenewal;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.OutputTransaction;
+import io.splashdam.streams.engine.log.TopicStamps;
+import io.splashdam.streams.engine.time.CommitMetadata;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the progress of a sink in its consumer group, and checks the positions of the target against it.
+ *
+ * <p>The metadata of an offset has the highest position that the target can have. A target beyond it has received
+ * records that the log no longer has, although newer records may have taken their offsets (ADR 69). Owned by the
+ * thread of the connector's task.
+ */
+final class SinkProgress {
+    private static final Logger log = LoggerFactory.getLogger(SinkProgress.class);
+    private static final String LIMIT = "@limit";
+    private static final String REMEDY = "give the sink a new name and a new table or directory, which gets the records"
+            + " that the topic still has, including those in the old target."
+            + " Keep the old target: only it has the records that were lost or have expired";
+
+    private final String group;
+    private final LogClient logClient;
+    private final TopicStamps stamps;
+    private final Map<TopicPartition, Long> committed;
+    private final Map<TopicPartition, String> committedMetadata;
+
+    /** The offsets before which the target has all records. */
+    private final Map<TopicPartition, Long> written = new HashMap<>();
+
+    /** Reads the offsets of the group. The transaction of the sink must be open. */
+    SinkProgress(String group, List<String> topics, LogClient logClient) {
+        this.group = group;
+        this.logClient = logClient;
+        this.stamps = new TopicStamps(logClient);
+        topics.forEach(stamps::remember);
+        this.committed = Map.copyOf(stamps.valid(group, logClient.committedOffsets(group)));
+        this.committedMetadata = logClient.committedMetadata(group, committed.keySet());
+    }
+
+    /** Returns the offsets that the group had when the sink was opened. */
+    Map<TopicPartition, Long> committed() {
+        return committed;
+    }
+
+    /**
+     * Returns the offset from which a partition is read.
+     *
+     * @throws IOException if the target has records that the log has lost, and cannot replace them
+     */
+    long start(TopicPartition partition, Sink sink) throws IOException {
+        long beginning = logClient.beginningOffset(partition);
+        long position = sink.positions().getOrDefault(partition, beginning);
+        long end = logClient.endOffset(partition);
+        long limit = CommitMetadata.decode(committedMetadata.getOrDefault(partition, ""))
+                .emittedMs()
+                .getOrDefault(LIMIT, end);
+        boolean isAhead = position > Math.max(beginning, Math.min(end, limit));
+        boolean isUnchecked = position > beginning && !committed.containsKey(partition);
+        if (sink.isIdempotent() && (isAhead || isUnchecked)) {
+            long offset = committed.getOrDefault(partition, beginning);
+            position = offset <= end ? offset : beginning;
+            rewind(sink, partition, position);
+        } else if (isAhead) {
+            throw new IOException("the target contains " + partition + " up to offset " + position + ", but the "
+                    + (position > end ? "topic ends at " + end : "log has only passed it records up to " + limit)
+                    + "; if the log was restored from a backup or has lost records, " + REMEDY);
+        } else if (isUnchecked) {
+            log.warn(
+                    "{} continues {} at offset {} of its target, which cannot be checked because the group has no"
+                            + " offset. If the log was restored from a backup, {}",
+                    group,
+                    partition,
+                    position,
+                    REMEDY);
+        }
+        long start = Math.max(position, beginning);
+        written.put(partition, start);
+        return start;
+    }
+
+    /** Stores the offset in the target at once, because the next {@link #announce} can make its old position look valid. */
+    private void rewind(Sink sink, TopicPartition partition, long offset) throws IOException {
+        log.warn(
+                "{} writes {} again from offset {}, because its target is ahead of its group, as after a restore."
+                        + " Changes by records that the log has lost remain until their keys are written again",
+                group,
+                partition,
+                offset);
+        try {
+            sink.write(List.of(), Map.of(partition, offset));
+        } catch (RejectedRecords e) {
+            throw new IllegalStateException("Expected " + group + " to store an offset, but it rejected records", e);
+        }
+    }
+
+    /** Commits that the target is about to receive the records before these offsets. */
+    void announce(Map<TopicPartition, Long> nextOffsets, OutputTransaction transaction) {
+        Map<TopicPartition, Long> unchanged = new HashMap<>(written);
+        unchanged.keySet().retainAll(nextOffsets.keySet());
+        commit(unchanged, nextOffsets, transaction);
+    }
+
+    /** Commits that the target has the records before these offsets. */
+    void commit(Map<TopicPartition, Long> nextOffsets, OutputTransaction transaction) {
+        commit(nextOffsets, nextOffsets, transaction);
+        written.putAll(nextOffsets);
+    }
+
+    /** Commits the offsets of all partitions. Must not be called between {@link #announce} and its commit. */
+    void renew(OffsetRenewal renewal, OutputTransaction transaction, long nowMs) {
+        commit(renewal.renew(written, nowMs), transaction);
+    }
+
+    private void commit(
+            Map<TopicPartition, Long> offsets, Map<TopicPartition, Long> limits, OutputTransaction transaction) {
+        Map<TopicPartition, String> metadata = new HashMap<>();
+        stamps.metadata(offsets).forEach((partition, text) -> {
+            CommitMetadata stamp = CommitMetadata.decode(text);
+            Map<String, Long> entries = new TreeMap<>(stamp.emittedMs());
+            entries.put(LIMIT, limits.getOrDefault(partition, 0L));
+            metadata.put(partition, new CommitMetadata(stamp.partitionTimeMs(), entries).encode());
+        });
+        transaction.offsets(offsets);
+        transaction.offsetMetadata(metadata);
+        transaction.commit();
+    }
+}

@@ -1,0 +1,428 @@
+package io.splashdam.pipeline.task;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.ConnectSettings;
+import io.splashdam.pipeline.RejectedRecords;
+import io.splashdam.pipeline.RetriableFailure;
+import io.splashdam.pipeline.Sink;
+import io.splashdam.pipeline.SinkConnector;
+import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.streams.engine.commit.EndOffsetCheck;
+import io.splashdam.streams.engine.commit.OffsetRenewal;
+import io.splashdam.streams.engine.log.Election;
+import io.splashdam.streams.engine.log.KnownPartitions;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.OutOfRangePolicy;
+import io.splashdam.streams.engine.log.OutputTransaction;
+import io.splashdam.streams.engine.log.RecordSource;
+import io.splashdam.streams.engine.log.SourceBatch;
+import io.splashdam.streams.engine.metrics.InputLags;
+import io.splashdam.streams.engine.operator.Column;
+import io.splashdam.streams.engine.operator.RecordBatch;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
+import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.time.PositionHeader;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Copies topics to a sink, starting at the offsets that the sink returns. The progress is also committed to the
+ * consumer group {@code application.id-name}. For targets that do not store offsets, these committed offsets are the
+ * start position. For the others they only show the progress.
+ *
+ * <p>Dead letters are committed before the remaining records are written. If the process is killed between these steps,
+ * they are written again, with the same headers.
+ */
+public final class SinkTask extends ConnectorTask {
+    private static final Logger log = LoggerFactory.getLogger(SinkTask.class);
+    private static final int RECORD_OVERHEAD_BYTES = 100;
+    private static final int MAX_RECORDS = 10_000;
+
+    /** The time between two checks for new partitions. */
+    private static final long CHECK_INTERVAL_MS = 2_000;
+
+    private final String applicationId;
+    private final String group;
+    private final List<String> topics;
+    private final SinkConnector connector;
+    private final String system;
+    private final LogClient logClient;
+    private final DeadLetters deadLetters;
+    private final SinkDecoder decoder;
+    private final InputLags lags = new InputLags();
+    private final List<SinkRecord> pendingRecords = new ArrayList<>();
+    private final Map<TopicPartition, Long> nextOffsets = new HashMap<>();
+    private @Nullable OutputTransaction transaction;
+    private @Nullable Sink sink;
+    private volatile @Nullable RecordSource recordSource;
+    private List<TopicPartition> partitions = List.of();
+    private @Nullable SinkProgress progress;
+    private Map<String, String> topicIds = Map.of();
+    private @Nullable OffsetRenewal renewal;
+
+    /** The ends of the unread corrections of a return. They precede new results, which can be in other partitions. */
+    private final Map<TopicPartition, Long> correctionEnds = new HashMap<>();
+
+    private final Map<TopicPartition, Long> afterCorrections = new HashMap<>();
+
+    /** Is read when it is first needed. */
+    private @Nullable Withdrawal withdrawal;
+
+    private long nextCheckMs;
+    private long pendingBytes;
+    private long firstPendingMs;
+    private volatile boolean isComplete = true;
+    private volatile boolean isCompletionRequested;
+
+    public SinkTask(
+            String applicationId,
+            String name,
+            List<String> topics,
+            SinkConnector connector,
+            LogClient logClient,
+            ConnectSettings settings,
+            Map<String, ?> registrySettings,
+            InstantSource clock,
+            RandomGenerator random) {
+        super(name, settings, clock, random);
+        this.applicationId = applicationId;
+        this.group = applicationId + "-" + name;
+        this.topics = List.copyOf(topics);
+        this.connector = connector;
+        this.system = connector.system();
+        this.logClient = logClient;
+        this.deadLetters = new DeadLetters(name, settings, clock);
+        this.decoder = new SinkDecoder(connector.decoding(), registrySettings);
+    }
+
+    @Override
+    boolean isSource() {
+        return false;
+    }
+
+    @Override
+    Ends ends() {
+        return new Ends(system, topics, group, "");
+    }
+
+    /**
+     * Returns true if all records that the topics contain now have been written. If only {@link Sink#complete} is missing,
+     * it is requested. Called by any thread.
+     */
+    public boolean isWritten() {
+        if (!new EndOffsetCheck(group, topics, logClient).isCommitted()) {
+            return false;
+        }
+        boolean isDone = isComplete;
+        isCompletionRequested = !isDone;
+        return isDone;
+    }
+
+    /** Returns {@link InputLags#measure}, which is empty until the sink has been opened. Called by any thread. */
+    Map<TopicPartition, InputLags.Lag> lags(long timeoutMs) {
+        return logClient.measure(lags, timeoutMs);
+    }
+
+    @Override
+    @Nullable
+    Election joinElection() {
+        return logClient.election(group + "-sink");
+    }
+
+    @Override
+    Runnable showPresence() {
+        return logClient.showPresence(group + "-sink");
+    }
+
+    @Override
+    void open() throws IOException {
+        clearPending();
+        withdrawal = null;
+        correctionEnds.clear();
+        afterCorrections.clear();
+        String deadLetterTopic = settings.deadLetterTopic();
+        if (deadLetterTopic != null) {
+            logClient.createTopicIfAbsent(deadLetterTopic, 1, settings.deadLetterTopicConfig());
+        }
+        OutputTransaction opened = logClient.transaction(group, "sink", ProcessingGuarantee.EXACTLY_ONCE);
+        transaction = opened;
+        opened.open();
+        partitions = partitions();
+        nextCheckMs = clock.millis() + CHECK_INTERVAL_MS;
+        topicIds = topicIds();
+        SinkProgress checked = new SinkProgress(group, topics, logClient);
+        progress = checked;
+        Map<TopicPartition, Long> committed = checked.committed();
+        Sink openedSink = connector.open(new SinkConnector.Context(group, partitions, committed, topicIds));
+        sink = openedSink;
+        Map<TopicPartition, Long> positions = openedSink.positions();
+        RecordSource source = logClient.source(ProcessingGuarantee.EXACTLY_ONCE);
+        recordSource = source;
+        source.setOutOfRangePolicy(OutOfRangePolicy.skippingDeleted(
+                logClient, (partition, from, to) -> missed(partition.toString(), from, to)));
+        var knownPartitions = new KnownPartitions(logClient, group, SourceOffsets.topicOf(applicationId));
+        for (TopicPartition partition : partitions) {
+            long start = checked.start(partition, openedSink);
+            long reached = Math.max(positions.getOrDefault(partition, -1L), committed.getOrDefault(partition, -1L));
+            if (reached >= 0) {
+                missed(partition.toString(), reached, start);
+            } else if (!openedSink.storesPositions()) {
+                knownPartitions.expectNew(partition, "To write all records again, use another connector name");
+            }
+            if (openedSink.isIdempotent() && partitions.size() > 1) {
+                long end = withdrawal().end(topicIds.getOrDefault(partition.topic(), ""), partition.partition());
+                if (start < end && end <= logClient.endOffset(partition)) {
+                    correctionEnds.put(partition, end);
+                }
+            }
+            afterCorrections.put(partition, correctionEnds.getOrDefault(partition, start));
+            source.assign(partition, start);
+            lags.advance(partition, start, InputLags.UNKNOWN_TIME);
+        }
+        // A return can also happen while the sink runs.
+        withdrawal = null;
+        // The source notices only those topics that are created again after their assignment.
+        if (!topicIds().equals(topicIds)) {
+            throw new RetriableFailure("one of the topics " + topics + " was deleted while " + name + " started", null);
+        }
+        // This also commits what the target has stored shortly before a crash.
+        renewal = new OffsetRenewal(logClient, opened.offsetRenewalMs());
+        checked.renew(renewal, opened, clock.millis());
+        if (!openedSink.storesPositions()) {
+            knownPartitions.onCommitted(Set.copyOf(partitions), clock.millis());
+        }
+    }
+
+    private Map<String, String> topicIds() {
+        Map<String, String> ids = new HashMap<>();
+        topics.forEach(topic -> ids.put(topic, logClient.topicId(topic)));
+        ids.values().removeIf(String::isEmpty);
+        return Map.copyOf(ids);
+    }
+
+    private List<TopicPartition> partitions() {
+        List<TopicPartition> all = new ArrayList<>();
+        for (String topic : topics) {
+            int count = logClient.partitionCount(topic);
+            if (count < 0) {
+                throw new StartFailure("Topic " + topic + ", which " + name
+                        + " reads, does not exist; create it before the connector starts");
+            }
+            for (int i = 0; i < count; i++) {
+                all.add(new TopicPartition(topic, i));
+            }
+        }
+        return all;
+    }
+
+    @Override
+    boolean work() throws IOException {
+        long nowMs = clock.millis();
+        boolean isEmpty = nextOffsets.isEmpty();
+        long waitMs =
+                isEmpty ? settings.pollIntervalMs() : Math.max(0, firstPendingMs + settings.commitIntervalMs() - nowMs);
+        RecordSource source = open(recordSource);
+        SourceBatch batch = source.poll(waitMs);
+        if (batch != null && (correctionEnds.isEmpty() || correctionEnds.containsKey(batch.partition()))) {
+            if (isEmpty) {
+                firstPendingMs = clock.millis();
+            }
+            long end = correctionEnds.getOrDefault(batch.partition(), Long.MAX_VALUE);
+            addPending(batch, Math.min(end, batch.nextOffset()));
+            if (batch.nextOffset() >= end
+                    && correctionEnds.remove(batch.partition(), end)
+                    && correctionEnds.isEmpty()) {
+                afterCorrections.forEach(source::seek);
+            }
+        }
+        if (!nextOffsets.isEmpty() && shouldRun() && isDue()) {
+            flush();
+        }
+        isComplete = open(sink).complete(clock.millis(), isCompletionRequested);
+        if (isComplete) {
+            isCompletionRequested = false;
+        }
+        if (open(renewal).isDue(clock.millis())) {
+            open(progress).renew(open(renewal), open(transaction), clock.millis());
+        }
+        if (nextOffsets.isEmpty() && clock.millis() >= nextCheckMs) {
+            openAgainIfGrown();
+        }
+        // The poll has already waited, so the caller need not.
+        return true;
+    }
+
+    /** A sink gets its partitions when it is opened. Must be called while no records are pending. */
+    private void openAgainIfGrown() throws IOException {
+        nextCheckMs = clock.millis() + CHECK_INTERVAL_MS;
+        if (topics.stream().mapToInt(logClient::partitionCount).sum() > partitions.size()) {
+            release();
+            open();
+        }
+    }
+
+    private boolean isDue() {
+        return pendingBytes >= settings.maxCommitBytes()
+                || pendingRecords.size() >= MAX_RECORDS
+                || clock.millis() - firstPendingMs >= settings.commitIntervalMs();
+    }
+
+    private void addPending(SourceBatch batch, long end) throws IOException {
+        RecordBatch rows = batch.records();
+        if (rows.count() > 0 && !nextOffsets.containsKey(batch.partition())) {
+            lags.advance(batch.partition(), batch.baseOffset() + rows.origin(0), rows.timestampMs(0));
+        }
+        String topicId = topicIds.getOrDefault(batch.partition().topic(), "");
+        for (int row = 0; row < rows.count() && batch.offset(row) < end; row++) {
+            SinkRecord record = new SinkRecord(
+                    batch.partition(),
+                    batch.baseOffset() + rows.origin(row),
+                    rows.timestampMs(row),
+                    bytes(rows.keys(), row),
+                    bytes(rows.values(), row),
+                    PositionHeader.remove(rows.headers(row)),
+                    topicId);
+            pendingRecords.add(record);
+            pendingBytes += RECORD_OVERHEAD_BYTES + length(record.key()) + length(record.value());
+            if (pendingBytes >= settings.maxCommitBytes() || pendingRecords.size() >= MAX_RECORDS) {
+                // Flushes within the batch, because a fetched batch may be much larger than the limit.
+                nextOffsets.put(batch.partition(), record.offset() + 1);
+                flush();
+            }
+        }
+        nextOffsets.put(batch.partition(), end);
+    }
+
+    private static byte @Nullable [] bytes(Column column, int row) {
+        if (column.isNull(row)) {
+            return null;
+        }
+        int at = column.at(row);
+        return Arrays.copyOfRange(column.bytes(), at, at + column.length(row));
+    }
+
+    private static int length(byte @Nullable [] bytes) {
+        return bytes == null ? 0 : bytes.length;
+    }
+
+    private void flush() throws IOException {
+        Sink to = open(sink);
+        OutputTransaction commit = open(transaction);
+        List<SinkRecord> left = new ArrayList<>(pendingRecords);
+        Map<TopicPartition, Long> next = Map.copyOf(nextOffsets);
+        if (to.storesPositions()) {
+            open(progress).announce(next, commit);
+        }
+        isComplete = false;
+        boolean isWritten = false;
+        while (!isWritten) {
+            try {
+                decoder.write(to, left, next);
+                isWritten = true;
+            } catch (RejectedRecords e) {
+                reject(e, commit, left);
+            } catch (RetriableFailure e) {
+                commitWritten(e.writtenOffsets(), commit);
+                throw e;
+            }
+        }
+        open(progress).commit(next, commit);
+        next.forEach((partition, offset) -> lags.advance(partition, offset, InputLags.UNKNOWN_TIME));
+        records.add(left.size());
+        clearPending();
+        onCommitted();
+    }
+
+    private void commitWritten(Map<TopicPartition, Long> written, OutputTransaction commit) {
+        if (!written.isEmpty()) {
+            open(progress).commit(written, commit);
+            records.add(pendingRecords.stream()
+                    .filter(record -> record.offset() < written.getOrDefault(record.partition(), 0L))
+                    .count());
+            onCommitted();
+        }
+    }
+
+    private Withdrawal withdrawal() {
+        if (withdrawal == null) {
+            withdrawal = new Withdrawal(logClient, applicationId);
+        }
+        return withdrawal;
+    }
+
+    private void reject(RejectedRecords failure, OutputTransaction commit, List<SinkRecord> left) {
+        int count = 0;
+        for (SinkRecord record : left) {
+            String reason = failure.reasons().get(record);
+            if (reason != null && !withdrawal().includes(record)) {
+                deadLetters.reject(commit, record, reason);
+                count++;
+            } else if (reason != null && Withdrawal.undoneValue(record.headers()) != null) {
+                log.warn(
+                        "{} keeps a row that an undone version has written, unless a new result replaces it: {}",
+                        name,
+                        reason);
+            }
+        }
+        if (!left.removeIf(failure.reasons()::containsKey)) {
+            throw new IllegalStateException("Expected " + name + " to reject records that it was given, but got "
+                    + failure.reasons().size() + " others");
+        }
+        commit.commit();
+        rejected.add(count);
+    }
+
+    private void clearPending() {
+        pendingRecords.clear();
+        nextOffsets.clear();
+        pendingBytes = 0;
+    }
+
+    @Override
+    boolean isExhausted() {
+        return false;
+    }
+
+    @Override
+    void wakeUp() {
+        RecordSource source = recordSource;
+        if (source != null) {
+            source.wakeup();
+        }
+    }
+
+    private <T> T open(@Nullable T part) {
+        if (part == null) {
+            throw new IllegalStateException("Expected " + name + " to be open, but it is not");
+        }
+        return part;
+    }
+
+    @Override
+    void release() throws IOException {
+        OutputTransaction openTransaction = transaction;
+        Sink openSink = sink;
+        RecordSource openSource = recordSource;
+        transaction = null;
+        sink = null;
+        recordSource = null;
+        try (OutputTransaction closing = openTransaction;
+                RecordSource alsoClosing = openSource;
+                Sink thirdClosing = openSink) {
+            if (closing != null) {
+                closing.abort();
+            }
+        }
+        isComplete = true;
+    }
+}

@@ -1,0 +1,162 @@
+package io.splashdam.pipeline.task;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.RetriableFailure;
+import io.splashdam.streams.engine.log.CompactedTopic;
+import io.splashdam.streams.engine.log.KnownPartitions;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.task.Outputs;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stores the source offsets of an application in a compacted topic with one partition,
+ * {@code application.id-connect-offsets}.
+ *
+ * <pre>
+ *   key: connector TAB source partition      value: the offset, in the format of the source; null if it was deleted
+ *   key: connector TAB TAB                   value: the id of the topic that has received the records
+ *   key: TAB id of a topic                   value: the name of this topic, which has been restored from a backup
+ * </pre>
+ *
+ * A task reads the offsets after it has opened its transaction, which fences earlier instances. It writes them in the
+ * same transaction as the records. Used by one thread.
+ */
+public final class SourceOffsets {
+    private static final Logger log = LoggerFactory.getLogger(SourceOffsets.class);
+    private static final long CHECK_INTERVAL_NS = 20_000_000;
+    private static final Map<String, String> TOPIC_CONFIG = Map.of("cleanup.policy", "compact");
+
+    /** The source partition whose offset is the id of the target topic. */
+    private static final String TARGET = "\t";
+
+    private final String topic;
+    private final String prefix;
+    private final Map<String, @Nullable String> changed = new LinkedHashMap<>();
+    private final Set<String> restoredIds = new HashSet<>();
+    private @Nullable String newTargetId;
+
+    SourceOffsets(String applicationId, String connector) {
+        this.topic = topicOf(applicationId);
+        this.prefix = connector + "\t";
+    }
+
+    public static String topicOf(String applicationId) {
+        return applicationId + KnownPartitions.CONNECTOR_TOPIC_SUFFIX;
+    }
+
+    static void createTopic(LogClient logClient, String applicationId) {
+        logClient.createTopicIfAbsent(topicOf(applicationId), 1, TOPIC_CONFIG);
+    }
+
+    /** Lets the sources of all pipelines keep their offsets for a topic that has a new id, but its old records. */
+    public static void keepFor(LogClient logClient, String restored, long nowMs) {
+        Map<String, String> entry = Map.of("\t" + logClient.topicId(restored), restored);
+        String suffix = KnownPartitions.CONNECTOR_TOPIC_SUFFIX;
+        for (String topic : logClient.topics()) {
+            // The topic of a worker of Kafka Connect can have the same suffix.
+            if (topic.endsWith(suffix)
+                    && CompactedTopic.read(logClient, topic).keySet().stream()
+                            .anyMatch(key -> key.endsWith("\t" + TARGET))) {
+                CompactedTopic.write(
+                        logClient, topic.substring(0, topic.length() - suffix.length()), topic, entry, nowMs);
+            }
+        }
+    }
+
+    /**
+     * Returns those of the offsets that apply to the topic with this id. If it is not the topic that has received the
+     * records, all offsets are deleted with the next commit.
+     *
+     * @param topicId is empty if the brokers do not report it
+     */
+    Map<String, String> validFor(String target, String topicId, Map<String, String> committed) throws RetriableFailure {
+        Map<String, String> valid = new LinkedHashMap<>(committed);
+        String storedId = valid.remove(TARGET);
+        if (storedId != null && topicId.isEmpty()) {
+            throw new RetriableFailure("the brokers do not report the id of topic " + target, null);
+        }
+        newTargetId = topicId.isEmpty() || topicId.equals(storedId) ? null : topicId;
+        if (storedId == null || storedId.equals(topicId) || restoredIds.contains(topicId)) {
+            return valid;
+        }
+        log.warn(
+                "Source {} starts from its beginning, because topic {} is not the one that has received its records."
+                        + " Input that has been moved away, rotated or deleted is not read again",
+                prefix.strip(),
+                target);
+        valid.keySet().forEach(partition -> put(partition, null));
+        return Map.of();
+    }
+
+    /** Returns the offsets that this connector committed last, by source partition. */
+    Map<String, String> read(LogClient logClient, BooleanSupplier shouldWait) throws RetriableFailure {
+        awaitOpenTransactions(logClient, shouldWait);
+        changed.clear();
+        Map<String, String> offsets = new LinkedHashMap<>();
+        CompactedTopic.read(logClient, topic).forEach((key, offset) -> {
+            if (key.startsWith(prefix)) {
+                offsets.put(key.substring(prefix.length()), offset);
+            } else if (key.startsWith("\t")) {
+                restoredIds.add(key.substring(1));
+            }
+        });
+        return offsets;
+    }
+
+    /** An open transaction of another connector hides the offsets that this one has committed after its beginning. */
+    private void awaitOpenTransactions(LogClient logClient, BooleanSupplier shouldWait) throws RetriableFailure {
+        TopicPartition partition = new TopicPartition(topic, 0);
+        long written = logClient.logEndOffsets(Set.of(partition)).getOrDefault(partition, 0L);
+        while (logClient.endOffset(partition) < written) {
+            if (!shouldWait.getAsBoolean()) {
+                throw new RetriableFailure("another connector has an open transaction in " + topic, null);
+            }
+            LockSupport.parkNanos(this, CHECK_INTERVAL_NS);
+        }
+    }
+
+    void put(String partition, @Nullable String offset) {
+        changed.put(partition, offset);
+    }
+
+    /** Returns the offsets that have been set since the last {@link #write}. */
+    Map<String, String> advanced() {
+        Map<String, String> set = new LinkedHashMap<>();
+        changed.forEach((partition, offset) -> {
+            if (offset != null) {
+                set.put(partition, offset);
+            }
+        });
+        return set;
+    }
+
+    boolean hasChanged() {
+        return !changed.isEmpty();
+    }
+
+    void write(Outputs outputs, long nowMs) {
+        if (newTargetId != null) {
+            put(TARGET, newTargetId);
+            newTargetId = null;
+        }
+        Outputs.TopicOutput output = outputs.topic(topic);
+        Row row = Row.reusable();
+        changed.forEach((partition, offset) -> {
+            row.key().wrapBytes((prefix + partition).getBytes(StandardCharsets.UTF_8));
+            row.value().wrapBytes(offset == null ? null : offset.getBytes(StandardCharsets.UTF_8));
+            output.append(0, row.reuse(nowMs, List.of(), null));
+        });
+        changed.clear();
+    }
+}

@@ -1,0 +1,312 @@
+package io.splashdam.pipeline.task;
+
+import io.splashdam.pipeline.ConnectSettings;
+import io.splashdam.pipeline.RetriableFailure;
+import io.splashdam.pipeline.Source;
+import io.splashdam.pipeline.SourceConnector;
+import io.splashdam.pipeline.SourceOutput;
+import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.streams.engine.log.Election;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.OutputTransaction;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
+import io.splashdam.streams.engine.task.Outputs.TopicOutput;
+import io.splashdam.streams.engine.task.PartitionHash;
+import io.splashdam.streams.engine.task.TopicLimits;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Copies records from a source to a topic. Records, source offsets and dead letters are written in one transaction, so
+ * that each record is copied exactly once. A second instance with the same name fences the first one, whose next commit
+ * fails.
+ */
+public final class SourceTask extends ConnectorTask implements SourceOutput {
+    private static final Logger log = LoggerFactory.getLogger(SourceTask.class);
+    private static final int RECORD_OVERHEAD_BYTES = 32;
+    private static final int MAX_SHOWN_OFFSETS = 3;
+
+    private final String applicationId;
+    private final String topic;
+    private final SourceConnector connector;
+    private final String system;
+    private final LogClient logClient;
+    private final SourceOffsets offsets;
+    private final DeadLetters deadLetters;
+    private final Row row = Row.reusable();
+    private @Nullable OutputTransaction transaction;
+    private @Nullable Source source;
+    private volatile String position = "";
+    private String topicId = "";
+    private volatile Supplier<List<Header>> marks = List::of;
+    private List<Header> pendingMarks = List.of();
+    private volatile boolean isLoading = true;
+    private long pendingBytes;
+    private long pendingRecords;
+    private long pendingRejected;
+    private long firstPendingMs;
+
+    public SourceTask(
+            String applicationId,
+            String name,
+            String topic,
+            SourceConnector connector,
+            LogClient logClient,
+            ConnectSettings settings,
+            InstantSource clock,
+            RandomGenerator random) {
+        super(name, settings, clock, random);
+        this.applicationId = applicationId;
+        this.topic = topic;
+        this.connector = connector;
+        this.system = connector.system();
+        this.logClient = logClient;
+        this.offsets = new SourceOffsets(applicationId, name);
+        this.deadLetters = new DeadLetters(name, settings, clock);
+    }
+
+    @Override
+    boolean isSource() {
+        return true;
+    }
+
+    @Override
+    Ends ends() {
+        return new Ends(system, List.of(topic), "", position);
+    }
+
+    @Override
+    @Nullable
+    Election joinElection() {
+        return logClient.election(applicationId + "-source-" + name);
+    }
+
+    @Override
+    Runnable showPresence() {
+        return logClient.showPresence(applicationId + "-source-" + name);
+    }
+
+    @Override
+    void open() throws IOException {
+        clearPending();
+        SourceOffsets.createTopic(logClient, applicationId);
+        Map<String, String> topicConfig = new HashMap<>(connector.topicDefaults());
+        topicConfig.putAll(settings.topicConfig());
+        logClient.createTopicIfAbsent(topic, settings.topicPartitions(), topicConfig);
+        String deadLetterTopic = settings.deadLetterTopic();
+        if (deadLetterTopic != null) {
+            logClient.createTopicIfAbsent(deadLetterTopic, 1, settings.deadLetterTopicConfig());
+        }
+        OutputTransaction opened =
+                logClient.transaction(applicationId, "source-" + name, ProcessingGuarantee.EXACTLY_ONCE);
+        transaction = opened;
+        opened.open();
+        // Read the offsets after the transaction is open: from then on, no other instance can change them.
+        Map<String, String> committed = offsets.read(logClient, this::shouldRun);
+        if (committed.isEmpty() && logClient.hasRecords(topic)) {
+            log.warn(
+                    "Source {} has no position and starts from its beginning, but topic {} is not empty. If the source"
+                            + " or its pipeline was renamed, the topic gets its records twice; in that case run"
+                            + " `splashdam reset --reread-sources`, which loses the records that the sources cannot"
+                            + " read again",
+                    name,
+                    topic);
+        }
+        topicId = logClient.topicId(topic);
+        Map<String, String> valid = offsets.validFor(topic, topicId, committed);
+        source = connector.open(valid);
+        show(valid);
+    }
+
+    private void show(Map<String, String> committed) {
+        String text = committed.entrySet().stream()
+                .map(offset -> connector.position(offset.getKey(), offset.getValue()))
+                .filter(each -> !each.isEmpty())
+                .limit(MAX_SHOWN_OFFSETS)
+                .collect(Collectors.joining("; "));
+        if (!text.isEmpty()) {
+            position = text;
+        }
+    }
+
+    @Override
+    boolean work() throws IOException {
+        Source open = source();
+        long before = pendingBytes;
+        boolean hadChanged = offsets.hasChanged();
+        open.poll(this, maxCommitBytes() - pendingBytes);
+        boolean isAll = pendingBytes == before && hadChanged == offsets.hasChanged();
+        if (pendingBytes == 0 && !offsets.hasChanged()) {
+            isLoading &= open.hasBacklog();
+            return false;
+        }
+        if (isAll || isDue() || open.isExhausted()) {
+            commit(open);
+            isLoading &= open.hasBacklog();
+        }
+        return true;
+    }
+
+    @Override
+    boolean isLoading() {
+        return isLoading;
+    }
+
+    private boolean isDue() {
+        return pendingBytes >= maxCommitBytes() || clock.millis() - firstPendingMs >= settings.commitIntervalMs();
+    }
+
+    private long maxCommitBytes() {
+        return Math.min(settings.maxCommitBytes(), logClient.maxTransactionBytes() / 2);
+    }
+
+    private void commit(Source open) throws IOException {
+        // Records are written by the name of the topic. A new topic would get them now, and again after a restart.
+        String idNow = logClient.topicId(topic);
+        if (!idNow.isEmpty() && !idNow.equals(topicId)) {
+            throw new RetriableFailure("topic " + topic + " was deleted and created again", null);
+        }
+        OutputTransaction current = transaction();
+        Map<String, String> advanced = offsets.advanced();
+        offsets.write(current, clock.millis());
+        current.commit();
+        show(advanced);
+        records.add(pendingRecords);
+        rejected.add(pendingRejected);
+        clearPending();
+        onCommitted();
+        open.onCommitted();
+    }
+
+    private void clearPending() {
+        pendingBytes = 0;
+        pendingRecords = 0;
+        pendingRejected = 0;
+    }
+
+    @Override
+    boolean isExhausted() {
+        Source open = source;
+        return open != null && open.isExhausted() && pendingBytes == 0 && !offsets.hasChanged();
+    }
+
+    // ---------------------------------------------------------------- called by the source
+
+    @Override
+    public void add(String sourcePartition, SourceRecord record) {
+        offer(sourcePartition, record, () -> sourcePartition);
+    }
+
+    @Override
+    public boolean offer(String sourcePartition, SourceRecord record, Supplier<String> place) {
+        TopicOutput output = transaction().topic(topic);
+        int partition = record.partition() >= 0
+                ? record.partition() % output.partitionCount()
+                : partition(sourcePartition, record.key(), output.partitionCount());
+        row.key().wrapBytes(record.key());
+        row.value().wrapBytes(record.value());
+        long timestampMs = record.timestampMs() < 0 ? clock.millis() : record.timestampMs();
+        RuntimeException refusal = output.refusal(row.reuse(timestampMs, headersOf(record), null));
+        addPending(
+                (long) Math.max(0, row.key().length()) + Math.max(0, row.value().length()));
+        if (refusal != null) {
+            // The other remedies in the message are for topologies.
+            String reason = String.valueOf(refusal.getMessage())
+                    .replace(TopicLimits.OR_SKIP, "")
+                    .replace(TopicLimits.AND_OF_PRODUCER, "(with --embedded, set broker.message.max.bytes), or");
+            deadLetters.reject(transaction(), place.get(), record, reason);
+            pendingRejected++;
+            return false;
+        }
+        output.append(partition, row);
+        pendingRecords++;
+        return true;
+    }
+
+    /** See {@link ConnectorHold#release(String, Supplier)}. */
+    void markWith(Supplier<List<Header>> next) {
+        marks = next;
+    }
+
+    private List<Header> headersOf(SourceRecord record) {
+        if (pendingRecords == 0) {
+            pendingMarks = marks.get();
+        }
+        return !pendingMarks.isEmpty() && record.timestampMs() < 0
+                ? Stream.concat(record.headers().stream(), pendingMarks.stream())
+                        .toList()
+                : record.headers();
+    }
+
+    private static int partition(String sourcePartition, byte @Nullable [] key, int partitions) {
+        if (partitions == 1) {
+            return 0;
+        }
+        byte[] by = key == null ? sourcePartition.getBytes(StandardCharsets.UTF_8) : key;
+        return PartitionHash.partition(by, 0, by.length, partitions);
+    }
+
+    @Override
+    public void reject(String sourcePartition, String place, byte[] bytes, String reason) {
+        deadLetters.reject(transaction(), place, SourceRecord.of(null, bytes), reason);
+        addPending(bytes.length);
+        pendingRejected++;
+    }
+
+    private void addPending(long bytes) {
+        if (pendingBytes == 0) {
+            firstPendingMs = clock.millis();
+        }
+        pendingBytes += bytes + RECORD_OVERHEAD_BYTES;
+    }
+
+    @Override
+    public void setOffset(String sourcePartition, @Nullable String offset) {
+        offsets.put(sourcePartition, offset);
+    }
+
+    // ---------------------------------------------------------------- the open source and transaction
+
+    private Source source() {
+        Source open = source;
+        if (open == null) {
+            throw new IllegalStateException("Expected the source of " + name + " to be open, but it is not");
+        }
+        return open;
+    }
+
+    private OutputTransaction transaction() {
+        OutputTransaction open = transaction;
+        if (open == null) {
+            throw new IllegalStateException("Expected the transaction of " + name + " to be open, but it is not");
+        }
+        return open;
+    }
+
+    @Override
+    void release() throws IOException {
+        OutputTransaction openTransaction = transaction;
+        Source openSource = source;
+        transaction = null;
+        source = null;
+        try (OutputTransaction closing = openTransaction;
+                Source alsoClosing = openSource) {
+            if (closing != null) {
+                closing.abort();
+            }
+        }
+    }
+}

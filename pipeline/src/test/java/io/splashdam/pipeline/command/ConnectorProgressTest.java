@@ -1,0 +1,48 @@
+package io.splashdam.pipeline.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.pipeline.ConnectorState;
+import io.splashdam.pipeline.ConnectorStatus;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ConnectorProgressTest {
+    private static final long SECOND_NS = 1_000_000_000L;
+
+    private final ConnectorProgress connectorProgress = new ConnectorProgress(0);
+
+    private static List<ConnectorStatus> done(long read, long bad, long written) {
+        return List.of(
+                new ConnectorStatus("orders", true, ConnectorState.RUNNING, read, bad, 0, null),
+                new ConnectorStatus("table", false, ConnectorState.RUNNING, written, 0, 0, null));
+    }
+
+    @Test
+    void aLineComesAfterTenSecondsWhenThereIsNews() {
+        assertThat(connectorProgress.line(done(5, 0, 0), 9 * SECOND_NS)).isNull();
+        assertThat(connectorProgress.line(done(20_000, 0, 10_000), 10 * SECOND_NS))
+                .isEqualTo("10 s: orders 20,000 read (2,000/s); table 10,000 written (1,000/s)");
+        assertThat(connectorProgress.line(done(29_990, 10, 20_000), 19 * SECOND_NS))
+                .isNull();
+        assertThat(connectorProgress.line(done(29_990, 10, 20_000), 20 * SECOND_NS))
+                .isEqualTo("20 s: orders 30,000 read (1,000/s), 10 of them bad; table 20,000 written (1,000/s)");
+        assertThat(connectorProgress.line(done(29_990, 10, 20_000), 90 * SECOND_NS))
+                .isNull();
+    }
+
+    @Test
+    void linesOfALongRunAreRare() {
+        assertThat(connectorProgress.line(done(1, 0, 0), 1000 * SECOND_NS)).isNotNull();
+        assertThat(connectorProgress.line(done(2, 0, 0), 1050 * SECOND_NS)).isNull();
+        assertThat(connectorProgress.line(done(2, 0, 0), 1060 * SECOND_NS)).isNotNull();
+    }
+
+    @Test
+    void theSummaryIsOfTheWholeRun() {
+        assertThat(connectorProgress.line(done(20, 0, 10), 10 * SECOND_NS)).isNotNull();
+        assertThat(connectorProgress.summary(done(40, 0, 40), 20 * SECOND_NS))
+                .isEqualTo("done after 20 s: orders 40 read (2/s); table 40 written (2/s)");
+        assertThat(connectorProgress.summary(List.of(), SECOND_NS)).isNull();
+    }
+}

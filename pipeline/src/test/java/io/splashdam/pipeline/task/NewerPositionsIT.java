@@ -1,0 +1,59 @@
+package io.splashdam.pipeline.task;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.splashdam.broker.Splashdam;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.time.CommitMetadata;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** A task reads its positions before it opens its source or sink. */
+class NewerPositionsIT {
+    private static final String[] REFUSAL = {"format version 3", "reads up to 2", "use the newer version"};
+
+    private final Splashdam broker = Splashdam.inMemory();
+    private final LogClient log = Embedded.on(broker).unwrap(LogClient.class);
+    private final Map<String, Object> client = Map.of("bootstrap.servers", broker.listen(0));
+
+    @AfterEach
+    void close() {
+        broker.close();
+    }
+
+    @Test
+    void sourceRefusesThem() throws Exception {
+        SourceOffsets.createTopic(log, "app");
+        try (var producer = new KafkaProducer<>(client, new StringSerializer(), new StringSerializer())) {
+            producer.send(new ProducerRecord<>(SourceOffsets.topicOf("app"), "@format", "3"))
+                    .get();
+        }
+
+        assertThatThrownBy(() -> new SourceOffsets("app", "in").read(log, () -> true))
+                .hasMessageContainingAll(REFUSAL);
+    }
+
+    @Test
+    void sinkRefusesThem() throws Exception {
+        broker.client().createTopic("orders", 1, Map.of());
+        var offset =
+                new OffsetAndMetadata(0, CommitMetadata.NONE.with("@format", 3).encode());
+        try (Admin admin = Admin.create(client)) {
+            admin.alterConsumerGroupOffsets("app-out", Map.of(new TopicPartition("orders", 0), offset))
+                    .all()
+                    .get();
+        }
+
+        assertThatThrownBy(() -> new SinkProgress("app-out", List.of("orders"), log))
+                .hasMessageContainingAll(REFUSAL);
+    }
+}
