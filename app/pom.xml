@@ -14,17 +14,16 @@
     <module.test.args>-Dorg.slf4j.simpleLogger.log.io.splashdam=warn -Dorg.slf4j.simpleLogger.defaultLogLevel=error</module.test.args>
   </properties>
   <dependencies>
+    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-shell</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-core</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-server</artifactId></dependency>
-    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-kraft</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-streams-api</artifactId></dependency>
+    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-pipeline</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-connectors</artifactId></dependency>
-    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-parquet</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-console</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-http-client</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-schemas</artifactId></dependency>
-    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-registry</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-samples</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-perf</artifactId></dependency>
     <!-- Listeners encrypt with BoringSSL on these platforms, and with the JDK elsewhere. -->

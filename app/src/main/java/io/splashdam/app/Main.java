@@ -30,6 +30,7 @@ public final class Main {
      */
     static void chooseLogging(String command) {
         boolean logs = LOGGING.contains(command) || System.getenv("SPLASHDAM_LOG") != null;
+        System.getProperties().putIfAbsent("org.slf4j.simpleLogger.log.io.splashdam", "info");
         boolean hasOtherBackEnd = logs && Main.class.getResource("/org/slf4j/simple/SimpleLogger.class") == null;
         if (System.getProperty("slf4j.provider") == null && !hasOtherBackEnd) {
             Class<?> provider = logs ? AdjustableLogging.class : NOP_FallbackServiceProvider.class;

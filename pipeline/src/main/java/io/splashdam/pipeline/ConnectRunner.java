@@ -1,5 +1,6 @@
 package io.splashdam.pipeline;
 
+import io.splashdam.pipeline.task.ConnectorFailures;
 import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.pipeline.task.ConnectorSites;
 import io.splashdam.pipeline.task.ConnectorTask;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,6 +51,7 @@ public final class ConnectRunner implements AutoCloseable {
 
     private final ConnectorSites sites;
     private final ConnectorHold hold = new ConnectorHold();
+    private final ConnectorFailures failures = new ConnectorFailures();
     private Consumer<ConnectorStatus> failureListener = status -> {};
 
     /**
@@ -129,7 +132,7 @@ public final class ConnectRunner implements AutoCloseable {
         }
         hold.add(task);
         sites.show(new ShownConnector(applicationId, task));
-        task.start(failureListener);
+        task.start(failures, failureListener);
     }
 
     /**
@@ -213,6 +216,10 @@ public final class ConnectRunner implements AutoCloseable {
 
     /** Returns the internal side of this object, for Splashdam's own modules. The result is not part of the public API. */
     public <T> T unwrap(Class<T> type) {
-        return type.cast(type == ConnectorHold.class ? hold : sites);
+        return Stream.of(hold, sites, failures)
+                .filter(type::isInstance)
+                .map(type::cast)
+                .findFirst()
+                .orElseThrow();
     }
 }

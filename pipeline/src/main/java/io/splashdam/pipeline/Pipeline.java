@@ -23,6 +23,7 @@ import java.util.Map;
 
 /**
  * Runs sources, applications and sinks that are connected by topics. docs/guides/pipelines.md has the rules.
+ * {@link PipelineBuilder#main} runs a pipeline as a program. This class is for a program that controls the run itself:
  *
  * <pre>{@code
  * try (Pipeline pipeline = Pipeline.builder("quakes")

@@ -1,5 +1,7 @@
 package io.splashdam.pipeline;
 
+import io.splashdam.pipeline.command.Program;
+import io.splashdam.pipeline.command.ProgramCommands;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.PipelineParts;
@@ -8,6 +10,7 @@ import io.splashdam.streams.Application;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
+import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,8 +28,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class PipelineBuilder {
     private static final Logger log = LoggerFactory.getLogger(Pipeline.class);
+    private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
-    private final Map<String, String> keys = new TreeMap<>(Map.of("console", "off"));
+    private final Map<String, String> keys = new TreeMap<>();
     private final Map<String, Object> objects = new LinkedHashMap<>();
     private final List<ConnectorDefinition> connectors = new ArrayList<>();
     private boolean hasConnectors = true;
@@ -125,6 +129,45 @@ public final class PipelineBuilder {
     }
 
     /**
+     * Makes this pipeline a program with a command line. Without arguments, it opens a broker in the directory {@code data},
+     * processes all new input, and prints a summary. The last windows stay open for the next run.
+     *
+     * <p>The other commands are {@code serve}, {@code plan}, {@code print}, {@code reset}, {@code savepoint} and {@code rescale}.
+     * {@code --bootstrap} selects a cluster, and {@code --help} lists all options. Options take precedence over {@link #set}.
+     *
+     * <p>This method returns only after it has processed all input, so that the caller can use the results. In all other cases,
+     * it <b>ends the process</b> with the exit code of {@link #execute}.
+     */
+    public void main(String... args) {
+        var commands = new ProgramCommands(program(STACK.getCallerClass()), System.out, System.err);
+        int exitCode = commands.execute(args);
+        if (!commands.hasRunToEnd()) {
+            System.exit(exitCode);
+        }
+    }
+
+    /**
+     * Runs a command like {@link #main}, but returns the exit code. While the pipeline runs, SIGTERM and SIGINT stop it.
+     *
+     * @param out receives results, such as the summary
+     * @param err receives progress and failures
+     * @return 0 for success, 1 for a failure, 2 for invalid usage, 3 if something was not found, 4 if the cluster is
+     *     unreachable, and 5 for a conflict
+     */
+    public int execute(PrintStream out, PrintStream err, String... args) {
+        return new ProgramCommands(program(STACK.getCallerClass()), out, err).execute(args);
+    }
+
+    private Program program(Class<?> caller) {
+        return new Program(caller, Map.copyOf(keys), (all, settings) -> {
+            // An object gives way to another text on the command line.
+            Map<String, Object> kept = new LinkedHashMap<>(objects);
+            kept.keySet().removeIf(key -> !Objects.equals(keys.get(key), all.get(key)));
+            return define(settings, kept);
+        });
+    }
+
+    /**
      * Returns a new pipeline that has not started. May be called again for the next run.
      *
      * @param connection replaces the keys {@code embedded} and {@code bootstrap}, and is closed with the pipeline
@@ -132,6 +175,7 @@ public final class PipelineBuilder {
      */
     public Pipeline build(LogConnection connection) {
         Map<String, String> own = new TreeMap<>(keys);
+        own.putIfAbsent("console", "off");
         own.keySet().removeAll(Set.of("embedded", "bootstrap", "bootstrap.servers"));
         own.keySet().stream()
                 .filter(key -> key.matches("listen|schemas|broker\\..*"))

@@ -95,11 +95,10 @@ public final class DemoCommand implements Callable<Integer> {
             return ExitCode.OK.number();
         }
         try (var temporary = TemporaryDirectory.create("splashdam-demo")) {
-            if (countsWords) {
-                show(count(temporary.path()));
-            } else {
-                DelaysDemo.run(temporary.path(), terminal.out());
+            if (!countsWords) {
+                return DelaysDemo.run(temporary.path(), terminal);
             }
+            show(count(temporary.path()));
             return ExitCode.OK.number();
         }
     }

@@ -1,18 +1,15 @@
 package io.splashdam.app.reset;
 
 import io.splashdam.pipeline.ResetReport;
-import io.splashdam.pipeline.reset.ResetOptions;
+import io.splashdam.pipeline.command.RescaleFlags;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Terminal;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The command line of {@code splashdam rescale}. */
@@ -36,21 +33,8 @@ public final class RescaleCommand implements Callable<Integer> {
     @Parameters(arity = "0..1", paramLabel = "FILE", description = "The pipeline file of `splashdam run`.")
     private @Nullable Path file;
 
-    @Option(
-            names = "--tasks",
-            required = true,
-            paramLabel = "N",
-            description = "The tasks of each store: a multiple of the present number.")
-    private int tasks;
-
-    @Option(
-            names = "--keyed-store",
-            paramLabel = "NAME",
-            description = "A store in which your processors use only the key of the current record. Repeatable.")
-    private List<String> keyedStores = new ArrayList<>();
-
-    @Option(names = "--execute", description = "Execute the rescale. It can be repeated after a failure.")
-    private boolean isExecuted;
+    @Mixin
+    private RescaleFlags flags = new RescaleFlags();
 
     @Mixin
     private PipelineOptions pipeline = new PipelineOptions();
@@ -67,13 +51,9 @@ public final class RescaleCommand implements Callable<Integer> {
                     "FILE is needed, because the topology says where keys belong",
                     "write one with application.id, app and classpath, or call Pipeline.rescale in the program");
         }
-        ResetOptions options = isExecuted ? new ResetOptions() : new ResetOptions().dryRun();
-        keyedStores.forEach(options::keyedStore);
-        ResetReport report =
-                pipeline.run(terminal, file, options, (whole, chosen) -> whole.rescale(tasks, chosen), null);
-        pipeline.print(terminal, report, isExecuted);
-        String end = isExecuted ? "the rescale is complete" : "nothing was changed; add --execute to rescale";
-        terminal.err().println(report.hasChanges() ? end : "no store gets more tasks");
+        ResetReport report = pipeline.run(
+                terminal, file, flags.options(), (whole, chosen) -> whole.rescale(flags.tasks(), chosen), null);
+        flags.print(terminal, pipeline.maintenance(), report);
         return ExitCode.OK.number();
     }
 }

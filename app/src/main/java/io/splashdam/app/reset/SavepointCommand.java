@@ -62,8 +62,7 @@ public final class SavepointCommand implements Callable<Integer> {
                 new ResetOptions(),
                 (whole, options) -> whole.savepoint(directory, options),
                 (log, request, stages) -> Savepoint.write(log, request, stages, Map.of(), directory));
-        pipeline.print(terminal, report, true);
-        terminal.err().println("the savepoint in " + directory + " is complete");
+        pipeline.maintenance().printSavepoint(terminal, report, directory);
         return ExitCode.OK.number();
     }
 }

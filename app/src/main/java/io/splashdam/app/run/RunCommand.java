@@ -2,8 +2,12 @@ package io.splashdam.app.run;
 
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.command.CommandKeys;
+import io.splashdam.pipeline.command.FailureReport;
+import io.splashdam.pipeline.command.LogOptions;
 import io.splashdam.pipeline.command.PlanReport;
 import io.splashdam.pipeline.command.Runner;
+import io.splashdam.pipeline.command.ServerOptions;
+import io.splashdam.pipeline.definition.ApplicationLoader;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.PipelineFile;
 import io.splashdam.pipeline.definition.PipelinePicture;
@@ -14,7 +18,6 @@ import java.io.File;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -69,7 +72,7 @@ public final class RunCommand implements Callable<Integer> {
             names = "--app",
             paramLabel = "CLASS",
             description = "A class with `public static Topology topology()`, or one that implements "
-                    + "io.splashdam.streams.Application.")
+                    + "io.splashdam.streams.Application. Its name is the default of application.id.")
     @Nullable
     String app;
 
@@ -79,56 +82,11 @@ public final class RunCommand implements Callable<Integer> {
             description = "Jars and directories with classes, separated by ':'; DIR/* means its jars. Repeatable.")
     List<String> classpath = new ArrayList<>();
 
-    @Option(
-            names = "--embedded",
-            paramLabel = "DIR",
-            description = "Start a broker in this process, with its data in DIR.")
-    @Nullable
-    String embedded;
+    @Mixin
+    LogOptions log = new LogOptions();
 
-    @Option(
-            names = "--listen",
-            paramLabel = "PORT",
-            description = "With --embedded: accept Kafka clients at 127.0.0.1:PORT (0: any free port).")
-    @Nullable
-    String listen;
-
-    @Option(
-            names = {"--bootstrap", "--bootstrap-server"},
-            paramLabel = "HOST:PORT",
-            description = "Use a cluster that supports Kafka's protocol: Splashdam or Apache Kafka.")
-    @Nullable
-    String bootstrap;
-
-    @Option(
-            names = "--command-config",
-            paramLabel = "FILE",
-            description = "A client.properties with the address, TLS settings and credentials for the cluster."
-                    + " All other settings take precedence.")
-    @Nullable
-    Path clientFile;
-
-    @Option(
-            names = "--http",
-            paramLabel = "[HOST:]PORT",
-            description =
-                    "Serve /health, /ready, /metrics, /topology and the stores: curl 127.0.0.1:PORT/stores/counts/river")
-    @Nullable
-    String http;
-
-    @Option(
-            names = "--console",
-            paramLabel = "HOST:PORT|off",
-            description = "Address of the web console (default: 127.0.0.1:9644, or a free port if that is in use).")
-    @Nullable
-    String console;
-
-    @Option(
-            names = "--schemas",
-            paramLabel = "HOST:PORT",
-            description = "With --embedded: serve a schema registry at this address, such as 127.0.0.1:8081.")
-    @Nullable
-    String schemas;
+    @Mixin
+    ServerOptions servers = new ServerOptions();
 
     @Option(
             names = "--exit-at-end",
@@ -166,18 +124,6 @@ public final class RunCommand implements Callable<Integer> {
     @Mixin
     OutputOptions output = new OutputOptions();
 
-    @Option(
-            names = "--set",
-            paramLabel = "KEY=VALUE",
-            description =
-                    "A setting of the application, such as application.id (default: the name of the class), state.dir"
-                            + " (default: DIR/streams with --embedded, otherwise ./splashdam-streams) or"
-                            + " processing.guarantee. With --bootstrap also a setting of Kafka's clients: security.*,"
-                            + " sasl.*, ssl.*, consumer.*, producer.*, admin.*, cluster.timeout.ms, replication.factor."
-                            + " Also any other key of FILE, such as topic.NAME.partitions, or broker.KEY for a"
-                            + " setting of the embedded broker. Repeatable.")
-    List<String> settings = new ArrayList<>();
-
     /** Creates the command. */
     public RunCommand(Terminal terminal) {
         this.out = terminal.out();
@@ -201,7 +147,7 @@ public final class RunCommand implements Callable<Integer> {
         try {
             return run(PipelineDefinition.of(settings()));
         } catch (PipelineException e) {
-            throw CommandKeys.failure(e);
+            throw FailureReport.of(e, frame -> ApplicationLoader.NAME.equals(frame.getClassLoaderName()));
         }
     }
 
@@ -211,25 +157,26 @@ public final class RunCommand implements Callable<Integer> {
             out.flush();
             return 0;
         }
-        return new Runner(
-                        out,
-                        definition,
-                        isEnding,
-                        isBackfill || !isKeepingWindows,
-                        isPlanning ? new PlanReport(out, output.isJson()) : null)
-                .run();
+        if (isPlanning) {
+            new Runner(definition).plan(new PlanReport(out, output.isJson()));
+        } else {
+            new Runner(definition).run(goal(), new RunLines(out, isEnding));
+        }
+        return 0;
+    }
+
+    private Runner.Goal goal() {
+        if (!isEnding) {
+            return Runner.Goal.SERVICE;
+        }
+        return isKeepingWindows && !isBackfill ? Runner.Goal.END_KEEPING_WINDOWS : Runner.Goal.END;
     }
 
     PipelineSettings settings() {
-        Map<String, String> options = new LinkedHashMap<>();
+        Map<String, String> options = servers.keys();
         // A null value adds no entry.
         options.computeIfAbsent("app", key -> app);
-        options.computeIfAbsent("embedded", key -> embedded);
-        options.computeIfAbsent("bootstrap", key -> bootstrap);
-        options.computeIfAbsent("listen", key -> listen);
-        options.computeIfAbsent("http", key -> http);
-        options.computeIfAbsent("console", key -> console);
-        options.computeIfAbsent("schemas", key -> schemas);
+
         if (isBackfill) {
             options.put("backfill", "true");
             options.put("backfill.keep.windows", String.valueOf(isKeepingWindows));
@@ -237,6 +184,7 @@ public final class RunCommand implements Callable<Integer> {
         if (!classpath.isEmpty()) {
             options.put("classpath", String.join(File.pathSeparator, classpath));
         }
-        return CommandKeys.settings(() -> PipelineFile.keys(clientFile, file, settings, options), print == null);
+        return CommandKeys.ofFile(
+                () -> log.keys(file == null ? Map.of() : PipelineFile.read(file), options), print == null);
     }
 }

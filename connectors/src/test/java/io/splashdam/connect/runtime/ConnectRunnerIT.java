@@ -16,6 +16,7 @@ import io.splashdam.pipeline.RetriableFailure;
 import io.splashdam.pipeline.Source;
 import io.splashdam.pipeline.SourceConnector;
 import io.splashdam.pipeline.SourceOutput;
+import io.splashdam.pipeline.task.ConnectorFailures;
 import io.splashdam.pipeline.task.SourceTask;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
@@ -429,7 +430,7 @@ class ConnectRunnerIT {
                 settings("poll.interval.ms", "1"),
                 () -> Instant.now().plus(Duration.ofHours(hours.get())),
                 new Random(1));
-        task.start(failed -> {});
+        task.start(new ConnectorFailures(), failed -> {});
         try {
             await().atMost(SOON).until(() -> hours.get() > 48 || task.status().state() == ConnectorState.FAILED);
             assertThat(task.status().state()).isNotEqualTo(ConnectorState.FAILED);

@@ -1,11 +1,10 @@
 /**
- * The command {@code splashdam run}, which runs a pipeline, on an embedded broker or on a cluster.
+ * Runs a pipeline from a command line: that of a user's program, or that of {@code splashdam}. The main thread owns all objects.
  *
  * <pre>
- *   file, arguments ─► CommandKeys ─► PipelineDefinition (loads the classes) ─► Runner (until SIGTERM or a failure)
+ *   ProgramCommands ─┬─► LogOptions, CommandKeys ─► PipelineDefinition ─┬─► Runner: runs and plans, on an OpenedLog
+ *   module app ──────┘                                                  └─► Maintenance: resets, saves and rescales
  * </pre>
- *
- * <p>A process runs one pipeline. The main thread owns all objects.
  */
 @NullMarked
 package io.splashdam.pipeline.command;

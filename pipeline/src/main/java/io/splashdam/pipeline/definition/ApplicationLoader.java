@@ -12,6 +12,9 @@ import java.util.List;
  * ours. The serdes are copied too, so that they use the same one. Thread-safe.
  */
 public final class ApplicationLoader extends URLClassLoader {
+    /** Identifies the code of applications in stack traces. */
+    public static final String NAME = "application";
+
     private static final List<String> NOT_SHARED = List.of(
             "org.apache.avro.",
             "org.apache.parquet.",
@@ -27,7 +30,7 @@ public final class ApplicationLoader extends URLClassLoader {
     }
 
     public ApplicationLoader(URL[] classpath) {
-        super("application", classpath, ApplicationLoader.class.getClassLoader());
+        super(NAME, classpath, ApplicationLoader.class.getClassLoader());
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.splashdam.pipeline.definition;
 
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
+import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
@@ -38,6 +39,13 @@ public record PipelineApplication(String name, StreamsConfig config, Topology de
                 .forEach(sink -> topics.add(sink.topic()));
         Optional.ofNullable(deadLetterTopic()).ifPresent(topics::add);
         return topics;
+    }
+
+    /** Returns true if an operator has windows. */
+    public boolean hasWindows() {
+        return topology().subTopologies().stream()
+                .flatMap(part -> part.nodes().stream())
+                .anyMatch(new Upstream(topology())::hasWindows);
     }
 
     /** Returns true if a source selects this topic by a pattern. */

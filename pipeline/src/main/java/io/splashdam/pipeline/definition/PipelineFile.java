@@ -23,11 +23,14 @@ public final class PipelineFile {
 
     private PipelineFile() {}
 
-    /** Returns the keys of {@code --command-config}, the file, {@code --set} and the options. Later arguments take precedence. */
+    /** Returns the keys of {@code --command-config}, the file or builder, {@code --set} and the options. Later arguments take precedence. */
     public static Map<String, String> keys(
-            @Nullable Path clientFile, @Nullable Path file, List<String> settings, Map<String, String> options) {
+            @Nullable Path clientFile,
+            Map<String, String> declared,
+            List<String> settings,
+            Map<String, String> options) {
         Map<String, String> keys = new TreeMap<>(clientFile == null ? Map.of() : readClient(clientFile));
-        override(keys, file == null ? Map.of() : read(file));
+        override(keys, declared);
         Map<String, String> set = new TreeMap<>();
         for (String setting : settings) {
             int equals = setting.indexOf('=');

@@ -1,6 +1,6 @@
 package io.splashdam.pipeline.runtime;
 
-/** Lets {@code splashdam run} report on a run and stop it. Called by the thread that waits for the run. */
+/** Lets a command report on a run and stop it. Called by the thread that waits for the run. */
 public interface Launcher {
     Launcher NONE = new Launcher() {};
 

@@ -10,9 +10,11 @@ import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.plugin.PluginDefinition;
 import io.splashdam.pipeline.plugin.PluginWorker;
 import io.splashdam.pipeline.runtime.PluginRunner.Step;
+import io.splashdam.pipeline.task.ConnectorFailures;
 import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.LogConnection;
+import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.log.HostBroker;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
@@ -99,6 +101,12 @@ public final class PipelineRun implements AutoCloseable {
     /** Returns what the pipeline has done so far, also after it has been closed. */
     public PipelineSummary summary() {
         return RunTotals.of(parts, instance.apps(), instance.connectors().status());
+    }
+
+    /** Declares that the caller waits for this run and reports its failure, so that the log need not repeat the cause. */
+    public void leaveFailureToCaller() {
+        instance.apps().forEach(app -> app.unwrap(Lifecycle.class).leaveFailureToCaller());
+        instance.connectors().unwrap(ConnectorFailures.class).leaveToCaller();
     }
 
     /** Starts a service, whose sources do not end. */
@@ -308,9 +316,11 @@ public final class PipelineRun implements AutoCloseable {
     }
 
     private @Nullable PipelineException failedConnector() {
+        ConnectorFailures failures = instance.connectors().unwrap(ConnectorFailures.class);
         return instance.connectors().status().stream()
                 .filter(each -> each.state() == ConnectorState.FAILED)
-                .map(each -> new PipelineException(Reason.FAILED, each.name() + ": " + each.error()))
+                .map(each -> new PipelineException(
+                        Reason.FAILED, each.name() + ": " + each.error(), failures.of(each.name())))
                 .findFirst()
                 .orElse(null);
     }

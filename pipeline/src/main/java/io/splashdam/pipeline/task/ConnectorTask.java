@@ -75,6 +75,7 @@ public abstract class ConnectorTask implements Runnable {
     private volatile ConnectorState state = ConnectorState.STARTING;
     private volatile @Nullable String error;
     private Consumer<ConnectorStatus> onFailure = status -> {};
+    private ConnectorFailures failures = new ConnectorFailures();
     private boolean isOpen;
     private long openedMs;
     private volatile @Nullable Election election;
@@ -150,7 +151,8 @@ public abstract class ConnectorTask implements Runnable {
 
     // ---------------------------------------------------------------- any thread
 
-    public final void start(Consumer<ConnectorStatus> onFailure) {
+    public final void start(ConnectorFailures failures, Consumer<ConnectorStatus> onFailure) {
+        this.failures = failures;
         this.onFailure = onFailure;
         thread.start();
     }
@@ -368,12 +370,8 @@ public abstract class ConnectorTask implements Runnable {
         // The cause may be local, so another node gets its turn.
         leaveElection();
         error = messageOf(failure);
+        failures.add(name, error, failure);
         state = ConnectorState.FAILED;
-        if (failure instanceof IOException || failure instanceof BadRecordException) {
-            log.error("Connector {} has failed: {}", name, error);
-        } else {
-            log.error("Connector {} has failed: {}", name, error, failure);
-        }
         onFailure.accept(status());
     }
 

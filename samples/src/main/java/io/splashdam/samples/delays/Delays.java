@@ -1,13 +1,11 @@
 package io.splashdam.samples.delays;
 
-import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.streams.StreamsBuilder;
-import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.CalendarWindows;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;
@@ -68,10 +66,8 @@ public final class Delays {
                 .sink("ranking", FileSink.into(files.resolve("ranking")));
     }
 
-    public static void main(String[] args) throws Exception {
-        try (var splashdam = Splashdam.open(Path.of(args[0], "data"));
-                var pipeline = pipeline(Path.of(args[0]), 12).build(Embedded.on(splashdam))) {
-            System.out.print(pipeline.runToEnd());
-        }
+    /** Runs in a directory with the two files. {@code --close-windows} ranks the last day too. */
+    public static void main(String[] args) {
+        pipeline(Path.of(""), 12).main(args);
     }
 }

@@ -3,6 +3,7 @@ package io.splashdam.shell;
 import io.splashdam.broker.failure.FailureText;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 
 /** Ends a command with an exit code and one line of text that says what happened, where, and what to do. */
 public final class CommandFailure extends RuntimeException {
@@ -45,6 +46,11 @@ public final class CommandFailure extends RuntimeException {
     public static CommandFailure unreadable(Path file, Exception cause, String remedy) {
         String text = cause instanceof IOException ? FailureText.of(cause) : String.valueOf(cause.getMessage());
         return notFound("cannot read " + (text.startsWith(file + ": ") ? text : file + ": " + text), remedy);
+    }
+
+    /** Returns a copy whose text continues with indented lines. */
+    public CommandFailure withDetails(List<String> lines) {
+        return new CommandFailure(exitCode, line() + "\n    " + String.join("\n    ", lines));
     }
 
     /** Returns the exit code of the process. */

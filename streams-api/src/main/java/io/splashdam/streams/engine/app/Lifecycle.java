@@ -81,6 +81,8 @@ public final class Lifecycle {
     private int starting;
     private int alive;
 
+    private boolean isFailureReportedByCaller;
+
     /** Creates an instance in the state {@code CREATED}. */
     public Lifecycle(ProcessorTopology topology, InstanceContext context) {
         if (topology.subTopologies().isEmpty() && topology.globals().isEmpty()) {
@@ -394,6 +396,11 @@ public final class Lifecycle {
         }
     }
 
+    /** Declares that the caller reports the failure that stops the application, so that the log need not repeat it. */
+    public synchronized void leaveFailureToCaller() {
+        isFailureReportedByCaller = true;
+    }
+
     /** Records the failure that stops the application, unless there is one already. */
     private synchronized void recordFailure(Throwable cause) {
         if (failure != null) {
@@ -401,7 +408,11 @@ public final class Lifecycle {
         }
         failure = cause;
         moveTo(State.PENDING_ERROR);
-        if (cause instanceof StartFailure || cause instanceof StateException || cause instanceof ShutdownRequest) {
+        if (isFailureReportedByCaller) {
+            log.debug("Application {} stops", context.applicationId(), cause);
+        } else if (cause instanceof StartFailure
+                || cause instanceof StateException
+                || cause instanceof ShutdownRequest) {
             log.error("Application {} stops: {}", context.applicationId(), cause.getMessage());
         } else {
             log.error("Application {} stops: {}", context.applicationId(), cause.getMessage(), cause);

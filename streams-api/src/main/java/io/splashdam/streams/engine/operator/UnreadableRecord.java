@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.operator;
 
 import io.splashdam.streams.engine.serde.Codec;
+import org.apache.kafka.common.errors.SerializationException;
 
 /** Thrown when a serde cannot read the bytes of a record. */
 public final class UnreadableRecord extends RuntimeException {
@@ -11,7 +12,8 @@ public final class UnreadableRecord extends RuntimeException {
     public UnreadableRecord(Codec<?> serde, int bytes, Exception failure) {
         super(
                 bytes + " bytes cannot be read by "
-                        + (serde instanceof Enum<?> ? serde.getClass().getSimpleName() : serde.name()) + ": " + failure
+                        + (serde instanceof Enum<?> ? serde.getClass().getSimpleName() : serde.name()) + ": "
+                        + (failure instanceof SerializationException ? failure.getMessage() : failure)
                         + "; name the serde of the topic with Consumed, or skip such records with"
                         + " deserialization.exception.handler=continue",
                 failure);

@@ -4,6 +4,7 @@ import io.splashdam.streams.engine.log.CommitFailure;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.operator.SerdeOutage;
+import io.splashdam.streams.engine.operator.UnreadableRecord;
 import io.splashdam.streams.engine.serde.UnreadableState;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.errors.StreamsException;
@@ -58,10 +59,12 @@ public final class ProcessingFailure extends StreamsException {
         String hint = cause instanceof ClassCastException
                 ? " (is the serde of this operator's key or value the right one?)"
                 : "";
+        // The name of our own class would tell the reader nothing.
+        Object text = cause instanceof UnreadableRecord ? cause.getMessage() : cause;
         String place = Objects.requireNonNullElse(failure.record(), otherwise);
         return new ProcessingFailure(
                 failure.operator(),
-                place + ", operator " + topology.nodeLabel(failure.operator()) + ": " + cause + hint,
+                place + ", operator " + topology.nodeLabel(failure.operator()) + ": " + text + hint,
                 cause);
     }
 }

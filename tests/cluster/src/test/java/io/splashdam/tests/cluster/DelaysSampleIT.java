@@ -60,8 +60,12 @@ class DelaysSampleIT {
 
     @Test
     void isExactWithTwelvePartitions() throws Exception {
-        Delays.main(new String[] {directory.toString()});
+        String[] args = {
+            "--close-windows", "--embedded", directory.resolve("data").toString()
+        };
 
+        assertThat(Delays.pipeline(directory, 12).execute(System.out, System.err, args))
+                .isZero();
         assertThat(written()).containsExactlyInAnyOrderElementsOf(expected());
     }
 

@@ -1,45 +1,63 @@
 package io.splashdam.pipeline.command;
 
+import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.ConnectorStatus;
+import io.splashdam.pipeline.PipelineSummary;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Formats the progress of the connectors as text. The first line is due after ten seconds. Later lines become less
+ * Formats the progress of a pipeline as text. The first line is due after ten seconds. Later lines become less
  * frequent, and are omitted if there is no progress. Owned by one thread.
  *
  * <pre>
- *   20 s: flights 410,000 read (41,000/s), 7 of them bad; table 395,112 written (39,511/s)
+ *   20 s: flights 410,000 read (41,000/s), 7 of them bad; table 395,112 written (39,511/s); app.clean 402,003 read
  * </pre>
  */
-final class ConnectorProgress {
+final class RunProgress {
     private static final long FIRST_AFTER_NS = 10_000_000_000L;
     private static final int PART_OF_RUN = 20;
 
     private final long beginNs;
+    private long checkedNs;
     private long reportedNs;
     private Map<String, Long> reported = Map.of();
 
-    ConnectorProgress(long beginNs) {
+    RunProgress(long beginNs) {
         this.beginNs = beginNs;
+        this.checkedNs = beginNs;
         this.reportedNs = beginNs;
     }
 
     /** Returns the next line, or null if none is due. */
     @Nullable
-    String line(List<ConnectorStatus> done, long nowNs) {
-        Map<String, Long> now = counts(done);
-        if (nowNs - reportedNs < Math.max(FIRST_AFTER_NS, (nowNs - beginNs) / PART_OF_RUN) || now.equals(reported)) {
+    String line(Supplier<PipelineSummary> totals, long nowNs) {
+        if (nowNs - checkedNs < Math.max(FIRST_AFTER_NS, (nowNs - beginNs) / PART_OF_RUN)) {
             return null;
         }
-        String line = seconds(nowNs - beginNs) + " s: " + text(done, reported, nowNs - reportedNs);
+        checkedNs = nowNs;
+        PipelineSummary done = totals.get();
+        Map<String, Long> now = counts(done);
+        if (now.equals(reported)) {
+            return null;
+        }
+        List<String> parts = new ArrayList<>();
+        done.connectors()
+                .forEach(each -> parts.add(
+                        each.state() == ConnectorState.STANDBY
+                                ? each.name() + " runs in another process"
+                                : text(each, reported, nowNs - reportedNs)));
+        done.applications()
+                .forEach(each -> parts.add(String.format(Locale.ROOT, "app.%s %,d read", each.name(), each.read())));
         reported = now;
         reportedNs = nowNs;
-        return line;
+        return seconds(nowNs - beginNs) + " s: " + String.join("; ", parts);
     }
 
     /** Returns a summary of the whole run, or null if there are no connectors. */
@@ -50,9 +68,10 @@ final class ConnectorProgress {
                 : "done after " + seconds(nowNs - beginNs) + " s: " + text(done, Map.of(), nowNs - beginNs);
     }
 
-    private static Map<String, Long> counts(List<ConnectorStatus> done) {
+    private static Map<String, Long> counts(PipelineSummary done) {
         Map<String, Long> counts = new HashMap<>();
-        done.forEach(each -> counts.put(each.name(), each.records() + each.rejected()));
+        done.applications().forEach(each -> counts.put("app." + each.name(), each.read()));
+        done.connectors().forEach(each -> counts.put(each.name(), each.records() + each.rejected()));
         return counts;
     }
 

@@ -1,0 +1,55 @@
+package io.splashdam.pipeline.command;
+
+import io.splashdam.pipeline.definition.PipelineDefinition;
+import io.splashdam.pipeline.definition.PipelineSettings;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+
+/**
+ * Describes a pipeline that a user's program has declared in Java. Immutable.
+ *
+ * @param caller the class that has passed on its arguments, which gives the program its name
+ * @param keys the keys that the program has set
+ * @param definer returns the pipeline for all keys, including those of the command line, and for their settings
+ */
+public record Program(
+        Class<?> caller,
+        Map<String, String> keys,
+        BiFunction<Map<String, String>, PipelineSettings, PipelineDefinition> definer) {
+    private static final String DEFAULT_DIRECTORY = "data";
+
+    String name() {
+        return caller.getNestHost().getSimpleName();
+    }
+
+    /** Returns the program's keys with those of the command line. Without a choice, the broker is embedded. */
+    Map<String, String> keys(LogOptions log, Map<String, String> ofOtherOptions) {
+        Map<String, String> all = log.keys(keys, ofOtherOptions);
+        if (!all.containsKey("bootstrap")) {
+            all.putIfAbsent("embedded", DEFAULT_DIRECTORY);
+        }
+        return all;
+    }
+
+    /** @param needsLog false if the pipeline is only printed */
+    PipelineDefinition define(Map<String, String> all, boolean needsLog) {
+        return definer.apply(all, CommandKeys.settings(all, needsLog));
+    }
+
+    PipelineDefinition define(LogOptions log) {
+        return define(keys(log, Map.of()), true);
+    }
+
+    /** Returns true if a frame belongs to the organization of the caller, such as {@code org.example}. */
+    boolean isOwn(StackTraceElement frame) {
+        return organization(frame.getClassName()).equals(organization(caller.getName()));
+    }
+
+    private static String organization(String className) {
+        List<String> words = List.of(className.split("\\.", -1));
+        // Our samples are programs too.
+        int length = className.startsWith("io.splashdam.") ? 3 : 2;
+        return String.join(".", words.subList(0, Math.min(length, words.size() - 1)));
+    }
+}

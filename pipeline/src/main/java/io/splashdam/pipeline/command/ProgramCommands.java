@@ -1,0 +1,330 @@
+package io.splashdam.pipeline.command;
+
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.ResetReport;
+import io.splashdam.pipeline.command.Runner.Goal;
+import io.splashdam.pipeline.definition.PipelineApplication;
+import io.splashdam.pipeline.definition.PipelineDefinition;
+import io.splashdam.pipeline.definition.PipelinePicture;
+import io.splashdam.pipeline.reset.ResetOptions;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.CommandShell;
+import io.splashdam.shell.ExitCode;
+import io.splashdam.shell.OutputOptions;
+import io.splashdam.shell.Terminal;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Defines the command line of a {@link Program}. Used once, by the main thread. */
+@Command(
+        customSynopsis = "${COMMAND-NAME} [COMMAND] [OPTIONS]",
+        description = {
+            "Runs a pipeline of Splashdam. Without a command, it processes all new input and exits.",
+            "The broker is embedded, with its data in ./data, unless you give --embedded DIR or --bootstrap HOST:PORT.",
+            ""
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ${COMMAND-NAME}",
+            "  ${COMMAND-NAME} serve --listen 9092",
+            "  ${COMMAND-NAME} serve --bootstrap broker:9092",
+            "  ${COMMAND-NAME} reset --execute",
+            "",
+            "Exit codes: 0 ok, 1 failed, 2 usage, 3 not found, 4 unreachable or timed out, 5 conflict.",
+            "`${COMMAND-NAME} COMMAND --help` shows options and examples."
+        })
+public final class ProgramCommands {
+    private final Program program;
+    private final Terminal terminal;
+    private boolean hasRunToEnd;
+
+    public ProgramCommands(Program program, PrintStream out, PrintStream err) {
+        this.program = program;
+        this.terminal = new Terminal(System.in, out, err);
+    }
+
+    /** Runs the command that the arguments name, and returns its exit code. */
+    public int execute(String... args) {
+        CommandLine root = new CommandLine(this).setCommandName(program.name());
+        List.of(new Run(), new Serve(), new Plan(), new Print(), new Reset(), new Savepoint(), new Rescale())
+                .forEach(root::addSubcommand);
+        CommandShell.configure(root, terminal);
+
+        List<String> words = new ArrayList<>(List.of(args));
+        boolean namesCommand = args.length > 0
+                && (!args[0].startsWith("-")
+                        || root.getCommandSpec().optionsMap().containsKey(args[0]));
+        if (!namesCommand) {
+            words.add(0, "run");
+        }
+        int exitCode = root.execute(words.toArray(String[]::new));
+        terminal.out().flush();
+        return exitCode;
+    }
+
+    /** Returns true if {@link #execute} has processed all input. */
+    public boolean hasRunToEnd() {
+        return hasRunToEnd;
+    }
+
+    private abstract class Subcommand implements Runnable {
+        @Option(
+                names = "--stacktrace",
+                order = Integer.MAX_VALUE,
+                description = "Print the whole stack trace if the pipeline fails.")
+        private boolean printsStack;
+
+        abstract void execute();
+
+        @Override
+        public final void run() {
+            try {
+                execute();
+            } catch (PipelineException e) {
+                if (printsStack) {
+                    e.printStackTrace(terminal.err());
+                }
+                throw FailureReport.of(e, program::isOwn);
+            }
+        }
+    }
+
+    @Command(
+            name = "run",
+            sortOptions = false,
+            description = {
+                "Process all new input, print a summary, and exit (default).",
+                "The next run continues with the same state and windows.",
+                ""
+            },
+            footerHeading = "%nExamples:%n",
+            footer = {
+                "  ${ROOT-COMMAND-NAME}",
+                "  ${ROOT-COMMAND-NAME} --close-windows -o json",
+                "  ${ROOT-COMMAND-NAME} run --bootstrap broker:9092 --set num.stream.threads=4"
+            })
+    private final class Run extends Subcommand {
+        @Option(
+                names = "--close-windows",
+                description =
+                        "Close the last windows and write their final results. Later records of these windows are late.")
+        private boolean closesWindows;
+
+        @Option(
+                names = "--backfill",
+                description =
+                        "Close no window before all input has been read. Use it for input that is not ordered by time.")
+        private boolean isBackfill;
+
+        @Mixin
+        private LogOptions log = new LogOptions();
+
+        @Mixin
+        private ServerOptions servers = new ServerOptions();
+
+        @Mixin
+        private OutputOptions output = new OutputOptions();
+
+        @Override
+        void execute() {
+            Map<String, String> keys = program.keys(log, servers.keys());
+            boolean opensPort = !Collections.disjoint(keys.keySet(), ServerOptions.KEYS);
+            keys.putIfAbsent("console", "off");
+            Goal goal = closesWindows ? Goal.END : Goal.END_KEEPING_WINDOWS;
+            if (isBackfill || Boolean.parseBoolean(keys.get("backfill"))) {
+                // A backfill has to end its input. It then closes only the windows that sorted input would have closed.
+                keys.put("backfill", "true");
+                keys.put("backfill.keep.windows", String.valueOf(!closesWindows));
+                goal = Goal.END;
+            }
+
+            PipelineDefinition definition = program.define(keys, true);
+            hasRunToEnd = new Runner(definition).run(goal, new ProgramReport(terminal, output.isJson(), opensPort));
+            if (!hasRunToEnd) {
+                throw new CommandFailure(
+                        ExitCode.FAILED, "stopped before the end of the input", "the next run continues");
+            }
+            if (!closesWindows
+                    && definition.parts().applications().stream().anyMatch(PipelineApplication::hasWindows)) {
+                terminal.err()
+                        .println("The last windows stay open for the next run; --close-windows closes them for good.");
+            }
+        }
+    }
+
+    @Command(
+            name = "serve",
+            sortOptions = false,
+            description = {"Follow the input, with the web console, until SIGTERM or Ctrl-C.", ""},
+            footerHeading = "%nExamples:%n",
+            footer = {
+                "  ${ROOT-COMMAND-NAME} serve --listen 9092",
+                "  ${ROOT-COMMAND-NAME} serve --bootstrap broker:9092 --http 7070 --console off"
+            })
+    private final class Serve extends Subcommand {
+        @Mixin
+        private LogOptions log = new LogOptions();
+
+        @Mixin
+        private ServerOptions servers = new ServerOptions();
+
+        @Override
+        void execute() {
+            PipelineDefinition definition = program.define(program.keys(log, servers.keys()), true);
+            new Runner(definition).run(Goal.SERVICE, new ProgramReport(terminal, false, true));
+        }
+    }
+
+    @Command(
+            name = "plan",
+            sortOptions = false,
+            description = {
+                "Print the stages and tasks, and what a run would do with the state.",
+                "Changes nothing. Fails if a start would be refused: with 5 if that is because of the state.",
+                ""
+            },
+            footerHeading = "%nExamples:%n",
+            footer = {"  ${ROOT-COMMAND-NAME} plan", "  ${ROOT-COMMAND-NAME} plan --bootstrap broker:9092 -o json"})
+    private final class Plan extends Subcommand {
+        @Mixin
+        private LogOptions log = new LogOptions();
+
+        @Mixin
+        private OutputOptions output = new OutputOptions();
+
+        @Override
+        void execute() {
+            new Runner(program.define(log)).plan(new PlanReport(terminal.out(), output.isJson()));
+        }
+    }
+
+    @Command(
+            name = "print",
+            sortOptions = false,
+            description = {"Print the pipeline as text or as a diagram. No broker is needed.", ""},
+            footerHeading = "%nExamples:%n",
+            footer = {"  ${ROOT-COMMAND-NAME} print svg > pipeline.svg"})
+    private final class Print extends Subcommand {
+        @Parameters(arity = "0..1", paramLabel = "FORMAT", description = "text (default), mermaid or svg.")
+        private String format = "text";
+
+        @Mixin
+        private LogOptions log = new LogOptions();
+
+        @Override
+        void execute() {
+            if (!PipelinePicture.FORMATS.contains(format)) {
+                throw CommandFailure.usage(
+                        "there is no format " + format, "expected one of " + PipelinePicture.FORMATS);
+            }
+            PipelineDefinition definition = program.define(log.keys(program.keys(), Map.of()), false);
+            terminal.out().print(PipelinePicture.of(definition.parts(), format));
+        }
+    }
+
+    @Command(
+            name = "reset",
+            sortOptions = false,
+            description = {
+                "Make the stopped pipeline forget its state and process its input again.",
+                "Shows the steps, and takes them with --execute. The topics that the applications write are emptied.",
+                "Tables and files of sinks are never changed; the notes say what you have to do.",
+                ""
+            },
+            footerHeading = "%nExamples:%n",
+            footer = {
+                "  ${ROOT-COMMAND-NAME} reset",
+                "  ${ROOT-COMMAND-NAME} reset --reread-sources --execute",
+                "  ${ROOT-COMMAND-NAME} reset --to-savepoint before-v2 --execute"
+            })
+    private final class Reset extends Subcommand {
+        @Option(
+                names = "--application-id",
+                paramLabel = "ID",
+                description = "The name or id of an application. Repeatable (default: all).")
+        private List<String> applications = new ArrayList<>();
+
+        @Mixin
+        private ResetFlags flags = new ResetFlags();
+
+        @Mixin
+        private Maintenance maintenance = new Maintenance();
+
+        @Override
+        void execute() {
+            ResetOptions options = maintenance.complete(flags.options(), terminal);
+            applications.forEach(options::application);
+            ResetReport report =
+                    maintenance.onPipeline(program.define(maintenance.log()), pipeline -> pipeline.reset(options));
+            flags.print(terminal, maintenance, report);
+        }
+    }
+
+    @Command(
+            name = "savepoint",
+            sortOptions = false,
+            description = {
+                "Copy the state and the offsets of the stopped pipeline to a directory.",
+                "`reset --to-savepoint DIR` returns to this point.",
+                ""
+            },
+            footerHeading = "%nExamples:%n",
+            footer = {"  ${ROOT-COMMAND-NAME} savepoint before-v2"})
+    private final class Savepoint extends Subcommand {
+        @Parameters(paramLabel = "DIR", description = "A new or empty directory.")
+        private Path directory = Path.of("");
+
+        @Mixin
+        private Maintenance maintenance = new Maintenance();
+
+        @Override
+        void execute() {
+            ResetOptions options = maintenance.complete(new ResetOptions(), terminal);
+            ResetReport report = maintenance.onPipeline(
+                    program.define(maintenance.log()), pipeline -> pipeline.savepoint(directory, options));
+            maintenance.printSavepoint(terminal, report, directory);
+        }
+    }
+
+    @Command(
+            name = "rescale",
+            sortOptions = false,
+            description = {
+                "Spread the state of the stopped pipeline over more tasks.",
+                "Shows the steps, and takes them with --execute.",
+                ""
+            },
+            footerHeading = "%nExamples:%n",
+            footer = {"  ${ROOT-COMMAND-NAME} rescale --tasks 12 --execute"})
+    private final class Rescale extends Subcommand {
+        @Option(
+                names = "--application-id",
+                paramLabel = "ID",
+                description = "The name or id of an application. Repeatable (default: all).")
+        private List<String> applications = new ArrayList<>();
+
+        @Mixin
+        private RescaleFlags flags = new RescaleFlags();
+
+        @Mixin
+        private Maintenance maintenance = new Maintenance();
+
+        @Override
+        void execute() {
+            ResetOptions options = maintenance.complete(flags.options(), terminal);
+            applications.forEach(options::application);
+            ResetReport report = maintenance.onPipeline(
+                    program.define(maintenance.log()), pipeline -> pipeline.rescale(flags.tasks(), options));
+            flags.print(terminal, maintenance, report);
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package io.splashdam.pipeline.command;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Defines the options that open ports for a running pipeline. */
+public final class ServerOptions {
+    static final Set<String> KEYS = Set.of("listen", "http", "console", "schemas");
+
+    @Option(
+            names = "--listen",
+            paramLabel = "PORT",
+            description = "With --embedded: accept Kafka clients at 127.0.0.1:PORT (0: any free port).")
+    private @Nullable String listen;
+
+    @Option(
+            names = "--http",
+            paramLabel = "[HOST:]PORT",
+            description =
+                    "Serve /health, /ready, /metrics, /topology and the stores: curl 127.0.0.1:PORT/stores/counts/river")
+    private @Nullable String http;
+
+    @Option(
+            names = "--console",
+            paramLabel = "HOST:PORT|off",
+            description = "Address of the web console (for a service by default 127.0.0.1:9644, or a free port).")
+    private @Nullable String console;
+
+    @Option(
+            names = "--schemas",
+            paramLabel = "HOST:PORT",
+            description = "With --embedded: serve a schema registry at this address, such as 127.0.0.1:8081.")
+    private @Nullable String schemas;
+
+    /** Returns a new map with the keys that the given options stand for. */
+    public Map<String, String> keys() {
+        Map<String, String> keys = new HashMap<>();
+        // A null value adds no entry.
+        keys.computeIfAbsent("listen", key -> listen);
+        keys.computeIfAbsent("http", key -> http);
+        keys.computeIfAbsent("console", key -> console);
+        keys.computeIfAbsent("schemas", key -> schemas);
+        return keys;
+    }
+}
