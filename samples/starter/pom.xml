@@ -17,11 +17,8 @@
     </dependencies>
   </dependencyManagement>
   <dependencies>
-    <!-- Broker and topologies in your process. -->
-    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-streams-api</artifactId></dependency>
-    <!-- A listener for Kafka clients. -->
-    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-server</artifactId></dependency>
-    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>2.0.20</version><scope>runtime</scope></dependency>
+    <!-- Broker, topologies, pipelines and a logger. -->
+    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam</artifactId></dependency>
 
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-junit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>5.14.5</version><scope>test</scope></dependency>

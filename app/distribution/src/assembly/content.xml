@@ -22,7 +22,7 @@
     <fileSet><directory>${project.basedir}/src/root</directory><outputDirectory>/</outputDirectory></fileSet>
     <fileSet>
       <directory>${project.basedir}/../..</directory><outputDirectory>/</outputDirectory>
-      <includes><include>LICENSE</include><include>NOTICE</include><include>CHANGELOG.md</include><include>docs/**</include><include>*/README.md</include><include>schemas/*/README.md</include><include>connectors/*/README.md</include></includes>
+      <includes><include>LICENSE</include><include>NOTICE</include><include>CHANGELOG.md</include><include>docs/**</include><include>*/README.md</include><include>schemas/*/README.md</include><include>connectors/*/README.md</include><include>support/*/README.md</include></includes>
     </fileSet>
     <fileSet><directory>${project.basedir}/../../connectors/worker/target/lib</directory><outputDirectory>connect/worker</outputDirectory></fileSet>
     <fileSet><directory>${project.basedir}/../../connectors/installer/target/lib</directory><outputDirectory>connect/installer</outputDirectory></fileSet>
@@ -32,7 +32,7 @@
     <fileSet>
       <directory>${project.basedir}/../..</directory><outputDirectory>/</outputDirectory>
       <includes>
-        <include>app</include><include>connectors</include><include>connectors/parquet</include><include>console</include><include>support/http-client</include><include>log-broker</include><include>perf</include><include>samples</include>
+        <include>app</include><include>connectors</include><include>connectors/parquet</include><include>console</include><include>pipeline</include><include>support</include><include>support/http-client</include><include>support/shell</include><include>support/splashdam</include><include>log-broker</include><include>perf</include><include>samples</include>
         <include>schemas</include><include>schemas/registry</include><include>state-store</include><include>streams-api</include><include>tests</include>
       </includes>
     </fileSet>

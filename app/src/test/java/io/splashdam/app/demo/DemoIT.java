@@ -100,7 +100,7 @@ class DemoIT {
             System.setErr(original);
         }
         assertThat(out.toString(StandardCharsets.UTF_8))
-                .containsSubsequence("flights.csv", "clean", "rank", "756 read", "18 written", "MINUTES OF DELAY")
+                .containsSubsequence("flights.csv", "clean", "rank", "1756 read", "18 written", "MINUTES OF DELAY")
                 .containsPattern("2013-03-10 +JFK +1 +JetBlue Airways");
     }
 

@@ -9,6 +9,7 @@ import io.splashdam.pipeline.definition.PipelinePicture;
 import io.splashdam.pipeline.reset.ResetOptions;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.CommandShell;
+import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.OutputOptions;
 import io.splashdam.shell.Terminal;
@@ -74,6 +75,16 @@ public final class ProgramCommands {
     /** Returns true if {@link #execute} has processed all input. */
     public boolean hasRunToEnd() {
         return hasRunToEnd;
+    }
+
+    /** Fails at once if nothing listens at the address. Only a service waits for its cluster. */
+    private static void requireCluster(PipelineDefinition definition) {
+        String bootstrap = definition.settings().bootstrap();
+        if (bootstrap != null) {
+            ConnectOptions.to(bootstrap, definition.clientSettings())
+                    .withoutStoredSettings()
+                    .requireListener();
+        }
     }
 
     private abstract class Subcommand implements Runnable {
@@ -148,6 +159,7 @@ public final class ProgramCommands {
             }
 
             PipelineDefinition definition = program.define(keys, true);
+            requireCluster(definition);
             hasRunToEnd = new Runner(definition).run(goal, new ProgramReport(terminal, output.isJson(), opensPort));
             if (!hasRunToEnd) {
                 throw new CommandFailure(
@@ -203,7 +215,9 @@ public final class ProgramCommands {
 
         @Override
         void execute() {
-            new Runner(program.define(log)).plan(new PlanReport(terminal.out(), output.isJson()));
+            PipelineDefinition definition = program.define(log);
+            requireCluster(definition);
+            new Runner(definition).plan(new PlanReport(terminal.out(), output.isJson()));
         }
     }
 

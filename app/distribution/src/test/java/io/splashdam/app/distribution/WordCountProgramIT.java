@@ -21,9 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compiles and runs the first Java program of the README with the jars of the installation. */
+/** Compiles and runs the first Java program of library.md with the jars of the installation. */
 @Timeout(120)
-class ReadmeProgramIT {
+class WordCountProgramIT {
     @TempDir
     private Path directory;
 
@@ -47,14 +47,19 @@ class ReadmeProgramIT {
     }
 
     private Process start(Path log) throws IOException {
-        String source = Files.readString(Path.of("../../README.md"))
+        String source = Files.readString(Path.of("../../docs/start/library.md"))
                 .split("```java", -1)[1]
                 .split("```", -1)[0];
         // Port 9092 may be in use on this machine.
         Files.writeString(directory.resolve("WordCount.java"), source.replace("listen(9092)", "listen(0)"));
         String java = System.getProperty("java.home") + "/bin/java";
         return new ProcessBuilder(
-                        java, "-XX:TieredStopAtLevel=1", "-cp", Installation.ROOT + "/lib/*", "WordCount.java")
+                        java,
+                        "-XX:TieredStopAtLevel=1",
+                        "-Dorg.slf4j.simpleLogger.log.io.splashdam=info",
+                        "-cp",
+                        Installation.ROOT + "/lib/*",
+                        "WordCount.java")
                 .directory(directory.toFile())
                 .redirectError(log.toFile())
                 .start();

@@ -1,0 +1,182 @@
+package io.splashdam.tests.program;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.splashdam.broker.Splashdam;
+import io.splashdam.tests.program.FirstPipeline.Run;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the documented first pipeline through its {@code main}, with the class path of the one dependency. */
+@Timeout(180)
+class FirstPipelineIT {
+    private static final Path README = Path.of("../../README.md");
+    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final List<String> ROWS =
+            List.of("2026-03-02|Bergen|500", "2026-03-02|Oslo|2000", "2026-03-03|Oslo|300");
+
+    private FirstPipeline program;
+
+    @BeforeEach
+    void copy(@TempDir Path directory) throws IOException {
+        program = new FirstPipeline(directory);
+    }
+
+    @AfterEach
+    void stop() {
+        program.close();
+    }
+
+    @Test
+    void printsOnlyWhatThePagesShowAndContinuesItsWindows() throws Exception {
+        String source = FirstPipeline.blocks(FirstPipeline.PAGE, "java").get(0);
+        assertThat(FirstPipeline.blocks(README, "java").get(0)).isEqualTo(source);
+        assertThat(source.substring(source.indexOf("public class")).lines()).hasSizeLessThanOrEqualTo(30);
+
+        Run first = program.run();
+
+        assertThat(first.exitCode()).as(first.err()).isZero();
+        // A commit between the two orders of one row writes that row twice.
+        String printed =
+                first.out().replace("4 written", "3 written") + first.err() + String.join("\n", program.rows()) + "\n";
+        for (Path page : List.of(README, FirstPipeline.PAGE)) {
+            assertThat(printed)
+                    .isEqualTo(FirstPipeline.blocks(page, "console").get(0).replaceAll("(?m)^\\$ .*\n", ""));
+        }
+
+        program.appendOrder("s3,2026-03-03T08:00:00Z,40");
+        assertThat(program.run("-o", "json").out()).hasLineCount(1).contains("\"read\":1,\"written\":1");
+        assertThat(program.rows()).containsExactly(ROWS.get(0), ROWS.get(1), "2026-03-03|Oslo|340");
+    }
+
+    @Test
+    void badValueIsOneLineWhoseRemedyWorks() throws Exception {
+        program.compile(
+                source -> source.replace(".main(", ".set(\"deserialization.exception.handler\", \"fail\").main("));
+        program.appendOrder("s1,2026-03-03T08:00:00Z,3x");
+        String remedy = "deserialization.exception.handler=continue";
+
+        Run failed = program.run();
+        assertThat(failed.exitCode()).isEqualTo(1);
+        assertThat(failed.out() + failed.err())
+                .hasLineCount(1)
+                .containsOnlyOnce("3x")
+                .contains("Revenue.java:20", remedy);
+
+        Run skipped = program.run("--set", remedy);
+        assertThat(skipped.exitCode()).isZero();
+        assertThat(skipped.err()).contains("WARN", "3x");
+        assertThat(program.rows()).isEqualTo(ROWS);
+    }
+
+    @Test
+    void exceptionIsPrintedOnceWithTheLinesOfTheProgram() throws Exception {
+        program.compile(source -> source.replace(
+                        "Shop(String city) {}", "Shop(String city) { long zip() { return Long.parseLong(city); } }")
+                .replace("order.cents()", "shop.zip()"));
+
+        Run failed = program.run();
+
+        assertThat(failed.exitCode()).isEqualTo(1);
+        assertThat(failed.err())
+                .hasLineCount(3)
+                .containsOnlyOnce("NumberFormatException")
+                .contains("at Revenue$Shop.zip(Revenue.java:11)");
+    }
+
+    @Test
+    void serviceFollowsItsFileAndLetsShutdownHooksFinish() throws Exception {
+        program.compile(source -> source.replace(
+                "var database",
+                "Runtime.getRuntime().addShutdownHook(new Thread(() -> System.out.println(\"hook\"))); var database"));
+        Process service = program.start("serve", "--listen", "0", "--console", "127.0.0.1:0");
+        await().atMost(SOON).until(() -> program.out().contains(" ms="));
+        assertThat(program.out()).startsWith("running application.id=revenue kafka=");
+        try (var page = URI.create(program.out().replaceAll("(?s).*console=(\\S+).*", "$1/"))
+                .toURL()
+                .openStream()) {
+            assertThat(new String(page.readAllBytes(), StandardCharsets.UTF_8)).contains("<script");
+        }
+        program.appendOrder("s2,2026-03-03T08:00:00Z,70");
+        await().atMost(SOON).ignoreExceptions().until(() -> program.rows().contains("2026-03-03|Bergen|70"));
+
+        service.destroy();
+
+        Run stopped = program.finish(service);
+        assertThat(stopped.exitCode()).isZero();
+        assertThat(stopped.out()).contains("source.orders: 5 read").endsWith("hook\n");
+    }
+
+    @Test
+    void codeAfterMainRunsOnlyAfterACompleteRun() throws Exception {
+        program.compile(source -> source.replace(".main(args);", ".main(args); System.out.println(\"afterwards\");"));
+
+        assertThat(program.run("--help").out()).contains("Revenue serve").doesNotContain("afterwards");
+        assertThat(program.run("--embedded", "other", "reset").exitCode()).isEqualTo(2);
+        Run unreachable = program.run("--bootstrap", "127.0.0.1:1");
+        assertThat(unreachable.exitCode()).isEqualTo(4);
+        assertThat(unreachable.out() + unreachable.err()).hasLineCount(1);
+        try (Splashdam cluster = Splashdam.inMemory()) {
+            assertThat(program.run("--bootstrap", cluster.listen(0)).out()).endsWith("afterwards\n");
+        }
+        assertThat(program.rows()).isEqualTo(ROWS);
+    }
+
+    @Test
+    void runThatASignalStopsDoesNotEndWell() throws Exception {
+        // This source never reaches its end.
+        program.compile(source -> source.replace(".main(", """
+                .source("slow", new io.splashdam.pipeline.SourceConnector() {
+                    public io.splashdam.pipeline.SourceConnector once() { return this; }
+                    public io.splashdam.pipeline.Source open(java.util.Map<String, String> offsets) throws java.io.IOException {
+                        return FileTail.of(Path.of("shops.csv")).open(offsets);
+                    }
+                }).main("""));
+        Process run = program.start("--listen", "0");
+        await().atMost(SOON).until(() -> program.out().startsWith("running"));
+
+        run.destroy();
+
+        Run stopped = program.finish(run);
+        assertThat(stopped.exitCode()).isEqualTo(1);
+        assertThat(stopped.err()).contains("stopped before the end");
+    }
+
+    @Test
+    void backfillCountsUnsortedInputAndKeepsTheLastWindow() throws Exception {
+        program.appendOrder("s2,2026-01-05T08:00:00Z,70");
+        assertThat(program.run("--backfill").exitCode()).isZero();
+
+        program.appendOrder("s3,2026-03-03T08:00:00Z,40");
+        assertThat(program.run().exitCode()).isZero();
+
+        assertThat(program.rows())
+                .containsExactly("2026-01-05|Bergen|70", ROWS.get(0), ROWS.get(1), "2026-03-03|Oslo|340");
+    }
+
+    @Test
+    void stateIsSavedRescaledAndResetWithoutAFile() throws Exception {
+        assertThat(program.run().exitCode()).isZero();
+        assertThat(program.run("savepoint", "saved").out()).contains("revenue-daily-sums-changelog");
+        assertThat(program.run("rescale", "--tasks", "2", "--execute").exitCode())
+                .isZero();
+        assertThat(program.run("plan").out()).contains("its stores have 2", "kept");
+
+        program.compile(source -> source.replace("order.cents()", "2 * order.cents()"));
+        assertThat(program.run("reset", "--execute").exitCode()).isZero();
+        assertThat(program.run().exitCode()).isZero();
+
+        assertThat(program.rows())
+                .containsExactly("2026-03-02|Bergen|1000", "2026-03-02|Oslo|4000", "2026-03-03|Oslo|600");
+    }
+}
