@@ -1,5 +1,6 @@
 package io.splashdam.app;
 
+import io.splashdam.shell.CommandShell;
 import io.splashdam.shell.Terminal;
 import java.util.Set;
 import org.slf4j.helpers.NOP_FallbackServiceProvider;
@@ -14,7 +15,7 @@ public final class Main {
     /** Runs a command and ends the process with its exit code. */
     public static void main(String[] args) {
         chooseLogging(args.length == 0 ? "" : args[0]);
-        System.exit(run(Terminal.system(), args));
+        System.exit(CommandShell.haltOnError(() -> run(Terminal.system(), args)));
     }
 
     /** Runs a command and returns its exit code, see {@link io.splashdam.shell.ExitCode}. */

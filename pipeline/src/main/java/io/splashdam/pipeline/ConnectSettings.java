@@ -4,6 +4,7 @@ import io.splashdam.broker.config.NumericSetting;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -83,7 +84,7 @@ public record ConnectSettings(
 
     /** Returns the default settings. */
     public static ConnectSettings defaults() {
-        return parse(Map.of());
+        return new ConnectSettings(100, 1 << 20, 100, false, null, 300_000, 10_000, -1, Map.of());
     }
 
     /**
@@ -92,20 +93,30 @@ public record ConnectSettings(
      * @throws IllegalArgumentException if a setting is unknown or its value is invalid
      */
     public static ConnectSettings parse(Map<String, String> settings) {
+        return defaults().with(settings);
+    }
+
+    /**
+     * Returns a copy in which the given settings replace the present ones.
+     *
+     * @throws IllegalArgumentException if a setting is unknown or its value is invalid
+     */
+    public ConnectSettings with(Map<String, String> settings) {
         Map<String, String> given = new LinkedHashMap<>(settings);
         if (given.containsKey(CONNECT_DEAD_LETTERS)) {
             throw new IllegalArgumentException(CONNECT_DEAD_LETTERS
                     + " is the name in Kafka Connect; write errors.dead.letter.queue.topic.name, as for applications");
         }
         ConnectSettings parsed = new ConnectSettings(
-                number(given, "commit.interval.ms", 100),
-                number(given, "commit.max.bytes", 1 << 20),
-                number(given, "poll.interval.ms", 100),
+                number(given, "commit.interval.ms", commitIntervalMs),
+                number(given, "commit.max.bytes", maxCommitBytes),
+                number(given, "poll.interval.ms", pollIntervalMs),
                 tolerance(given),
-                given.remove("errors.dead.letter.queue.topic.name"),
-                number(given, "errors.retry.timeout.ms", 300_000),
-                number(given, "errors.retry.delay.max.ms", 10_000),
-                (int) Math.min(Integer.MAX_VALUE, number(given, "topic.partitions", -1)),
+                Optional.ofNullable(given.remove("errors.dead.letter.queue.topic.name"))
+                        .orElse(deadLetterTopic),
+                number(given, "errors.retry.timeout.ms", retryTimeoutMs),
+                number(given, "errors.retry.delay.max.ms", retryMaxDelayMs),
+                (int) Math.min(Integer.MAX_VALUE, number(given, "topic.partitions", topicPartitions)),
                 topicConfig(given));
         if (!given.isEmpty()) {
             throw new IllegalArgumentException(given.keySet().iterator().next()
@@ -120,8 +131,8 @@ public record ConnectSettings(
         return KEYS.contains(key) || key.equals(CONNECT_DEAD_LETTERS) || key.startsWith(TOPIC_CONFIG);
     }
 
-    private static Map<String, String> topicConfig(Map<String, String> given) {
-        Map<String, String> config = new LinkedHashMap<>();
+    private Map<String, String> topicConfig(Map<String, String> given) {
+        Map<String, String> config = new LinkedHashMap<>(topicConfig);
         given.forEach((key, value) -> {
             if (key.startsWith(TOPIC_CONFIG)) {
                 config.put(key.substring(TOPIC_CONFIG.length()), value);
@@ -135,9 +146,12 @@ public record ConnectSettings(
         return NumericSetting.number(key, given.remove(key), byDefault);
     }
 
-    private static boolean tolerance(Map<String, String> given) {
+    private boolean tolerance(Map<String, String> given) {
         String text = given.remove("errors.tolerance");
-        return switch (text == null ? "none" : text.trim().toLowerCase(Locale.ROOT)) {
+        if (text == null) {
+            return skipsBadRecords;
+        }
+        return switch (text.trim().toLowerCase(Locale.ROOT)) {
             case "none" -> false;
             case "all" -> true;
             default -> throw new IllegalArgumentException("errors.tolerance=" + text + ": expected none or all");

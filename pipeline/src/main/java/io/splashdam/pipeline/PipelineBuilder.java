@@ -114,7 +114,8 @@ public final class PipelineBuilder {
 
     /**
      * Sets any key of a pipeline file (docs/reference/pipelines.md), such as {@code num.stream.threads} for all applications, or
-     * {@code app.NAME.num.stream.threads} for one. Settings of applications may be objects, such as a serde.
+     * {@code app.NAME.num.stream.threads} for one. Settings of applications may be objects, such as a serde. Keys such as
+     * {@code source.NAME.errors.tolerance} override the {@link ConnectSettings} of a connector.
      */
     public PipelineBuilder set(String key, Object value) {
         keys.put(key, value instanceof Class<?> type ? type.getName() : value.toString());
@@ -129,7 +130,7 @@ public final class PipelineBuilder {
     }
 
     /**
-     * Makes this pipeline a program with a command line. Without arguments, it opens a broker in the directory {@code data},
+     * Makes this pipeline a program with a command line. Without arguments, it opens a broker in the directory {@code ID-data},
      * processes all new input, and prints a summary. The last windows stay open for the next run.
      *
      * <p>The other commands are {@code serve}, {@code plan}, {@code print}, {@code reset}, {@code savepoint} and {@code rescale}.
@@ -139,11 +140,7 @@ public final class PipelineBuilder {
      * it <b>ends the process</b> with the exit code of {@link #execute}.
      */
     public void main(String... args) {
-        var commands = new ProgramCommands(program(STACK.getCallerClass()), System.out, System.err);
-        int exitCode = commands.execute(args);
-        if (!commands.hasRunToEnd()) {
-            System.exit(exitCode);
-        }
+        new ProgramCommands(program(STACK.getCallerClass()), System.out, System.err).executeOrExit(args);
     }
 
     /**
@@ -160,7 +157,7 @@ public final class PipelineBuilder {
 
     private Program program(Class<?> caller) {
         return new Program(caller, Map.copyOf(keys), (all, settings) -> {
-            // An object gives way to another text on the command line.
+            // A value on the command line replaces the object.
             Map<String, Object> kept = new LinkedHashMap<>(objects);
             kept.keySet().removeIf(key -> !Objects.equals(keys.get(key), all.get(key)));
             return define(settings, kept);

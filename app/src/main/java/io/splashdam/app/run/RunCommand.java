@@ -2,7 +2,7 @@ package io.splashdam.app.run;
 
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.command.CommandKeys;
-import io.splashdam.pipeline.command.FailureReport;
+import io.splashdam.pipeline.command.FailureOptions;
 import io.splashdam.pipeline.command.LogOptions;
 import io.splashdam.pipeline.command.PlanReport;
 import io.splashdam.pipeline.command.Runner;
@@ -54,7 +54,7 @@ import picocli.CommandLine.Parameters;
             "      --set application.id=pages --set state.dir=/var/lib/pages --set processing.guarantee=at_least_once"
         })
 public final class RunCommand implements Callable<Integer> {
-    private final PrintStream out;
+    private final Terminal terminal;
 
     @Parameters(
             arity = "0..1",
@@ -124,9 +124,12 @@ public final class RunCommand implements Callable<Integer> {
     @Mixin
     OutputOptions output = new OutputOptions();
 
+    @Mixin
+    FailureOptions failures = new FailureOptions();
+
     /** Creates the command. */
     public RunCommand(Terminal terminal) {
-        this.out = terminal.out();
+        this.terminal = terminal;
     }
 
     @Override
@@ -147,11 +150,12 @@ public final class RunCommand implements Callable<Integer> {
         try {
             return run(PipelineDefinition.of(settings()));
         } catch (PipelineException e) {
-            throw FailureReport.of(e, frame -> ApplicationLoader.NAME.equals(frame.getClassLoaderName()));
+            throw failures.report(e, frame -> ApplicationLoader.NAME.equals(frame.getClassLoaderName()), terminal);
         }
     }
 
     private int run(PipelineDefinition definition) {
+        PrintStream out = terminal.out();
         if (print != null) {
             out.print(PipelinePicture.of(definition.parts(), print));
             out.flush();

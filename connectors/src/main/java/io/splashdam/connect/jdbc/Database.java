@@ -50,8 +50,9 @@ public record Database(String url, Map<String, String> properties, int timeoutMs
     /** Returns the URL without its parameters, which may contain secrets. */
     @Override
     public String toString() {
-        int parameters = Math.max(url.indexOf('?'), url.indexOf(';'));
-        return parameters < 0 ? url : url.substring(0, parameters);
+        return url.replaceFirst("(?s)[?;].*", "")
+                .replaceFirst("//[^/]*@", "//")
+                .replaceFirst("^(jdbc:oracle:\\w+:).*@", "$1@");
     }
 
     /**

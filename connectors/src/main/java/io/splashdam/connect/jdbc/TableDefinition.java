@@ -166,7 +166,7 @@ final class TableDefinition {
         }
         execute("CREATE TABLE " + tableName() + " (" + String.join(", ", parts) + ")");
         if (keys.isEmpty()) {
-            log.info(
+            log.warn(
                     "Each record becomes a new row of {}; to replace rows, set key.columns and drop the table",
                     sink.table());
         }

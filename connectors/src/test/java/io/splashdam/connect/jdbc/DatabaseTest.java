@@ -1,10 +1,13 @@
 package io.splashdam.connect.jdbc;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.File;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DatabaseTest {
     @Test
@@ -15,5 +18,16 @@ class DatabaseTest {
                 .hasMessage("jdbc:oracle:thin:@db: there is no JDBC driver for this address; add its jar to the class"
                         + " path, as in classpath=target/classes" + File.pathSeparator
                         + "DRIVER.jar in a pipeline file");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "postgres://user:secret@host/shop, postgres://host/shop",
+        "jdbc:oracle:thin:user/secret@host, jdbc:oracle:thin:@host",
+        "jdbc:postgresql://host/shop?password=secret;more, jdbc:postgresql://host/shop",
+        "jdbc:sqlite:/home/a@b/shop.db, jdbc:sqlite:/home/a@b/shop.db"
+    })
+    void messagesHaveNoPassword(String url, String shown) {
+        assertThat(Database.at(url)).hasToString(shown);
     }
 }

@@ -38,7 +38,7 @@ public final class FailureReport {
     }
 
     /** Also lists the lines of the user's code through which the exception has passed. */
-    public static CommandFailure of(PipelineException e, Predicate<StackTraceElement> isOfUser) {
+    static CommandFailure of(PipelineException e, Predicate<StackTraceElement> isOfUser) {
         CommandFailure failure = of(e);
         List<Throwable> causes = Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
                 .limit(MAX_CAUSES)
@@ -48,10 +48,14 @@ public final class FailureReport {
             return failure;
         }
         List<String> lines = new ArrayList<>();
-        Throwable root = causes.get(causes.size() - 1);
-        String rootText = Objects.requireNonNullElse(root.getMessage(), root.toString());
-        if (!String.valueOf(e.getMessage()).contains(rootText)) {
-            lines.add("caused by " + root);
+        String printed = "";
+        for (Throwable cause : causes) {
+            String text = Objects.requireNonNullElse(
+                    cause.getMessage(), cause.getClass().getSimpleName());
+            if (!printed.isEmpty() && !printed.contains(text)) {
+                lines.add("caused by " + cause);
+            }
+            printed += text;
         }
         frames.stream().distinct().limit(MAX_FRAMES).forEach(frame -> lines.add("at " + withoutLoader(frame)));
         return failure.withDetails(lines);

@@ -48,7 +48,7 @@ record OpenedLog(
     private static Splashdam open(Path data, PipelineSettings pipeline, boolean isForPlan) {
         Map<String, String> settings = new TreeMap<>(pipeline.broker());
         settings.put("console.listener", isForPlan ? "off" : pipeline.console());
-        if (isForPlan && !Files.exists(data)) {
+        if (isForPlan && !Files.exists(data.resolve("splashdam.properties"))) {
             return Splashdam.inMemory(
                     settings.containsKey("schemas.listener") ? Map.of("schemas.listener", "127.0.0.1:0") : Map.of());
         }

@@ -17,17 +17,20 @@ public record Program(
         Class<?> caller,
         Map<String, String> keys,
         BiFunction<Map<String, String>, PipelineSettings, PipelineDefinition> definer) {
-    private static final String DEFAULT_DIRECTORY = "data";
 
     String name() {
         return caller.getNestHost().getSimpleName();
     }
 
-    /** Returns the program's keys with those of the command line. Without a choice, the broker is embedded. */
+    /** Returns the program's keys with those of the command line. By default, the broker is embedded. */
     Map<String, String> keys(LogOptions log, Map<String, String> ofOtherOptions) {
         Map<String, String> all = log.keys(keys, ofOtherOptions);
         if (!all.containsKey("bootstrap")) {
-            all.putIfAbsent("embedded", DEFAULT_DIRECTORY);
+            // Two programs in one working directory must not share their topics by accident.
+            all.putIfAbsent("embedded", all.get("application.id") + "-data");
+        } else if (!ofOtherOptions.containsKey("listen")) {
+            // The program has declared this port for its embedded broker.
+            all.remove("listen");
         }
         return all;
     }
@@ -43,7 +46,9 @@ public record Program(
 
     /** Returns true if a frame belongs to the organization of the caller, such as {@code org.example}. */
     boolean isOwn(StackTraceElement frame) {
-        return organization(frame.getClassName()).equals(organization(caller.getName()));
+        String own = organization(caller.getName());
+        String other = organization(frame.getClassName());
+        return other.equals(own) || other.startsWith(own + ".");
     }
 
     private static String organization(String className) {

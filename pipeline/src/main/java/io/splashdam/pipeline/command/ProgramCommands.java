@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
         customSynopsis = "${COMMAND-NAME} [COMMAND] [OPTIONS]",
         description = {
             "Runs a pipeline of Splashdam. Without a command, it processes all new input and exits.",
-            "The broker is embedded, with its data in ./data, unless you give --embedded DIR or --bootstrap HOST:PORT.",
+            "The broker is embedded, with its data in ./ID-data, unless you add --embedded DIR or --bootstrap HOST:PORT.",
             ""
         },
         footerHeading = "%nExamples:%n",
@@ -40,6 +40,7 @@ import picocli.CommandLine.Parameters;
             "  ${COMMAND-NAME} serve --bootstrap broker:9092",
             "  ${COMMAND-NAME} reset --execute",
             "",
+            "Options follow the command. ID is the id of the pipeline.",
             "Exit codes: 0 ok, 1 failed, 2 usage, 3 not found, 4 unreachable or timed out, 5 conflict.",
             "`${COMMAND-NAME} COMMAND --help` shows options and examples."
         })
@@ -72,9 +73,20 @@ public final class ProgramCommands {
         return exitCode;
     }
 
-    /** Returns true if {@link #execute} has processed all input. */
-    public boolean hasRunToEnd() {
-        return hasRunToEnd;
+    /** Runs the command, and ends the process unless that has processed all input. */
+    public void executeOrExit(String... args) {
+        int exitCode = CommandShell.haltOnError(() -> execute(args));
+        if (!hasRunToEnd) {
+            System.exit(exitCode);
+        }
+    }
+
+    /** A run cannot end the input of one application alone, so that application would never write its final results. */
+    private static void expectNoBackfill(PipelineApplication application) {
+        if (Boolean.parseBoolean(String.valueOf(application.config().originals().get("backfill")))) {
+            throw CommandFailure.usage(
+                    "only " + application + " has backfill=true", "add --backfill for the whole pipeline");
+        }
     }
 
     /** Fails at once if nothing listens at the address. Only a service waits for its cluster. */
@@ -88,11 +100,8 @@ public final class ProgramCommands {
     }
 
     private abstract class Subcommand implements Runnable {
-        @Option(
-                names = "--stacktrace",
-                order = Integer.MAX_VALUE,
-                description = "Print the whole stack trace if the pipeline fails.")
-        private boolean printsStack;
+        @Mixin
+        private FailureOptions failures = new FailureOptions();
 
         abstract void execute();
 
@@ -101,10 +110,7 @@ public final class ProgramCommands {
             try {
                 execute();
             } catch (PipelineException e) {
-                if (printsStack) {
-                    e.printStackTrace(terminal.err());
-                }
-                throw FailureReport.of(e, program::isOwn);
+                throw failures.report(e, program::isOwn, terminal);
             }
         }
     }
@@ -159,6 +165,9 @@ public final class ProgramCommands {
             }
 
             PipelineDefinition definition = program.define(keys, true);
+            if (goal != Goal.END) {
+                definition.parts().applications().forEach(ProgramCommands::expectNoBackfill);
+            }
             requireCluster(definition);
             hasRunToEnd = new Runner(definition).run(goal, new ProgramReport(terminal, output.isJson(), opensPort));
             if (!hasRunToEnd) {
@@ -168,7 +177,8 @@ public final class ProgramCommands {
             if (!closesWindows
                     && definition.parts().applications().stream().anyMatch(PipelineApplication::hasWindows)) {
                 terminal.err()
-                        .println("The last windows stay open for the next run; --close-windows closes them for good.");
+                        .println(
+                                "The last windows stay open for the next run; --close-windows closes them permanently.");
             }
         }
     }

@@ -28,11 +28,17 @@ final class RunProgress {
     private long checkedNs;
     private long reportedNs;
     private Map<String, Long> reported = Map.of();
+    private boolean showsWaits;
 
     RunProgress(long beginNs) {
         this.beginNs = beginNs;
         this.checkedNs = beginNs;
         this.reportedNs = beginNs;
+    }
+
+    /** Also returns lines without progress. That is normal only for a service. */
+    void showWaits() {
+        showsWaits = true;
     }
 
     /** Returns the next line, or null if none is due. */
@@ -44,7 +50,7 @@ final class RunProgress {
         checkedNs = nowNs;
         PipelineSummary done = totals.get();
         Map<String, Long> now = counts(done);
-        if (now.equals(reported)) {
+        if (now.equals(reported) && !showsWaits) {
             return null;
         }
         List<String> parts = new ArrayList<>();

@@ -99,6 +99,21 @@ public final class Runner {
         }
 
         boolean runTo(Goal goal) throws InterruptedException {
+            Throwable reported = null;
+            try {
+                return runAndClose(goal);
+            } catch (PipelineException e) {
+                reported = e.getCause();
+                throw e;
+            } finally {
+                run.logOtherFailures(reported);
+            }
+        }
+
+        private boolean runAndClose(Goal goal) throws InterruptedException {
+            if (goal != Goal.SERVICE) {
+                progress.showWaits();
+            }
             PipelineException incomplete = null;
             boolean hasEnded = false;
             try (run) {

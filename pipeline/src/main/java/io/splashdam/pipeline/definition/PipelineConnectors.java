@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Reads the definitions of connectors from settings. It opens nothing. */
 public final class PipelineConnectors {
@@ -26,6 +27,33 @@ public final class PipelineConnectors {
             }
         });
         return all;
+    }
+
+    /** Returns the connectors that settings define, and then those of a builder. Settings without a type apply to the latter. */
+    static List<ConnectorDefinition> combine(Map<String, String> definitions, List<ConnectorDefinition> added) {
+        Map<String, String> left = new TreeMap<>(definitions);
+        List<ConnectorDefinition> configured = new ArrayList<>();
+        for (ConnectorDefinition each : added) {
+            configured.add(left.containsKey(each + ".type") ? each : takeSettings(each, left));
+        }
+        return Stream.concat(parse(left).stream(), configured.stream()).toList();
+    }
+
+    private static ConnectorDefinition takeSettings(ConnectorDefinition connector, Map<String, String> definitions) {
+        String prefix = connector + ".";
+        Map<String, String> own = new TreeMap<>();
+        PipelineSettings.take(definitions, key -> key.startsWith(prefix))
+                .forEach((key, value) -> own.put(key.substring(prefix.length()), value));
+        try {
+            return new ConnectorDefinition(
+                    connector.name(),
+                    connector.topics(),
+                    connector.source(),
+                    connector.sink(),
+                    connector.settings().with(own));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(prefix + e.getMessage(), e);
+        }
     }
 
     /** Returns the connectors that {@link #parse} leaves out: those with a {@code connector.class} of Kafka Connect. */

@@ -29,8 +29,7 @@ public record PipelineDefinition(PipelineSettings settings, PipelineParts parts)
     public static PipelineDefinition of(
             PipelineSettings settings, Map<String, Object> objects, List<ConnectorDefinition> added) {
         try {
-            List<ConnectorDefinition> connectors = new ArrayList<>(PipelineConnectors.parse(settings.connectors()));
-            connectors.addAll(added);
+            List<ConnectorDefinition> connectors = PipelineConnectors.combine(settings.connectors(), added);
             List<PipelineApplication> applications = applications(settings, objects, connectors);
 
             // A single application may change its id.

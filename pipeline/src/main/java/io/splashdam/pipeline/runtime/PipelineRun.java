@@ -20,9 +20,13 @@ import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.StartFailure;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -107,6 +111,28 @@ public final class PipelineRun implements AutoCloseable {
     public void leaveFailureToCaller() {
         instance.apps().forEach(app -> app.unwrap(Lifecycle.class).leaveFailureToCaller());
         instance.connectors().unwrap(ConnectorFailures.class).leaveToCaller();
+    }
+
+    /**
+     * Logs the failures that the caller has not received: those of further parts, and those during the shutdown.
+     *
+     * @param reported the cause that the caller reports, or null
+     */
+    public void logOtherFailures(@Nullable Throwable reported) {
+        Map<String, Throwable> byPart = new TreeMap<>(
+                instance.connectors().unwrap(ConnectorFailures.class).all());
+        for (int i = 0; i < instance.apps().size(); i++) {
+            Throwable failure = instance.apps().get(i).failure();
+            if (failure != null) {
+                byPart.put(parts.applications().get(i).toString(), failure);
+            }
+        }
+        Set<String> known = new HashSet<>(Set.of(String.valueOf(reported)));
+        byPart.forEach((part, failure) -> {
+            if (known.add(failure.toString())) {
+                log.error("{} has failed: {}", part, failure.toString());
+            }
+        });
     }
 
     /** Starts a service, whose sources do not end. */

@@ -24,6 +24,11 @@ public final class ConnectorFailures {
         return byName.get(name);
     }
 
+    /** Returns the last failure of each connector that has failed, by name. */
+    public Map<String, Throwable> all() {
+        return Map.copyOf(byName);
+    }
+
     void add(String name, String error, Throwable failure) {
         byName.put(name, failure);
         if (areReportedByCaller) {

@@ -354,11 +354,17 @@ public abstract class ConnectorTask implements Runnable {
             fail(failure);
             return;
         }
+        String earlier = error;
         error = messageOf(failure);
         state = ConnectorState.RETRYING;
         retries.increment();
         hasTriedToOpen = true;
-        log.warn("Connector {} retries in {} ms: {}", name, delayMs, error);
+        if (!Objects.equals(error, earlier)) {
+            String limit = settings.retryTimeoutMs() < 0
+                    ? "without a limit"
+                    : "for up to " + settings.retryTimeoutMs() + " ms";
+            log.warn("Connector {} retries {}: {}", name, limit, error);
+        }
         long untilMs = clock.millis() + delayMs;
         while (shouldRun() && clock.millis() < untilMs) {
             park(untilMs - clock.millis());
@@ -378,6 +384,10 @@ public abstract class ConnectorTask implements Runnable {
     private static String messageOf(Throwable failure) {
         if (failure instanceof FileSystemException) {
             return FailureText.of(failure) + "; check the path, its permissions and the free space";
+        }
+        // The message of an error, such as NoClassDefFoundError, does not say what has happened.
+        if (failure instanceof Error) {
+            return failure.toString();
         }
         String message = failure.getMessage();
         return message == null || message.isBlank() ? failure.getClass().getSimpleName() : message;

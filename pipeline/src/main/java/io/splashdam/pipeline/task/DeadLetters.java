@@ -30,11 +30,14 @@ final class DeadLetters {
     private static final Logger log = LoggerFactory.getLogger(DeadLetters.class);
 
     private final String connector;
+    private final String keyPrefix;
     private final ConnectSettings settings;
     private final InstantSource clock;
 
-    DeadLetters(String connector, ConnectSettings settings, InstantSource clock) {
+    /** @param kind {@code source} or {@code sink} */
+    DeadLetters(String kind, String connector, ConnectSettings settings, InstantSource clock) {
         this.connector = connector;
+        this.keyPrefix = kind + "." + connector + ".";
         this.settings = settings;
         this.clock = clock;
     }
@@ -85,8 +88,8 @@ final class DeadLetters {
             List<Header> headers,
             long timestampMs) {
         if (!settings.skipsBadRecords()) {
-            throw new BadRecordException(place + ": " + reason
-                    + "; fix it, or set errors.tolerance=all and errors.dead.letter.queue.topic.name");
+            throw new BadRecordException(place + ": " + reason + "; fix it, or set " + keyPrefix
+                    + "errors.tolerance=all and " + keyPrefix + "errors.dead.letter.queue.topic.name");
         }
         String topic = settings.deadLetterTopic();
         if (topic == null) {

@@ -101,7 +101,7 @@ public final class SinkTask extends ConnectorTask {
         this.connector = connector;
         this.system = connector.system();
         this.logClient = logClient;
-        this.deadLetters = new DeadLetters(name, settings, clock);
+        this.deadLetters = new DeadLetters("sink", name, settings, clock);
         this.decoder = new SinkDecoder(connector.decoding(), registrySettings);
     }
 

@@ -75,7 +75,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         this.system = connector.system();
         this.logClient = logClient;
         this.offsets = new SourceOffsets(applicationId, name);
-        this.deadLetters = new DeadLetters(name, settings, clock);
+        this.deadLetters = new DeadLetters("source", name, settings, clock);
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Properties;
+import java.util.function.IntSupplier;
 import org.apache.kafka.common.KafkaException;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
@@ -20,6 +21,9 @@ import picocli.CommandLine.ParseResult;
 public final class CommandShell {
     private static final String POM_PROPERTIES = "/META-INF/maven/io.splashdam/splashdam-shell/pom.properties";
     private static final int USAGE_COLUMNS = 110;
+
+    /** Is read early, because no class can be loaded when the heap is full. */
+    private static final int FAILED = ExitCode.FAILED.number();
 
     private CommandShell() {}
 
@@ -35,6 +39,20 @@ public final class CommandShell {
         root.setExecutionExceptionHandler((thrown, command, parsed) -> fail(thrown, command, terminal));
         root.setExecutionStrategy(CommandShell::runLast);
         return root;
+    }
+
+    /** Returns the exit code of a command. An {@link Error} ends the process, which other threads would keep alive. */
+    public static int haltOnError(IntSupplier command) {
+        try {
+            return command.getAsInt();
+        } catch (Error e) {
+            try {
+                Thread.currentThread().getUncaughtExceptionHandler().uncaughtException(Thread.currentThread(), e);
+            } finally {
+                Runtime.getRuntime().halt(FAILED);
+            }
+            throw e;
+        }
     }
 
     private static int runLast(ParseResult parsed) {

@@ -28,7 +28,8 @@ class ClaimsTest {
 
     @BeforeAll
     static void read() throws IOException {
-        for (String module : List.of("log-broker", "state-store", "streams-api", "connectors", "samples", "perf")) {
+        for (String module :
+                List.of("log-broker", "state-store", "streams-api", "pipeline", "connectors", "samples", "perf")) {
             for (Path file : javaFiles(ROOT.resolve(module), "/src/main/")) {
                 MAIN_SOURCES.add(Files.readString(file));
             }

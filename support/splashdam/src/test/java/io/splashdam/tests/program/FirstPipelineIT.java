@@ -179,4 +179,47 @@ class FirstPipelineIT {
         assertThat(program.rows())
                 .containsExactly("2026-03-02|Bergen|1000", "2026-03-02|Oslo|4000", "2026-03-03|Oslo|600");
     }
+
+    @Test
+    void copyOfTheProgramDoesNotWriteTheTopicsOfTheOriginal() throws Exception {
+        program.compile(source ->
+                source.replace("builder(\"revenue\")", "builder(\"copy\")").replace("revenue.db", "copy.db"));
+        assertThat(program.run().exitCode()).isZero();
+
+        program.compile(source -> source);
+        assertThat(program.run().exitCode()).isZero();
+
+        assertThat(program.rows()).isEqualTo(ROWS);
+    }
+
+    @Test
+    void malformedLineNamesAKeyThatAppliesToTheSourceInJava() throws Exception {
+        program.appendOrder("s1,too,many,columns");
+        String remedy = "source.orders.errors.tolerance=all";
+
+        assertThat(program.run().err()).hasLineCount(1).contains("orders.csv line 6", remedy);
+
+        assertThat(program.run("--set", remedy).out()).contains("1 rejected");
+        assertThat(program.rows()).isEqualTo(ROWS);
+    }
+
+    @Test
+    void eachFailedPartIsReportedOnce() throws Exception {
+        program.compile(
+                source -> source.replace("var database", "var both = new java.util.concurrent.Phaser(2); var database")
+                        .replace(".main(", """
+                .sink("one", "revenue", context -> {
+                    both.arriveAndAwaitAdvance();
+                    throw new RuntimeException("outer");
+                })
+                .sink("two", "revenue", context -> {
+                    both.arriveAndAwaitAdvance();
+                    throw new NoClassDefFoundError("a/B");
+                }).main("""));
+
+        Run failed = program.run();
+
+        assertThat(failed.exitCode()).isEqualTo(1);
+        assertThat(failed.err()).containsOnlyOnce("outer").containsOnlyOnce("NoClassDefFoundError: a/B");
+    }
 }
