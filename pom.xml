@@ -88,7 +88,6 @@
       io/splashdam/streams/processor/internals/DefaultKafkaClientSupplier.*,
       io/splashdam/schemas/serde/*,
       io/splashdam/pipeline/*,
-      io/splashdam/pipeline/reset/ResetOptions.*,
       io/splashdam/connect/file/DirectoryWatch.*,
       io/splashdam/connect/file/FileSink.*,
       io/splashdam/connect/file/FileTail.*,

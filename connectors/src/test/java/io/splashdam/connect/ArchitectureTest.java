@@ -27,7 +27,7 @@ class ArchitectureTest {
     static final ArchRule connectorsDoNotRunPipelines = noClasses()
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("..pipeline.command", "..pipeline.reset", "..pipeline.runtime");
+            .resideInAnyPackage("..pipeline.command", "..pipeline.savepoint", "..pipeline.reset", "..pipeline.runtime");
 
     @ArchTest
     static final ArchRule formatsArePure = noClasses()

@@ -7,11 +7,15 @@ import io.splashdam.pipeline.definition.PipelineFile;
 import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.definition.PipelinePicture;
 import io.splashdam.pipeline.definition.PipelineSettings;
-import io.splashdam.pipeline.reset.ResetOptions;
-import io.splashdam.pipeline.reset.StoppedPipeline;
+import io.splashdam.pipeline.reset.Operation;
+import io.splashdam.pipeline.reset.ResetOperation;
+import io.splashdam.pipeline.reset.Start;
 import io.splashdam.pipeline.runtime.Launcher;
 import io.splashdam.pipeline.runtime.PipelineInstance;
 import io.splashdam.pipeline.runtime.PipelineRun;
+import io.splashdam.pipeline.savepoint.RescaleOperation;
+import io.splashdam.pipeline.savepoint.ReturnOperation;
+import io.splashdam.pipeline.savepoint.SavepointOperation;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.StreamsConfig;
@@ -20,6 +24,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs sources, applications and sinks that are connected by topics. docs/guides/pipelines.md has the rules.
@@ -46,6 +53,8 @@ import java.util.Map;
  * <p>An embedded broker closes its pipelines before it stops. Thread-safe.
  */
 public final class Pipeline implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(Pipeline.class);
+
     private final PipelineParts parts;
 
     private final PipelineInstance instance;
@@ -192,22 +201,47 @@ public final class Pipeline implements AutoCloseable {
      * @throws PipelineException if an affected part is running, or the options have to decide about a topic
      */
     public ResetReport reset(ResetOptions options) {
-        return new StoppedPipeline(run).reset(options);
+        Start start = Start.of(options.time, options.isLatest);
+        return whileStopped(
+                new ResetOperation(
+                        options.applications,
+                        start,
+                        options.rereadsSources,
+                        options.emptied,
+                        options.kept,
+                        options.isDryRun),
+                options.shared);
     }
 
     /**
      * Copies the state and the offsets of all applications to a new or empty directory, as {@code splashdam savepoint} does.
-     * {@link ResetOptions#toSavepoint} returns to them. Call it before the start or after {@link #close}. Producers may go on.
+     * {@link #returnToSavepoint(Path)} returns to them. Call it before the start or after {@link #close}. Producers may go on.
      *
      * @throws PipelineException if an application is running, or the directory cannot be used
      */
     public ResetReport savepoint(Path directory) {
-        return savepoint(directory, new ResetOptions());
+        return savepoint(directory, new SavepointOptions());
     }
 
-    /** Like {@link #savepoint(Path)}, with the options {@code timeout} and {@code onProgress}. */
-    public ResetReport savepoint(Path directory, ResetOptions options) {
-        return new StoppedPipeline(run).savepoint(directory, options);
+    /** Like {@link #savepoint(Path)}, with options. */
+    public ResetReport savepoint(Path directory, SavepointOptions options) {
+        return whileStopped(new SavepointOperation(directory), options.shared);
+    }
+
+    /**
+     * Returns all applications to the state and the offsets of a savepoint, as {@code splashdam reset --to-savepoint} does.
+     * No output is emptied. Call it before the start or after {@link #close}. It can be repeated after a failure.
+     *
+     * @throws PipelineException if an application is running, the savepoint cannot be used, or options have to decide about a topic
+     */
+    public ResetReport returnToSavepoint(Path directory) {
+        return returnToSavepoint(directory, new ReturnOptions());
+    }
+
+    /** Like {@link #returnToSavepoint(Path)}, with options. */
+    public ResetReport returnToSavepoint(Path directory, ReturnOptions options) {
+        return whileStopped(
+                new ReturnOperation(directory, options.kept, options.skipped, options.isDryRun), options.shared);
     }
 
     /**
@@ -217,12 +251,24 @@ public final class Pipeline implements AutoCloseable {
      * @throws PipelineException if an application is running, or {@code tasks} is not a multiple of a present number
      */
     public ResetReport rescale(int tasks) {
-        return rescale(tasks, new ResetOptions());
+        return rescale(tasks, new RescaleOptions());
     }
 
-    /** Like {@link #rescale(int)}, with the options {@code application}, {@code keyedStore}, {@code dryRun}, {@code timeout} and {@code onProgress}. */
-    public ResetReport rescale(int tasks, ResetOptions options) {
-        return new StoppedPipeline(run).rescale(tasks, options);
+    /** Like {@link #rescale(int)}, with options. */
+    public ResetReport rescale(int tasks, RescaleOptions options) {
+        return whileStopped(
+                new RescaleOperation(tasks, options.applications, options.keyedStores, options.isDryRun),
+                options.shared);
+    }
+
+    private ResetReport whileStopped(Operation operation, SharedOptions options) {
+        Consumer<String> receiver = options.progress;
+        ResetReport report = operation.onPipeline(run, options.timeout, receiver == null ? log::info : receiver);
+        if (receiver == null && !operation.isDryRun()) {
+            // A note can say that results are lost, and a program may never read the report.
+            report.notes().forEach(log::warn);
+        }
+        return report;
     }
 
     /** Commits and stops the applications, for which it waits up to 30 seconds, and then stops the connectors. */

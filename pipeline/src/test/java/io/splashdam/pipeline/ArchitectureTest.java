@@ -36,6 +36,14 @@ class ArchitectureTest {
             .belongToAnyOf(Pipeline.class, PipelineBuilder.class);
 
     @ArchTest
+    static final ArchRule onlyTheApiAndTheCommandsUseSavepoints = noClasses()
+            .that()
+            .resideOutsideOfPackages("io.splashdam.pipeline", "..command", "..savepoint")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("..savepoint");
+
+    @ArchTest
     static final ArchRule noConnectorIsKnown = noClasses()
             .should()
             .dependOnClassesThat()

@@ -1,32 +1,21 @@
 package io.splashdam.app.reset;
 
 import io.splashdam.pipeline.PipelineException;
-import io.splashdam.pipeline.ResetReport;
+import io.splashdam.pipeline.command.ApplicationOption;
 import io.splashdam.pipeline.command.CommandKeys;
 import io.splashdam.pipeline.command.FailureReport;
 import io.splashdam.pipeline.command.Maintenance;
+import io.splashdam.pipeline.command.OperationFlags;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.PipelineFile;
-import io.splashdam.pipeline.reset.Request;
-import io.splashdam.pipeline.reset.ResetOptions;
-import io.splashdam.pipeline.reset.ResetStage;
-import io.splashdam.pipeline.reset.StoppedPipeline;
 import io.splashdam.shell.CommandFailure;
-import io.splashdam.shell.ConnectOptions;
-import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Terminal;
-import io.splashdam.streams.engine.log.LogAccessFailure;
-import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.plan.StartFailure;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,11 +23,8 @@ import picocli.CommandLine.Option;
 /** The options with which {@code reset}, {@code savepoint} and {@code rescale} find a pipeline or an application. */
 final class PipelineOptions {
 
-    @Option(
-            names = "--application-id",
-            paramLabel = "ID",
-            description = "An application. With FILE, its id or name; repeatable (default: all).")
-    private List<String> applicationIds = new ArrayList<>();
+    @Mixin
+    private ApplicationOption applications = new ApplicationOption();
 
     @Option(names = "--classpath", paramLabel = "JAR", description = "With FILE: as for `splashdam run`.")
     private List<String> classpath = new ArrayList<>();
@@ -46,50 +32,34 @@ final class PipelineOptions {
     @Mixin
     private Maintenance maintenance = new Maintenance();
 
-    /** Runs a command for an application whose topology is unknown. */
-    interface WithoutFile {
-        ResetReport run(LogClient log, Request request, List<ResetStage> stages);
-    }
-
-    ResetReport run(
-            Terminal terminal,
-            @Nullable Path file,
-            ResetOptions chosen,
-            BiFunction<StoppedPipeline, ResetOptions, ResetReport> withFile,
-            @Nullable WithoutFile withoutFile) {
-        maintenance.complete(chosen, terminal);
+    /** Runs an operation on the pipeline of a file, or on one application if there is no file. */
+    void run(Terminal terminal, @Nullable Path file, OperationFlags flags) {
         try {
-            return file == null
-                    ? onApplication(chosen, Objects.requireNonNull(withoutFile))
-                    : onPipeline(file, chosen, withFile);
+            if (file == null) {
+                onApplication(terminal, flags);
+            } else {
+                maintenance.onPipeline(terminal, flags, definition(file), applications.names());
+            }
         } catch (PipelineException e) {
             throw FailureReport.of(e);
-        } catch (LogAccessFailure | StartFailure e) {
-            throw new CommandFailure(
-                    LogAccessFailure.isTimeout(e) ? ExitCode.UNREACHABLE : ExitCode.FAILED,
-                    String.valueOf(e.getMessage()),
-                    "");
         }
     }
 
-    private ResetReport onPipeline(
-            Path file, ResetOptions chosen, BiFunction<StoppedPipeline, ResetOptions, ResetReport> command) {
+    private PipelineDefinition definition(Path file) {
         Map<String, String> options = new HashMap<>();
 
         if (!classpath.isEmpty()) {
             options.put("classpath", String.join(File.pathSeparator, classpath));
         }
-        PipelineDefinition definition = PipelineDefinition.of(
+        return PipelineDefinition.of(
                 CommandKeys.ofFile(() -> maintenance.log().keys(PipelineFile.read(file), options), true));
-        applicationIds.forEach(chosen::application);
-        return maintenance.onPipeline(definition, pipeline -> command.apply(pipeline, chosen));
     }
 
-    private ResetReport onApplication(ResetOptions chosen, WithoutFile command) {
+    private void onApplication(Terminal terminal, OperationFlags flags) {
         String embedded = maintenance.log().embedded();
         String bootstrap = maintenance.log().bootstrap();
         Path clientFile = maintenance.log().clientFile();
-        if (applicationIds.size() != 1) {
+        if (applications.names().size() != 1) {
             throw CommandFailure.usage("FILE or one --application-id is needed", "see --help");
         }
         if (embedded != null ? bootstrap != null : bootstrap == null && clientFile == null) {
@@ -105,19 +75,7 @@ final class PipelineOptions {
             }
             state = Path.of(setting.substring("state.dir=".length()));
         }
-        String id = applicationIds.get(0);
-        Path stateDirectory = state;
-        Request request = new Request(id, List.of(), name -> name, chosen);
-        var connect = new ConnectOptions().withFile(clientFile);
-        Optional.ofNullable(bootstrap).ifPresent(connect::bootstrap);
-        return maintenance.onLog(
-                embedded == null ? null : Path.of(embedded),
-                Map.of(),
-                connect,
-                log -> command.run(log, request, List.of(ResetStage.of(id, stateDirectory, log))));
-    }
-
-    Maintenance maintenance() {
-        return maintenance;
+        maintenance.onApplication(
+                terminal, flags, applications.names().iterator().next(), state);
     }
 }

@@ -1,6 +1,5 @@
 package io.splashdam.app.reset;
 
-import io.splashdam.pipeline.ResetReport;
 import io.splashdam.pipeline.command.RescaleFlags;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
@@ -51,9 +50,7 @@ public final class RescaleCommand implements Callable<Integer> {
                     "FILE is needed, because the topology says where keys belong",
                     "write one with application.id, app and classpath, or call Pipeline.rescale in the program");
         }
-        ResetReport report = pipeline.run(
-                terminal, file, flags.options(), (whole, chosen) -> whole.rescale(flags.tasks(), chosen), null);
-        flags.print(terminal, pipeline.maintenance(), report);
+        pipeline.run(terminal, file, flags);
         return ExitCode.OK.number();
     }
 }

@@ -1,9 +1,6 @@
 package io.splashdam.app.reset;
 
-import io.splashdam.pipeline.ResetReport;
 import io.splashdam.pipeline.command.ResetFlags;
-import io.splashdam.pipeline.reset.Reset;
-import io.splashdam.pipeline.reset.StoppedPipeline;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Terminal;
@@ -59,8 +56,7 @@ public final class ResetCommand implements Callable<Integer> {
         if (flags.rereadsSources() && file == null) {
             throw CommandFailure.usage("--reread-sources requires FILE", "name the pipeline file");
         }
-        ResetReport report = pipeline.run(terminal, file, flags.options(), StoppedPipeline::reset, Reset::run);
-        flags.print(terminal, pipeline.maintenance(), report);
+        pipeline.run(terminal, file, flags);
         return ExitCode.OK.number();
     }
 }

@@ -1,8 +1,6 @@
 package io.splashdam.app.reset;
 
-import io.splashdam.pipeline.ResetReport;
-import io.splashdam.pipeline.reset.ResetOptions;
-import io.splashdam.pipeline.reset.Savepoint;
+import io.splashdam.pipeline.command.SavepointFlags;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Terminal;
@@ -10,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -56,13 +53,7 @@ public final class SavepointCommand implements Callable<Integer> {
         if (paths.size() > 2 || Files.isRegularFile(directory)) {
             throw CommandFailure.usage("one DIR is needed after FILE", "see `splashdam savepoint --help`");
         }
-        ResetReport report = pipeline.run(
-                terminal,
-                paths.size() == 2 ? paths.get(0) : null,
-                new ResetOptions(),
-                (whole, options) -> whole.savepoint(directory, options),
-                (log, request, stages) -> Savepoint.write(log, request, stages, Map.of(), directory));
-        pipeline.maintenance().printSavepoint(terminal, report, directory);
+        pipeline.run(terminal, paths.size() == 2 ? paths.get(0) : null, new SavepointFlags(directory));
         return ExitCode.OK.number();
     }
 }

@@ -10,8 +10,8 @@ import io.splashdam.connect.jdbc.JdbcSink;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.ResetReport;
+import io.splashdam.pipeline.ReturnOptions;
 import io.splashdam.pipeline.reset.Kill;
-import io.splashdam.pipeline.reset.ResetOptions;
 import io.splashdam.pipeline.reset.SavedStateFixture;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.embedded.Embedded;
@@ -56,7 +56,7 @@ class SavepointIT extends SavedStateFixture {
     }
 
     private ResetReport restore(Pipeline pipeline) {
-        return pipeline.reset(new ResetOptions().toSavepoint(temp.resolve("saved")));
+        return pipeline.returnToSavepoint(temp.resolve("saved"));
     }
 
     private void saveAndGoWrong() throws InterruptedException {
@@ -79,9 +79,7 @@ class SavepointIT extends SavedStateFixture {
         deleteInput(KEYS);
         assertThat(call(
                         version(""),
-                        pipeline -> pipeline.reset(new ResetOptions()
-                                .toSavepoint(temp.resolve("saved"))
-                                .dryRun())))
+                        pipeline -> pipeline.returnToSavepoint(temp.resolve("saved"), new ReturnOptions().dryRun())))
                 .contains("correct output out", "skip records between");
         for (int steps = 0; Kill.after(steps, version(""), Embedded.on(broker), this::restore); steps++) {
             if (steps == 10) {

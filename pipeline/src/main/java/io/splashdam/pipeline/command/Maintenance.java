@@ -4,8 +4,7 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.ResetReport;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.PipelineSettings;
-import io.splashdam.pipeline.reset.ResetOptions;
-import io.splashdam.pipeline.reset.StoppedPipeline;
+import io.splashdam.pipeline.reset.Operation;
 import io.splashdam.pipeline.runtime.Launcher;
 import io.splashdam.pipeline.runtime.PipelineRun;
 import io.splashdam.shell.CommandFailure;
@@ -23,6 +22,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.apache.kafka.common.errors.ApiException;
 import org.jspecify.annotations.Nullable;
@@ -45,33 +46,56 @@ public final class Maintenance {
         return logOptions;
     }
 
-    /** Adds the timeout and the receiver of progress to the options of an operation, and returns them. */
-    public ResetOptions complete(ResetOptions options, Terminal terminal) {
-        return options.timeout(Duration.ofMillis(timeout.ms())).onProgress(terminal.err()::println);
-    }
-
-    /** Runs an operation on a pipeline. */
-    public ResetReport onPipeline(PipelineDefinition definition, Function<StoppedPipeline, ResetReport> command) {
+    /** Runs an operation on a pipeline, and prints its report. */
+    public void onPipeline(
+            Terminal terminal, OperationFlags flags, PipelineDefinition definition, Set<String> applications) {
+        Operation operation = flags.operation(applications);
         PipelineSettings keys = definition.settings();
         var connect = ConnectOptions.to(String.valueOf(keys.bootstrap()), definition.clientSettings());
-        return onLog(keys.embedded(), keys.broker(), connect.withFile(logOptions.clientFile()), log -> {
+        ResetReport report = onLog(keys.embedded(), keys.broker(), connect.withFile(logOptions.clientFile()), log -> {
             try (var run = new PipelineRun(definition, log, Launcher.NONE)) {
-                return command.apply(new StoppedPipeline(run));
+                return operation.onPipeline(run, Duration.ofMillis(timeout.ms()), terminal.err()::println);
             }
         });
+        print(terminal, report, !operation.isDryRun(), flags.outcome(report));
+    }
+
+    /** Runs an operation on an application whose topology is unknown, and prints its report. */
+    public void onApplication(Terminal terminal, OperationFlags flags, String id, Path stateDirectory) {
+        Operation operation = flags.operation(Set.of());
+        String embedded = logOptions.embedded();
+        var connect = new ConnectOptions().withFile(logOptions.clientFile());
+        Optional.ofNullable(logOptions.bootstrap()).ifPresent(connect::bootstrap);
+        ResetReport report = onLog(
+                embedded == null ? null : Path.of(embedded),
+                Map.of(),
+                connect,
+                log -> operation.onApplication(
+                        log, id, stateDirectory, Duration.ofMillis(timeout.ms()), terminal.err()::println));
+        print(terminal, report, !operation.isDryRun(), flags.outcome(report));
     }
 
     /** Runs an operation on the directory {@code data}, or on the cluster {@code remote} if there is no directory. */
-    public ResetReport onLog(
+    private ResetReport onLog(
             @Nullable Path data,
             Map<String, String> ofBroker,
             ConnectOptions remote,
             Function<LogClient, ResetReport> command) {
-        if (data != null) {
-            try (StoppedBroker broker = StoppedBroker.open(data, ofBroker)) {
-                return command.apply(broker.connection().unwrap(LogClient.class));
-            }
+        try {
+            return data == null ? onCluster(remote, command) : onDirectory(data, ofBroker, command);
+        } catch (RuntimeException e) {
+            throw PipelineRun.failure(e);
         }
+    }
+
+    private static ResetReport onDirectory(
+            Path data, Map<String, String> ofBroker, Function<LogClient, ResetReport> command) {
+        try (StoppedBroker broker = StoppedBroker.open(data, ofBroker)) {
+            return command.apply(broker.connection().unwrap(LogClient.class));
+        }
+    }
+
+    private ResetReport onCluster(ConnectOptions remote, Function<LogClient, ResetReport> command) {
         remote.requireListener();
         int timeoutMs = Math.max(MIN_CLUSTER_TIMEOUT_MS, timeout.ms());
         Map<String, Object> config = remote.clientConfig(
@@ -90,8 +114,7 @@ public final class Maintenance {
         }
     }
 
-    /** Prints the steps and the notes of an operation. */
-    public void print(Terminal terminal, ResetReport report, boolean isExecuted) {
+    private void print(Terminal terminal, ResetReport report, boolean isExecuted, String outcome) {
         if (output.isJson()) {
             terminal.out().println(Json.line(new Printed(isExecuted, report.steps(), report.notes())));
         } else {
@@ -101,12 +124,7 @@ public final class Maintenance {
             report.notes().forEach(note -> terminal.out().println("note: " + note));
         }
         terminal.out().flush();
-    }
-
-    /** Prints what a savepoint contains. */
-    public void printSavepoint(Terminal terminal, ResetReport report, Path directory) {
-        print(terminal, report, true);
-        terminal.err().println("the savepoint in " + directory + " is complete");
+        terminal.err().println(outcome);
     }
 
     private record Printed(boolean executed, List<ResetReport.Step> steps, List<String> notes) {}

@@ -1,12 +1,10 @@
 package io.splashdam.pipeline.command;
 
 import io.splashdam.pipeline.PipelineException;
-import io.splashdam.pipeline.ResetReport;
 import io.splashdam.pipeline.command.Runner.Goal;
 import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.PipelinePicture;
-import io.splashdam.pipeline.reset.ResetOptions;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.CommandShell;
 import io.splashdam.shell.ConnectOptions;
@@ -19,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -271,11 +270,8 @@ public final class ProgramCommands {
                 "  ${ROOT-COMMAND-NAME} reset --to-savepoint before-v2 --execute"
             })
     private final class Reset extends Subcommand {
-        @Option(
-                names = "--application-id",
-                paramLabel = "ID",
-                description = "The name or id of an application. Repeatable (default: all).")
-        private List<String> applications = new ArrayList<>();
+        @Mixin
+        private ApplicationOption applications = new ApplicationOption();
 
         @Mixin
         private ResetFlags flags = new ResetFlags();
@@ -285,11 +281,7 @@ public final class ProgramCommands {
 
         @Override
         void execute() {
-            ResetOptions options = maintenance.complete(flags.options(), terminal);
-            applications.forEach(options::application);
-            ResetReport report =
-                    maintenance.onPipeline(program.define(maintenance.log()), pipeline -> pipeline.reset(options));
-            flags.print(terminal, maintenance, report);
+            maintenance.onPipeline(terminal, flags, program.define(maintenance.log()), applications.names());
         }
     }
 
@@ -312,10 +304,8 @@ public final class ProgramCommands {
 
         @Override
         void execute() {
-            ResetOptions options = maintenance.complete(new ResetOptions(), terminal);
-            ResetReport report = maintenance.onPipeline(
-                    program.define(maintenance.log()), pipeline -> pipeline.savepoint(directory, options));
-            maintenance.printSavepoint(terminal, report, directory);
+            maintenance.onPipeline(
+                    terminal, new SavepointFlags(directory), program.define(maintenance.log()), Set.of());
         }
     }
 
@@ -330,11 +320,8 @@ public final class ProgramCommands {
             footerHeading = "%nExamples:%n",
             footer = {"  ${ROOT-COMMAND-NAME} rescale --tasks 12 --execute"})
     private final class Rescale extends Subcommand {
-        @Option(
-                names = "--application-id",
-                paramLabel = "ID",
-                description = "The name or id of an application. Repeatable (default: all).")
-        private List<String> applications = new ArrayList<>();
+        @Mixin
+        private ApplicationOption applications = new ApplicationOption();
 
         @Mixin
         private RescaleFlags flags = new RescaleFlags();
@@ -344,11 +331,7 @@ public final class ProgramCommands {
 
         @Override
         void execute() {
-            ResetOptions options = maintenance.complete(flags.options(), terminal);
-            applications.forEach(options::application);
-            ResetReport report = maintenance.onPipeline(
-                    program.define(maintenance.log()), pipeline -> pipeline.rescale(flags.tasks(), options));
-            flags.print(terminal, maintenance, report);
+            maintenance.onPipeline(terminal, flags, program.define(maintenance.log()), applications.names());
         }
     }
 }

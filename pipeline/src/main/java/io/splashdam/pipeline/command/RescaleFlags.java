@@ -1,14 +1,16 @@
 package io.splashdam.pipeline.command;
 
 import io.splashdam.pipeline.ResetReport;
-import io.splashdam.pipeline.reset.ResetOptions;
-import io.splashdam.shell.Terminal;
+import io.splashdam.pipeline.reset.Operation;
+import io.splashdam.pipeline.savepoint.RescaleOperation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import picocli.CommandLine.Option;
 
 /** Defines the options of the command {@code rescale}. */
-public final class RescaleFlags {
+public final class RescaleFlags implements OperationFlags {
     @Option(
             names = "--tasks",
             required = true,
@@ -25,21 +27,16 @@ public final class RescaleFlags {
     @Option(names = "--execute", description = "Execute the rescale. It can be repeated after a failure.")
     private boolean isExecuted;
 
-    public int tasks() {
-        return tasks;
+    @Override
+    public Operation operation(Set<String> applications) {
+        return new RescaleOperation(tasks, applications, new TreeSet<>(keyedStores), !isExecuted);
     }
 
-    /** Returns the same choices for the Java API. */
-    public ResetOptions options() {
-        ResetOptions options = isExecuted ? new ResetOptions() : new ResetOptions().dryRun();
-        keyedStores.forEach(options::keyedStore);
-        return options;
-    }
-
-    /** Prints the steps, and whether they have been taken. */
-    public void print(Terminal terminal, Maintenance maintenance, ResetReport report) {
-        maintenance.print(terminal, report, isExecuted);
-        String end = isExecuted ? "the rescale is complete" : "nothing was changed; add --execute to rescale";
-        terminal.err().println(report.hasChanges() ? end : "no store gets more tasks");
+    @Override
+    public String outcome(ResetReport report) {
+        if (!report.hasChanges()) {
+            return "no store gets more tasks";
+        }
+        return isExecuted ? "the rescale is complete" : "nothing was changed; add --execute to rescale";
     }
 }

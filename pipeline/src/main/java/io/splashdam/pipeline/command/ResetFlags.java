@@ -1,20 +1,24 @@
 package io.splashdam.pipeline.command;
 
 import io.splashdam.pipeline.ResetReport;
-import io.splashdam.pipeline.reset.ResetOptions;
-import io.splashdam.shell.Terminal;
+import io.splashdam.pipeline.reset.Operation;
+import io.splashdam.pipeline.reset.ResetOperation;
+import io.splashdam.pipeline.reset.Start;
+import io.splashdam.pipeline.savepoint.ReturnOperation;
 import io.splashdam.shell.TimeText;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
 
 /** Defines the options of the command {@code reset}. */
-public final class ResetFlags {
+public final class ResetFlags implements OperationFlags {
     @ArgGroup(exclusive = true)
     private Target target = new Target();
 
@@ -68,32 +72,37 @@ public final class ResetFlags {
         return rereadsSources;
     }
 
-    /** Returns the same choices for the Java API. */
-    public ResetOptions options() {
-        ResetOptions options = new ResetOptions();
-        Optional.ofNullable(target.savepoint).ifPresent(options::toSavepoint);
-        skipped.forEach(options::skipTopic);
-        emptied.forEach(options::emptyTopic);
-        kept.forEach(options::keepTopic);
-        if (target.time != null) {
-            options.toDatetime(TimeText.ofOption("--to-datetime", target.time, InstantSource.system()));
-        } else if (target.isLatest) {
-            options.toLatest();
-        }
-        if (rereadsSources) {
-            options.rereadSources();
-        }
-        return isExecuted ? options : options.dryRun();
+    @Override
+    public Operation operation(Set<String> applications) {
+        return target.savepoint == null ? reset(applications) : returnTo(target.savepoint, applications);
     }
 
-    /** Prints the steps, and whether they have been taken. */
-    public void print(Terminal terminal, Maintenance maintenance, ResetReport report) {
-        maintenance.print(terminal, report, isExecuted);
+    private Operation reset(Set<String> applications) {
+        OperationFlags.refuse(!skipped.isEmpty(), "--skip-topic", "a reset without --to-savepoint");
+        Instant time =
+                target.time == null ? null : TimeText.ofOption("--to-datetime", target.time, InstantSource.system());
+        return new ResetOperation(
+                applications,
+                Start.of(time, target.isLatest),
+                rereadsSources,
+                new TreeSet<>(emptied),
+                new TreeSet<>(kept),
+                !isExecuted);
+    }
+
+    private Operation returnTo(Path savepoint, Set<String> applications) {
+        String name = "the savepoint of a pipeline";
+        OperationFlags.refuse(!applications.isEmpty(), "--application-id", name);
+        OperationFlags.refuse(!emptied.isEmpty(), "--empty-topic", name);
+        OperationFlags.refuse(rereadsSources, "--reread-sources", name);
+        return new ReturnOperation(savepoint, new TreeSet<>(kept), new TreeSet<>(skipped), !isExecuted);
+    }
+
+    @Override
+    public String outcome(ResetReport report) {
         if (!report.hasChanges()) {
-            terminal.err().println("there is nothing to reset");
-        } else {
-            terminal.err()
-                    .println(isExecuted ? "the reset is complete" : "nothing was changed; add --execute to reset");
+            return "there is nothing to reset";
         }
+        return isExecuted ? "the reset is complete" : "nothing was changed; add --execute to reset";
     }
 }

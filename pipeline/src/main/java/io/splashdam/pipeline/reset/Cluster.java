@@ -6,6 +6,7 @@ import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogAdmin;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.ResetMarker;
+import io.splashdam.streams.engine.log.ResetState;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -23,21 +24,21 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.errors.AuthorizationException;
 
 /** Reads and writes the log for a reset. */
-record Cluster(LogClient logClient) {
-    LogAdmin admin() {
+public record Cluster(LogClient logClient) {
+    public LogAdmin admin() {
         return logClient.admin();
     }
 
-    Set<String> topics() {
+    public Set<String> topics() {
         return new TreeSet<>(logClient.topics());
     }
 
     /** Returns the last value of each key of a compacted topic. */
-    Map<String, String> values(String topic) {
+    public Map<String, String> values(String topic) {
         return CompactedTopic.read(logClient, topic);
     }
 
-    Journal.Topic describe(String topic) {
+    public Journal.Topic describe(String topic) {
         Map<String, String> config = new TreeMap<>(admin().ownSettings(topic));
         config.keySet().removeIf(key -> key.endsWith(".throttled.replicas"));
         String replicas = logClient.topicSettings(topic).getOrDefault(LogClient.REPLICATION_FACTOR, "1");
@@ -45,7 +46,7 @@ record Cluster(LogClient logClient) {
     }
 
     /** Returns an offset of each partition. It is the end if no record is as recent as requested. */
-    Map<TopicPartition, Long> offsets(String topic, ResetOptions.Start start) {
+    public Map<TopicPartition, Long> offsets(String topic, Start start) {
         Map<TopicPartition, Long> found = new TreeMap<>(Comparator.comparingInt(TopicPartition::partition));
         found.putAll(logClient.logEndOffsets(IntStream.range(0, logClient.partitionCount(topic))
                 .mapToObj(number -> new TopicPartition(topic, number))
@@ -54,21 +55,21 @@ record Cluster(LogClient logClient) {
         if (time != null) {
             // The ends are read first, so that a record that arrives in between is not skipped.
             found.replaceAll((each, end) -> Math.min(end, logClient.offsetForTime(each, time.toEpochMilli())));
-        } else if (start.equals(ResetOptions.Start.BEGINNING)) {
+        } else if (start.equals(Start.BEGINNING)) {
             found.replaceAll((each, end) -> logClient.beginningOffset(each));
         }
         return found;
     }
 
     /** Returns the topics of which a group has offsets. */
-    Set<String> topicsReadBy(String group) {
+    public Set<String> topicsReadBy(String group) {
         return logClient.latestCommittedOffsets(group).keySet().stream()
                 .map(partition -> partition.topic())
                 .collect(Collectors.toSet());
     }
 
     /** Returns the same for a group that is not reset. There are none if the user may not describe it. */
-    Set<String> topicsReadByOther(String group) {
+    public Set<String> topicsReadByOther(String group) {
         try {
             return topicsReadBy(group);
         } catch (LogAccessFailure e) {
@@ -80,39 +81,39 @@ record Cluster(LogClient logClient) {
     }
 
     /** Deletes those of the topics that exist. */
-    void delete(Set<String> topics) {
+    public void delete(Set<String> topics) {
         admin().deleteTopics(topics().stream().filter(topics::contains).collect(Collectors.toSet()));
     }
 
-    void create(String name, Journal.Topic topic) {
+    public void create(String name, Journal.Topic topic) {
         admin().createTopic(name, topic.partitions(), topic.replicationFactor(), topic.config());
         // Waits until a broker knows the topic.
         logClient.growTopic(name, topic.partitions());
     }
 
     /** Returns the end offset of each partition, or none if the topic does not exist. */
-    List<Long> ends(String topic) {
-        return List.copyOf(offsets(topic, ResetOptions.Start.END).values());
+    public List<Long> ends(String topic) {
+        return List.copyOf(offsets(topic, Start.END).values());
     }
 
     /** Returns the entries of an application's store definitions. */
-    Map<String, String> definitions(String id) {
+    public Map<String, String> definitions(String id) {
         return topics().contains(id + InternalTopics.DEFINITIONS)
                 ? values(id + InternalTopics.DEFINITIONS)
                 : new TreeMap<>();
     }
 
-    /** Returns the value of an application's {@link ResetMarker}, which may be empty. */
-    String marker(String id) {
-        return ResetMarker.read(logClient, id).getOrDefault(ResetMarker.KEY, "");
+    /** Returns the value of an application's {@link ResetMarker}. */
+    public ResetState marker(String id) {
+        return ResetMarker.state(logClient, id);
     }
 
     /** Sets the value of the {@link ResetMarker} of each application. */
-    void mark(Collection<String> applicationIds, String value) {
+    public void mark(Collection<String> applicationIds, ResetState state) {
         for (String id : applicationIds) {
             String topic = ResetMarker.topicOf(id);
             logClient.createTopicIfAbsent(topic, 1, Map.of("cleanup.policy", "compact"));
-            write(topic, 0, Map.of(ResetMarker.KEY, value));
+            write(topic, 0, Map.of(ResetMarker.KEY, state.encode()));
         }
     }
 
@@ -125,7 +126,7 @@ record Cluster(LogClient logClient) {
     }
 
     /** Returns the keys in all partitions of a compacted topic. */
-    List<String> keys(String topic) {
+    public List<String> keys(String topic) {
         return IntStream.range(0, logClient.partitionCount(topic))
                 .boxed()
                 .flatMap(partition -> CompactedTopic.read(logClient, topic, partition).keySet().stream())
@@ -149,17 +150,16 @@ record Cluster(LogClient logClient) {
         }
     }
 
-    boolean isCompacted(String topic) {
+    public boolean isCompacted(String topic) {
         return logClient.topicSettings(topic).getOrDefault("cleanup.policy", "").contains("compact");
     }
 
     /** Returns true if a topic without compaction has lost records from these offsets on. A missing offset is 0. */
-    boolean hasExpired(String topic, List<Long> from) {
+    public boolean hasExpired(String topic, List<Long> from) {
         return !isCompacted(topic)
-                && offsets(topic, ResetOptions.Start.BEGINNING).entrySet().stream()
-                        .anyMatch(first -> {
-                            int number = first.getKey().partition();
-                            return first.getValue() > (number < from.size() ? from.get(number) : 0);
-                        });
+                && offsets(topic, Start.BEGINNING).entrySet().stream().anyMatch(first -> {
+                    int number = first.getKey().partition();
+                    return first.getValue() > (number < from.size() ? from.get(number) : 0);
+                });
     }
 }

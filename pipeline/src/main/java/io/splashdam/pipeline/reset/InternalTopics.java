@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
  * @param doubtful the topics that may also belong to something else
  */
 public record InternalTopics(Set<String> own, Set<String> doubtful) {
-    static final String DEFINITIONS = "-store-definitions";
-    static final String CHANGELOG = "-changelog";
+    public static final String DEFINITIONS = "-store-definitions";
+    public static final String CHANGELOG = "-changelog";
 
     private static final Pattern INTERNAL = Pattern.compile(".*-(changelog|repartition"
             + "|subscription-(registration|response)-topic|SUBSCRIPTION-(REGISTRATION|RESPONSE)-\\d+-topic)");
@@ -69,7 +69,7 @@ public record InternalTopics(Set<String> own, Set<String> doubtful) {
         return found;
     }
 
-    static boolean isRepartition(String id, String topic) {
+    public static boolean isRepartition(String id, String topic) {
         return hasInternalName(id, topic) && !topic.endsWith(CHANGELOG);
     }
 

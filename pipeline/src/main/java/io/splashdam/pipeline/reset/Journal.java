@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import io.splashdam.pipeline.definition.TopicDefinition;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.log.ResetMarker;
+import io.splashdam.streams.engine.log.ResetState;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -18,13 +18,14 @@ import java.util.TreeMap;
  * @param deleted the internal topics of each application
  * @param emptied the topics that are deleted and created again
  */
-record Journal(Map<String, Set<String>> deleted, Map<String, Topic> emptied) {
-    static final ObjectMapper JSON = new ObjectMapper().setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
+public record Journal(Map<String, Set<String>> deleted, Map<String, Topic> emptied) {
+    public static final ObjectMapper JSON =
+            new ObjectMapper().setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
 
     /** Holds what is needed to create a topic again. */
-    record Topic(int partitions, int replicationFactor, Map<String, String> config) {
+    public record Topic(int partitions, int replicationFactor, Map<String, String> config) {
         /** Returns a copy with the values that a pipeline file declares. */
-        Topic with(TopicDefinition declared) {
+        public Topic with(TopicDefinition declared) {
             Map<String, String> all = new TreeMap<>(config);
             all.putAll(declared.settings());
             String replicas = all.remove(LogClient.REPLICATION_FACTOR);
@@ -36,15 +37,14 @@ record Journal(Map<String, Set<String>> deleted, Map<String, Topic> emptied) {
         }
     }
 
-    static Journal empty() {
+    public static Journal empty() {
         return new Journal(new TreeMap<>(), new TreeMap<>());
     }
 
-    /** Adds the content of the value of a {@link ResetMarker}, if its reset has not finished. */
-    void addPending(String marker) {
-        if (marker.startsWith(ResetMarker.PENDING)) {
-            Journal stored =
-                    parse(marker.substring(ResetMarker.PENDING.length()).split("\n", 2)[0]);
+    /** Adds the changes of an operation that has not finished. */
+    public void addPending(ResetState state) {
+        if (state instanceof ResetState.Pending pending && !pending.steps().isEmpty()) {
+            Journal stored = parse(pending.steps());
             deleted.putAll(stored.deleted);
             emptied.putAll(stored.emptied);
         }
@@ -58,7 +58,7 @@ record Journal(Map<String, Set<String>> deleted, Map<String, Topic> emptied) {
         }
     }
 
-    String asPending() {
-        return ResetMarker.PENDING + JSON.<JsonNode>valueToTree(this);
+    public String toJson() {
+        return JSON.<JsonNode>valueToTree(this).toString();
     }
 }

@@ -6,15 +6,11 @@ import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.ResetReport;
 import io.splashdam.pipeline.definition.TopicDefinition;
 import io.splashdam.pipeline.plugin.PluginDefinition;
-import io.splashdam.pipeline.reset.ResetOptions.Start;
 import io.splashdam.streams.engine.changes.StoreDefinitions;
-import io.splashdam.streams.engine.operator.ReplayTarget;
 import io.splashdam.streams.engine.plan.Layout;
-import io.splashdam.streams.engine.topology.CallStore;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -32,12 +28,15 @@ final class Planner {
     private final Journal interrupted;
     private final Set<String> topics;
     private final Set<String> groups;
-    private final Map<String, Set<String>> claims = new HashMap<>();
+    private final ResetOperation operation;
+    private final TopicOwners owners;
     private final Plan plan = new Plan(Journal.empty(), new TreeMap<>(), new ArrayList<>(), new ArrayList<>());
 
     /** @param interrupted the changes of earlier resets that have not finished */
-    Planner(Cluster cluster, Scope scope, Request request, Journal interrupted) {
-        this.cluster = cluster;
+    Planner(Request request, ResetOperation operation, Scope scope, Journal interrupted) {
+        this.cluster = request.cluster();
+        this.operation = operation;
+        this.owners = new TopicOwners(cluster, scope, interrupted);
         this.scope = scope;
         this.request = request;
         this.interrupted = interrupted;
@@ -85,31 +84,18 @@ final class Planner {
         return plan;
     }
 
-    InternalTopics internalTopics(ResetStage stage) {
-        Set<String> known = new HashSet<>(groups);
-        scope.all().stream().filter(other -> other.application() != null).forEach(other -> known.add(other.id()));
-        topics.stream()
-                .filter(topic -> topic.endsWith(InternalTopics.DEFINITIONS))
-                .forEach(topic -> known.add(topic.substring(0, topic.length() - InternalTopics.DEFINITIONS.length())));
-        Set<String> candidates = new TreeSet<>(topics);
-        // The topics of the pipeline may have names like those of internal topics.
-        candidates.removeIf(topic -> scope.isUsed(topic) && !claims(stage.id()).contains(topic));
-        boolean hasTopology = namesOfTopology(stage.id()).isPresent();
-        return InternalTopics.of(stage.id(), hasTopology, candidates, known, this::claims);
-    }
-
     private void deleteInternalTopics(ResetStage stage) {
-        boolean hasTopology = namesOfTopology(stage.id()).isPresent();
-        InternalTopics found = internalTopics(stage);
+        boolean hasTopology = owners.namesOfTopology(stage.id()).isPresent();
+        InternalTopics found = owners.internalTopics(stage);
         if (cluster.definitions(stage.id()).keySet().stream()
                 .anyMatch(key -> key.startsWith(StoreDefinitions.LAYOUT + Layout.PARTITIONS))) {
             plan.notes().add(stage + " loses the tasks that a rescale has added; start it once, and rescale it again");
         }
         for (String topic : found.doubtful()) {
             String doubt = "topic " + topic + " may belong to " + stage + " or to something else";
-            if (request.options().emptied.contains(topic)) {
+            if (operation.emptied().contains(topic)) {
                 found.own().add(topic);
-            } else if (!request.options().kept.contains(topic) && !hasTopology) {
+            } else if (!operation.kept().contains(topic) && !hasTopology) {
                 throw new PipelineException(
                         Reason.INVALID,
                         doubt + "; name the pipeline file, or add --empty-topic or --keep-topic " + topic);
@@ -119,10 +105,10 @@ final class Planner {
         }
         // The user may know better if only the name says that a topic is internal.
         found.own()
-                .removeIf(topic -> request.options().kept.contains(topic)
-                        && !claims(stage.id()).contains(topic));
+                .removeIf(topic -> operation.kept().contains(topic)
+                        && !owners.claims(stage.id()).contains(topic));
         for (String topic : found.own()) {
-            if (request.options().kept.contains(topic)) {
+            if (operation.kept().contains(topic)) {
                 throw new PipelineException(
                         Reason.INVALID,
                         "--keep-topic " + topic + ": it has the state of " + stage + "; remove the option");
@@ -130,45 +116,6 @@ final class Planner {
             step("delete topic", topic, "internal topic of " + stage.id());
         }
         plan.journal().deleted().put(stage.id(), found.own());
-    }
-
-    private Optional<Set<String>> namesOfTopology(String id) {
-        return scope.all().stream()
-                .filter(stage -> stage.id().equals(id))
-                .flatMap(stage -> Stream.ofNullable(stage.application()))
-                .flatMap(application -> Stream.ofNullable(application.internalTopics()))
-                .findFirst();
-    }
-
-    /** Returns the internal topics that an application has in its topology, its store definitions or its offsets. */
-    private Set<String> claims(String id) {
-        return claims.computeIfAbsent(id, unused -> {
-            Set<String> own = new HashSet<>(interrupted.deleted().getOrDefault(id, Set.of()));
-            namesOfTopology(id).ifPresent(own::addAll);
-            topics.stream().filter(topic -> CallStore.isChangelog(id, topic)).forEach(own::add);
-            if (topics.contains(id + InternalTopics.DEFINITIONS)) {
-                own.add(id + InternalTopics.DEFINITIONS);
-                // The keys are stores, and repartition topics that were given up.
-                for (String key :
-                        cluster.values(id + InternalTopics.DEFINITIONS).keySet()) {
-                    String name = id + "-" + key;
-                    own.addAll(
-                            InternalTopics.isRepartition(id, name)
-                                    ? List.of(name)
-                                    : List.of(
-                                            name + InternalTopics.CHANGELOG,
-                                            name + "-expiry" + InternalTopics.CHANGELOG));
-                }
-            }
-            own.addAll(own.stream()
-                    .filter(topic -> topic.endsWith("-store" + InternalTopics.CHANGELOG))
-                    .map(topic -> topic.substring(0, topic.lastIndexOf('-')) + ReplayTarget.TOPIC_SUFFIX)
-                    .toList());
-            cluster.topicsReadBy(id).stream()
-                    .filter(topic -> InternalTopics.isRepartition(id, topic) && !scope.isUsed(topic))
-                    .forEach(own::add);
-            return own;
-        });
     }
 
     private void empty(String topic) {
@@ -205,7 +152,7 @@ final class Planner {
     private Map<TopicPartition, Long> start(ResetStage stage, String topic, boolean isTable) {
         // The old records of an output that is kept would be counted together with the new ones.
         boolean isOutput = scope.writtenAgain().contains(topic) && !scope.mayHaveInput(topic);
-        Start start = isOutput ? Start.END : isTable ? Start.BEGINNING : request.options().start;
+        Start start = isOutput ? Start.END : isTable ? Start.BEGINNING : operation.start();
         Map<TopicPartition, Long> offsets = cluster.offsets(topic, start);
         step(
                 "set offsets",
@@ -265,7 +212,7 @@ final class Planner {
                 .flatMap(stage -> Stream.ofNullable(stage.application()))
                 .forEach(application -> kept.addAll(application.loadedRows()));
         kept.removeIf(topic -> scope.emptied().contains(topic) || !topics.contains(topic));
-        if (!kept.isEmpty() && !request.options().start.equals(Start.END)) {
+        if (!kept.isEmpty() && !operation.start().equals(Start.END)) {
             String losses = scope.all().stream()
                     .filter(stage -> stage.kind() == StageKind.SOURCE
                             && stage.writes().stream().anyMatch(kept::contains))

@@ -1,25 +1,45 @@
 package io.splashdam.pipeline.reset;
 
-import io.splashdam.pipeline.ResetReport;
+import io.splashdam.pipeline.definition.PipelineDefinition;
+import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.definition.TopicDefinition;
+import java.time.Duration;
 import java.util.List;
-import java.util.function.UnaryOperator;
-import org.slf4j.LoggerFactory;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Holds what the user has asked for.
+ * Holds what every {@link Operation} works with.
  *
  * @param pipelineId the id under which the connectors run
- * @param declared the declared topics of the pipeline
- * @param idOf returns the id of an application that the options name
+ * @param definition null for an application of which only the id is known
+ * @param timeout how long to wait for the sessions of killed instances to expire
+ * @param progress receives the lines that report how far state has been copied
  */
 public record Request(
-        String pipelineId, List<TopicDefinition> declared, UnaryOperator<String> idOf, ResetOptions options) {
-    /** A note can say that results are lost, and a program may never read the report. */
-    public ResetReport logNotes(ResetReport report) {
-        if (options.logsNotes && !options.isDryRun) {
-            report.notes().forEach(note -> LoggerFactory.getLogger(Reset.class).warn("{}", note));
+        Cluster cluster,
+        String pipelineId,
+        List<ResetStage> stages,
+        @Nullable PipelineDefinition definition,
+        Duration timeout,
+        Consumer<String> progress) {
+    /** Returns the declared topics of the pipeline. */
+    List<TopicDefinition> declared() {
+        return definition == null ? List.of() : definition.parts().topics();
+    }
+
+    /** Returns the outputs that sinks write as tables, and their key fields. */
+    public Map<String, List<String>> tables() {
+        return definition == null ? Map.of() : ResetStages.tables(definition.parts());
+    }
+
+    /** Returns the id of the application with this name or id. */
+    public String idOf(String name) {
+        if (definition == null) {
+            return name;
         }
-        return report;
+        PipelineParts parts = definition.parts();
+        return parts.applications().get(parts.indexOf(name)).config().applicationId();
     }
 }

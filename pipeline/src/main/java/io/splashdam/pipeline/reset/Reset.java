@@ -7,9 +7,9 @@ import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.ResetReport;
 import io.splashdam.pipeline.plugin.PluginDefinition;
 import io.splashdam.streams.engine.commit.ProgressTopic;
-import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.LogClient.Commit;
 import io.splashdam.streams.engine.log.ResetMarker;
+import io.splashdam.streams.engine.log.ResetState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,18 +25,20 @@ import java.util.stream.Stream;
  *                     └───────────────── the applications refuse to start ─────────────────────────┘
  * </pre>
  */
-public final class Reset {
+final class Reset {
 
     private final Cluster cluster;
     private final Request request;
+    private final ResetOperation operation;
     private final List<ResetStage> stages;
     private final Journal interrupted = Journal.empty();
     private final Scope scope;
 
-    private Reset(Cluster cluster, Request request, List<ResetStage> stages) {
-        this.cluster = cluster;
+    Reset(Request request, ResetOperation operation) {
+        this.cluster = request.cluster();
         this.request = request;
-        this.stages = stages;
+        this.operation = operation;
+        this.stages = request.stages();
         Set<String> topics = cluster.topics();
         Stream.concat(
                         Stream.of(request.pipelineId()),
@@ -46,7 +48,7 @@ public final class Reset {
                 .distinct()
                 .map(cluster::marker)
                 .forEach(interrupted::addPending);
-        for (String topic : request.options().emptied) {
+        for (String topic : operation.emptied()) {
             if (!topics.contains(topic)
                     && !interrupted.emptied().containsKey(topic)
                     && interrupted.deleted().values().stream().noneMatch(own -> own.contains(topic))) {
@@ -54,7 +56,7 @@ public final class Reset {
                         Reason.NOT_FOUND, "--empty-topic " + topic + ": there is no such topic; check the name");
             }
         }
-        for (String topic : request.options().kept) {
+        for (String topic : operation.kept()) {
             if (!topics.contains(topic)) {
                 throw new PipelineException(
                         Reason.NOT_FOUND, "--keep-topic " + topic + ": there is no such topic; check the name");
@@ -64,30 +66,23 @@ public final class Reset {
     }
 
     /** Executes a reset, or only plans it. */
-    public static ResetReport run(LogClient logClient, Request request, List<ResetStage> stages) {
-        ResetOptions options = request.options();
-        Cluster cluster = new Cluster(logClient);
-        if (options.savepoint != null) {
-            return new Restore(cluster, request, stages, options.savepoint).run();
-        }
-        options.expectOnly("a reset without --to-savepoint", "application-id|to-.*|reread-sources|(empty|keep)-topic");
-        Reset reset = new Reset(cluster, request, stages);
-        try (Stopped stopped = new Stopped(cluster, request, stages, reset.scope.reset())) {
-            Plan plan = options.isDryRun ? reset.plan(stopped) : reset.execute(stopped);
+    ResetReport run() {
+        try (Stopped stopped = new Stopped(request, scope.reset())) {
+            Plan plan = operation.isDryRun() ? plan(stopped) : execute(stopped);
             return new ResetReport(List.copyOf(plan.steps()), List.copyOf(plan.notes()), plan.changesAnything());
         }
     }
 
     /** A reset that has not finished is completed, even if the user now asks for less. */
     private Scope scope() {
-        Set<String> emptied = new TreeSet<>(request.options().emptied);
+        Set<String> emptied = new TreeSet<>(operation.emptied());
         emptied.addAll(interrupted.emptied().keySet());
-        if (request.options().rereadsSources) {
+        if (operation.rereadsSources()) {
             stages.stream()
                     .filter(stage -> stage.kind() == StageKind.SOURCE)
                     .forEach(source -> emptied.addAll(source.writes()));
         }
-        for (String topic : request.options().kept) {
+        for (String topic : operation.kept()) {
             if (emptied.contains(topic)) {
                 throw new PipelineException(
                         Reason.INVALID,
@@ -95,22 +90,24 @@ public final class Reset {
                                 + ": another option or an unfinished reset empties it; remove the option");
             }
         }
-        List<String> ids =
-                request.options().applications.stream().map(request.idOf()).toList();
+        List<String> ids = operation.applications().stream().map(request::idOf).toList();
         List<ResetStage> selected = stages.stream()
                 .filter(stage -> stage.application() != null)
                 .filter(stage -> ids.isEmpty()
                         || ids.contains(stage.id())
-                        // An unfinished rescale or return to a savepoint can still keep the state.
-                        || (interrupted.deleted().containsKey(stage.id())
-                                && !cluster.marker(stage.id()).contains("\n")))
+                        || (interrupted.deleted().containsKey(stage.id()) && !canKeepState(cluster.marker(stage.id()))))
                 .toList();
-        return new Scope(stages, selected, emptied, request.options().kept);
+        return new Scope(stages, selected, emptied, operation.kept());
+    }
+
+    /** An unfinished rescale or return to a savepoint can still be completed, with the state. */
+    private static boolean canKeepState(ResetState state) {
+        return state instanceof ResetState.Pending && !(state instanceof ResetState.PendingReset);
     }
 
     /** Returns what {@link #execute} would do. */
     private Plan plan(Stopped stopped) {
-        Plan plan = new Planner(cluster, scope, request, interrupted).plan();
+        Plan plan = new Planner(request, operation, scope, interrupted).plan();
         stopped.running().forEach(name -> plan.notes().add(name + " is running; stop it before the reset"));
         return plan;
     }
@@ -118,13 +115,13 @@ public final class Reset {
     /** Executes the reset, and returns what it has done. */
     private Plan execute(Stopped stopped) {
         stopped.await();
-        Plan plan = new Planner(cluster, scope, request, interrupted).plan();
+        Plan plan = new Planner(request, operation, scope, interrupted).plan();
         // Without applications, the progress is recorded under the id of the pipeline.
         Set<String> marked = plan.offsets().isEmpty()
                 ? Set.of(request.pipelineId())
                 : plan.offsets().keySet();
         if (plan.changesAnything()) {
-            stopped.change(marked, plan.journal().asPending(), () -> change(plan));
+            stopped.change(marked, new ResetState.PendingReset(plan.journal().toJson()), () -> change(plan));
         }
         return plan;
     }

@@ -49,7 +49,7 @@ public record ResetStage(
      *
      * @throws PipelineException if the cluster does not know it
      */
-    public static ResetStage of(String id, Path stateDirectory, LogClient logClient) {
+    static ResetStage of(String id, Path stateDirectory, LogClient logClient) {
         Cluster cluster = new Cluster(logClient);
         Set<String> topics = cluster.topics();
         Set<String> reads = new TreeSet<>(cluster.topicsReadBy(id));
@@ -69,11 +69,11 @@ public record ResetStage(
                 null,
                 "without the pipeline file, its outputs keep their records, so their readers get the results twice, and"
                         + " tables start at the same position as streams; name the file, or add --empty-topic",
-                new StageApplication(Set.of(), Set.of(), Set.of(), null, stateDirectory));
+                new StageApplication(Set.of(), Set.of(), Set.of(), null, stateDirectory, true));
     }
 
     /** Adds the outputs that an application with an unknown topology has announced to its readers. */
-    ResetStage withAnnouncedOutputs(Cluster cluster) {
+    public ResetStage withAnnouncedOutputs(Cluster cluster) {
         if (application == null
                 || application.internalTopics() != null
                 || !cluster.topics().contains(TopologySummary.TOPIC)) {

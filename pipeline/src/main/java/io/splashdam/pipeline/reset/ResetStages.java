@@ -121,7 +121,7 @@ final class ResetStages {
         Set<String> reads = new TreeSet<>();
         Set<String> tables = new TreeSet<>();
         Set<String> writes = new TreeSet<>();
-        String advice = "";
+        boolean choosesTopics = false;
         for (SubTopology part : topology.subTopologies()) {
             part.stores().stream()
                     .filter(StoreSpec::hasOwnChangelog)
@@ -137,8 +137,7 @@ final class ResetStages {
             }
             for (SinkNode sink : part.sinks()) {
                 if (sink.topicExtractor() != null) {
-                    advice =
-                            "the topics that it chooses for each record keep their records unless you add --empty-topic";
+                    choosesTopics = true;
                 } else if (!topology.isRepartition(sink.topic())) {
                     writes.add(sink.topic());
                 }
@@ -154,8 +153,11 @@ final class ResetStages {
                 reads,
                 writes,
                 application.deadLetterTopic(),
-                advice,
-                new StageApplication(tables, globals, load.reloadableRows(application), internal, state));
+                choosesTopics
+                        ? "the topics that it chooses for each record keep their records unless you add --empty-topic"
+                        : "",
+                new StageApplication(
+                        tables, globals, load.reloadableRows(application), internal, state, choosesTopics));
     }
 
     private static Stream<String> inputs(SourceNode source, String id, Set<String> topics) {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * <p>The outputs of an application that is reset are emptied. Everything that reads or writes an emptied topic is reset
  * too, because it has seen or produced the old records.
  */
-final class Scope {
+public final class Scope {
     private final List<ResetStage> stages;
     private final Set<String> requested;
     private final Set<String> kept;
@@ -52,7 +52,7 @@ final class Scope {
     }
 
     /** Returns the scope of all applications, in which no topic is emptied. */
-    static Scope ofApplications(List<ResetStage> stages) {
+    public static Scope ofApplications(List<ResetStage> stages) {
         Set<String> outputs = new HashSet<>();
         stages.forEach(stage -> {
             outputs.addAll(stage.writes());
@@ -93,7 +93,7 @@ final class Scope {
     }
 
     /** Returns true if a source writes the topic, or if it is part of a loop, which something else has to feed. */
-    boolean mayHaveInput(String topic) {
+    public boolean mayHaveInput(String topic) {
         Set<String> reached = new HashSet<>();
         Deque<String> open = new ArrayDeque<>(List.of(topic));
         while (!open.isEmpty()) {
@@ -119,19 +119,19 @@ final class Scope {
     }
 
     /** Returns the applications and connectors that start again, in the order of the pipeline. */
-    List<ResetStage> reset() {
+    public List<ResetStage> reset() {
         return stages.stream().filter(reset::contains).toList();
     }
 
-    List<ResetStage> all() {
+    public List<ResetStage> all() {
         return stages;
     }
 
-    List<ResetStage> applications() {
+    public List<ResetStage> applications() {
         return reset().stream().filter(stage -> stage.application() != null).toList();
     }
 
-    List<ResetStage> unaffected() {
+    public List<ResetStage> unaffected() {
         return stages.stream().filter(stage -> !reset.contains(stage)).toList();
     }
 
@@ -140,7 +140,7 @@ final class Scope {
     }
 
     /** Returns the topics that keep their records and receive them again. */
-    Set<String> writtenAgain() {
+    public Set<String> writtenAgain() {
         Set<String> topics = new TreeSet<>();
         for (ResetStage stage : reset) {
             topics.addAll(stage.writes());

@@ -6,7 +6,7 @@ import io.splashdam.pipeline.plugin.PluginDefinition;
 import io.splashdam.streams.engine.localstate.StateDirectory;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.log.ResetMarker;
+import io.splashdam.streams.engine.log.ResetState;
 import io.splashdam.streams.engine.plan.StartFailure;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Makes sure that some parts of a pipeline do not run while their state is read or changed. Used by one thread. */
-final class Stopped implements AutoCloseable {
+public final class Stopped implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Reset.class);
     private static final long CHECK_INTERVAL_NS = 200_000_000;
 
@@ -34,31 +34,29 @@ final class Stopped implements AutoCloseable {
 
     private final Cluster cluster;
     private final Request request;
-    private final List<ResetStage> all;
     private final List<ResetStage> selected;
     private final Map<String, StateDirectory> locked = new HashMap<>();
 
-    Stopped(Cluster cluster, Request request, List<ResetStage> all, List<ResetStage> selected) {
-        this.cluster = cluster;
+    public Stopped(Request request, List<ResetStage> selected) {
+        this.cluster = request.cluster();
         this.request = request;
-        this.all = all;
         this.selected = selected;
     }
 
     /** Locks the local stores, and waits for the sessions of instances that were killed. */
-    void await() {
+    public void await() {
         selected.stream()
                 .filter(stage -> stage.application() != null)
                 .forEach(stage -> lock(stage).ifPresent(it -> locked.put(stage.id(), it)));
-        awaitStopped(request.options().timeout.toMillis());
+        awaitStopped(request.timeout().toMillis());
     }
 
     /** Ends the open transactions. Fails if an instance has started meanwhile. */
-    void fence() {
+    public void fence() {
         awaitStopped(0);
         List<String> known = Stream.concat(
                         cluster.admin().groups().keySet().stream(),
-                        all.stream()
+                        request.stages().stream()
                                 .filter(stage -> stage.application() != null)
                                 .map(ResetStage::id))
                 .toList();
@@ -66,7 +64,7 @@ final class Stopped implements AutoCloseable {
     }
 
     /** Runs an action that reads the state, and fails if an application has run meanwhile. */
-    <T> T read(Supplier<T> action) {
+    public <T> T read(Supplier<T> action) {
         fence();
         Supplier<List<?>> commits = () -> selected.stream()
                 .map(stage -> cluster.logClient().committedOffsets(stage.id()))
@@ -82,8 +80,8 @@ final class Stopped implements AutoCloseable {
     }
 
     /** Runs an action that changes the state of applications. They refuse to start until it has succeeded. */
-    void change(Set<String> ids, String pendingMarker, Runnable action) {
-        cluster.mark(ids, pendingMarker);
+    public void change(Set<String> ids, ResetState.Pending pending, Runnable action) {
+        cluster.mark(ids, pending);
         try {
             // An instance may have started before it could see the marker.
             fence();
@@ -96,7 +94,7 @@ final class Stopped implements AutoCloseable {
                     e.getMessage() + "; the applications cannot start until the command has been repeated",
                     e);
         }
-        cluster.mark(ids, ResetMarker.DONE + Instant.now());
+        cluster.mark(ids, new ResetState.Done(Instant.now().toString()));
     }
 
     @Override
@@ -163,7 +161,7 @@ final class Stopped implements AutoCloseable {
         }
     }
 
-    List<ResetStage> running() {
+    public List<ResetStage> running() {
         Map<String, Boolean> active = cluster.admin().groups();
         return selected.stream()
                 .filter(stage -> active.getOrDefault(work(stage), false)

@@ -1,11 +1,11 @@
 /**
- * Resets, saves and rescales a pipeline or an application (ADRs 70, 159 and 160). Used by the caller's thread.
+ * Resets a pipeline or an application (ADR 70). Used by the caller's thread.
  *
  * <pre>
- *   ResetStage ─► Scope: what is affected ─► Planner reads the cluster ─► Plan ─► Reset
- *   Savepoint ─► Archive in a directory ─► Restore ─┬─► Copier installs the state
- *   Rescale   ─► Archive in a topic ────────────────┘
+ *   ResetOperation ─► Scope: what is affected ─► Planner reads the cluster ─► Plan ─► Reset
  * </pre>
+ *
+ * The package {@code savepoint} uses the same steps to find the topics of a pipeline, and to keep the pipeline stopped.
  */
 @NullMarked
 package io.splashdam.pipeline.reset;

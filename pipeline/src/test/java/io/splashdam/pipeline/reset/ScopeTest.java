@@ -93,7 +93,7 @@ class ScopeTest {
     }
 
     private static ResetStage application(String id, String input, String output) {
-        var application = new StageApplication(Set.of(), Set.of(), Set.of(), Set.of(), Path.of("state"));
+        var application = new StageApplication(Set.of(), Set.of(), Set.of(), Set.of(), Path.of("state"), false);
         return new ResetStage(StageKind.APPLICATION, id, Set.of(input), Set.of(output), "bad", "", application);
     }
 }

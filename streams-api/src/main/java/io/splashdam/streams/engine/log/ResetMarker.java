@@ -10,7 +10,7 @@ import java.util.Map;
  * (ADR 70). The topic exists only if the application has been reset.
  *
  * <pre>
- *   key: state            value: "pending " and the steps as JSON, or "done " and the time
+ *   key: state            value: a {@link ResetState}
  *   key: reached/TOPIC    value: the time of the newest record that was processed before the reset, in ms
  * </pre>
  */
@@ -26,12 +26,6 @@ public final class ResetMarker {
 
     /** What precedes the name of an input in the key of its time. */
     public static final String REACHED = "reached/";
-
-    /** The beginning of the value while a reset has not finished. A second line may name another command. */
-    public static final String PENDING = "pending ";
-
-    /** The beginning of the value after a reset has finished. */
-    public static final String DONE = "done ";
 
     /** The metadata of the offsets that a reset sets. With none, the application would warn that its times are lost. */
     public static final String OFFSET_METADATA = CommitMetadata.NONE.encode();
@@ -49,14 +43,17 @@ public final class ResetMarker {
      * @throws StartFailure if a reset has not finished
      */
     public static String generation(LogClient logClient, String applicationId) {
-        String state = read(logClient, applicationId).getOrDefault(KEY, "");
-        if (!state.isEmpty() && !state.startsWith(DONE)) {
-            String command = state.lines().skip(1).findFirst().orElse("reset");
-            throw new StartFailure("The " + command.split(" ", 2)[0] + " of application " + applicationId
-                    + " has not finished, so its offsets and" + " stores do not match; repeat `splashdam " + command
-                    + " --execute`");
+        ResetState state = state(logClient, applicationId);
+        if (state instanceof ResetState.Pending pending) {
+            throw new StartFailure("The " + pending.name() + " of application " + applicationId
+                    + " has not finished, so its offsets and stores do not match; repeat " + pending.remedy());
         }
-        return state;
+        return state.encode();
+    }
+
+    /** Returns the progress of the last operation on an application. */
+    public static ResetState state(LogClient logClient, String applicationId) {
+        return ResetState.parse(read(logClient, applicationId).getOrDefault(KEY, ""));
     }
 
     /** Returns the time of the newest record of each input that has been processed since the last reset. */

@@ -1,5 +1,6 @@
-package io.splashdam.pipeline.reset;
+package io.splashdam.pipeline.savepoint;
 
+import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.log.RowReceiver;
 import io.splashdam.streams.engine.operator.Row;

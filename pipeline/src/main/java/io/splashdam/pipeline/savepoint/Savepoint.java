@@ -1,12 +1,20 @@
-package io.splashdam.pipeline.reset;
+package io.splashdam.pipeline.savepoint;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.ResetReport;
+import io.splashdam.pipeline.reset.Cluster;
+import io.splashdam.pipeline.reset.InternalTopics;
+import io.splashdam.pipeline.reset.Journal;
+import io.splashdam.pipeline.reset.Request;
+import io.splashdam.pipeline.reset.ResetStage;
+import io.splashdam.pipeline.reset.Scope;
+import io.splashdam.pipeline.reset.Start;
+import io.splashdam.pipeline.reset.Stopped;
+import io.splashdam.pipeline.reset.TopicOwners;
 import io.splashdam.streams.engine.commit.ProgressTopic;
 import io.splashdam.streams.engine.input.InputRows;
-import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.LogClient.Commit;
 import io.splashdam.streams.engine.log.ResetMarker;
 import java.nio.file.Path;
@@ -20,35 +28,24 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Copies the state and the offsets of stopped applications to a directory (ADR 159). Changes nothing in the log. */
-public final class Savepoint {
+final class Savepoint {
     private final Cluster cluster;
-    private final Request request;
     private final Scope scope;
     private final Copier copier;
     private final Manifest manifest =
             new Manifest(System.currentTimeMillis(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
     private final Report report = new Report();
 
-    private Savepoint(Copier copier, Request request, Scope scope) {
+    private Savepoint(Copier copier, Scope scope) {
         this.cluster = copier.cluster();
-        this.request = request;
         this.scope = scope;
         this.copier = copier;
     }
 
-    /** Writes a savepoint of all applications. The outputs {@code tables} are saved with their key fields. */
-    public static ResetReport write(
-            LogClient logClient,
-            Request request,
-            List<ResetStage> stages,
-            Map<String, List<String>> tables,
-            Path directory) {
-        request.options().expectOnly("the savepoint of a pipeline", "");
-        if (request.options().isDryRun) {
-            throw new PipelineException(Reason.INVALID, "a savepoint changes nothing, and has no dry run");
-        }
-        Cluster cluster = new Cluster(logClient);
-        Scope scope = Scope.ofApplications(stages.stream()
+    /** Writes a savepoint of all applications. */
+    static ResetReport write(Request request, Path directory) {
+        Cluster cluster = request.cluster();
+        Scope scope = Scope.ofApplications(request.stages().stream()
                 .map(stage -> stage.withAnnouncedOutputs(cluster))
                 .toList());
         if (scope.applications().stream()
@@ -59,18 +56,18 @@ public final class Savepoint {
                             + " has committed offsets here, so there is nothing to save");
         }
         DirectoryArchive archive = new DirectoryArchive(directory);
-        Savepoint savepoint = new Savepoint(new Copier(cluster, archive, request.options().progress), request, scope);
-        try (Stopped stopped = new Stopped(cluster, request, stages, scope.applications())) {
+        Savepoint savepoint = new Savepoint(new Copier(cluster, archive, request.progress()), scope);
+        try (Stopped stopped = new Stopped(request, scope.applications())) {
             stopped.await();
             archive.prepare();
-            archive.complete(stopped.read(() -> savepoint.save(tables)));
+            archive.complete(stopped.read(() -> savepoint.save(request.tables())));
         }
         return savepoint.report.build(true);
     }
 
     private Manifest save(Map<String, List<String>> tables) {
-        Planner planner = new Planner(cluster, scope, request, Journal.empty());
-        scope.applications().forEach(stage -> save(stage, planner.internalTopics(stage)));
+        var owners = new TopicOwners(cluster, scope, Journal.empty());
+        scope.applications().forEach(stage -> save(stage, owners.internalTopics(stage)));
         scope.writtenAgain().stream()
                 .filter(cluster.topics()::contains)
                 .forEach(topic -> saveOutput(topic, tables.get(topic)));
@@ -103,7 +100,7 @@ public final class Savepoint {
                 .filter(topic -> InternalTopics.isRepartition(id, topic))
                 .forEach(inputs::add);
         Map<TopicPartition, Commit> commits = ProgressTopic.readCommits(cluster.logClient(), id);
-        inputs.forEach(topic -> cluster.offsets(topic, ResetOptions.Start.BEGINNING)
+        inputs.forEach(topic -> cluster.offsets(topic, Start.BEGINNING)
                 .forEach((input, first) -> saved.offsets()
                         .add(new Manifest.Offset(
                                 topic,

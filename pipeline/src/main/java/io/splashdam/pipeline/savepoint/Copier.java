@@ -1,8 +1,10 @@
-package io.splashdam.pipeline.reset;
+package io.splashdam.pipeline.savepoint;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
+import io.splashdam.pipeline.reset.Cluster;
+import io.splashdam.pipeline.reset.InternalTopics;
 import io.splashdam.state.StoreShape;
 import io.splashdam.streams.engine.changes.StoreDefinition;
 import io.splashdam.streams.engine.commit.ProgressTopic;

@@ -1,9 +1,10 @@
-package io.splashdam.pipeline.reset;
+package io.splashdam.pipeline.savepoint;
 
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.failure.FormatVersion;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
+import io.splashdam.pipeline.reset.Journal;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.log.RowReceiver;
 import io.splashdam.streams.engine.operator.Field;

@@ -1,4 +1,4 @@
-package io.splashdam.pipeline.reset;
+package io.splashdam.pipeline.savepoint;
 
 import io.splashdam.pipeline.row.RowNames;
 import io.splashdam.pipeline.task.Withdrawal;

@@ -1,15 +1,24 @@
-package io.splashdam.pipeline.reset;
+package io.splashdam.pipeline.savepoint;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.ResetReport;
+import io.splashdam.pipeline.reset.Cluster;
+import io.splashdam.pipeline.reset.InternalTopics;
+import io.splashdam.pipeline.reset.Journal;
+import io.splashdam.pipeline.reset.Request;
+import io.splashdam.pipeline.reset.ResetStage;
+import io.splashdam.pipeline.reset.Scope;
+import io.splashdam.pipeline.reset.Stopped;
+import io.splashdam.pipeline.reset.TopicOwners;
 import io.splashdam.pipeline.task.Withdrawal;
 import io.splashdam.state.StateException;
 import io.splashdam.streams.engine.input.InputRows;
 import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LogClient.Commit;
 import io.splashdam.streams.engine.log.ResetMarker;
+import io.splashdam.streams.engine.log.ResetState;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -38,7 +47,7 @@ import java.util.stream.Stream;
 final class Restore {
     private final Cluster cluster;
     private final Request request;
-    private final Path directory;
+    private final ReturnOperation operation;
     private final Scope scope;
     private final Copier copier;
     private final Manifest manifest;
@@ -48,19 +57,19 @@ final class Restore {
     /** The outputs that have changed since the savepoint. */
     private final Map<String, Manifest.Output> changed = new TreeMap<>();
 
-    Restore(Cluster cluster, Request request, List<ResetStage> stages, Path directory) {
-        request.options().expectOnly("the savepoint of a pipeline", "to-savepoint|(keep|skip)-topic");
+    Restore(Request request, ReturnOperation operation) {
+        Path directory = operation.directory();
         if (!Files.isDirectory(directory)) {
             throw new PipelineException(
                     Reason.NOT_FOUND, "--to-savepoint " + directory + ": there is no such directory; check the path");
         }
-        this.cluster = cluster;
+        this.cluster = request.cluster();
         this.request = request;
-        this.directory = directory;
-        this.scope = Scope.ofApplications(stages.stream()
+        this.operation = operation;
+        this.scope = Scope.ofApplications(request.stages().stream()
                 .map(stage -> stage.withAnnouncedOutputs(cluster))
                 .toList());
-        this.copier = new Copier(cluster, new DirectoryArchive(directory), request.options().progress);
+        this.copier = new Copier(cluster, new DirectoryArchive(directory), request.progress());
         copier.progress().accept("verifying " + directory);
         this.manifest = copier.archive().verify();
     }
@@ -75,15 +84,19 @@ final class Restore {
                             + manifest.applications().keySet() + ", and not " + ids
                             + "; name the pipeline file with which it was written");
         }
-        try (Stopped stopped = new Stopped(cluster, request, scope.all(), scope.applications())) {
-            if (request.options().isDryRun) {
+        try (Stopped stopped = new Stopped(request, scope.applications())) {
+            if (operation.isDryRun()) {
                 plan();
                 stopped.running().forEach(name -> report.note(name + " is running; stop it before the reset"));
             } else {
                 stopped.await();
                 stopped.fence();
                 plan();
-                stopped.change(ids, journal.asPending() + "\nreset --to-savepoint " + directory, this::change);
+                stopped.change(
+                        ids,
+                        new ResetState.PendingReturn(
+                                journal.toJson(), operation.directory().toString()),
+                        this::change);
             }
         }
         return report.build(true);
@@ -91,7 +104,7 @@ final class Restore {
 
     private void plan() {
         manifest.applications().keySet().forEach(id -> journal.addPending(cluster.marker(id)));
-        Stream.concat(request.options().kept.stream(), request.options().skipped.stream())
+        Stream.concat(operation.kept().stream(), operation.skipped().stream())
                 .filter(topic -> !manifest.outputs().containsKey(topic))
                 .forEach(topic -> {
                     throw new PipelineException(
@@ -100,10 +113,10 @@ final class Restore {
                                     + manifest.outputs().keySet());
                 });
         manifest.outputs().forEach(this::planOutput);
-        Planner planner = new Planner(cluster, scope, request, journal);
+        var owners = new TopicOwners(cluster, scope, journal);
         scope.applications()
                 .forEach(stage ->
-                        planApplication(stage, planner.internalTopics(stage).own()));
+                        planApplication(stage, owners.internalTopics(stage).own()));
         scope.unaffected().forEach(this::planConnector);
         Set<String> others = new TreeSet<>(cluster.admin().groups().keySet());
         scope.all()
@@ -117,7 +130,7 @@ final class Restore {
 
     private void planOutput(String topic, Manifest.Output output) {
         List<Long> ends = cluster.ends(topic);
-        if (request.options().kept.contains(topic)
+        if (operation.kept().contains(topic)
                 || (isSameTopic(topic)
                         && ends.equals(output.ends())
                         && firstLost(topic).isEmpty())) {
@@ -130,7 +143,7 @@ final class Restore {
                     "topic " + topic + " is missing or has lost partitions; create it with "
                             + output.ends().size() + " partitions");
         }
-        if (scope.mayHaveInput(topic) && !request.options().skipped.contains(topic)) {
+        if (scope.mayHaveInput(topic) && !operation.skipped().contains(topic)) {
             throw new PipelineException(
                     Reason.INVALID,
                     "topic " + topic + " has results since the savepoint, but may also have input; add --skip-topic "
@@ -187,7 +200,7 @@ final class Restore {
                             topic + " from " + offsets + ", as at " + Instant.ofEpochSecond(manifest.timeMs() / 1000));
                 });
         report.noteUnsavedStores(stage.id(), saved.definitions(), "a return");
-        if (!stage.advice().isEmpty()) {
+        if (Objects.requireNonNull(stage.application()).hasUnknownOutputs()) {
             report.note(
                     stage
                             + " may have further outputs, which keep their records and get the results since the savepoint again");

@@ -1,4 +1,4 @@
-package io.splashdam.pipeline.reset;
+package io.splashdam.pipeline.savepoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,9 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.Soak;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.RescaleOptions;
+import io.splashdam.pipeline.ReturnOptions;
+import io.splashdam.pipeline.reset.Kill;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
 import io.splashdam.streams.embedded.TopicWriter;
@@ -108,7 +111,7 @@ class RandomRescaleIT {
                 write(broker, program.input);
             } else {
                 interrupt(program, broker, definition, random, directory.resolve("saved"), undone);
-                ResetOptions options = new ResetOptions();
+                RescaleOptions options = new RescaleOptions();
                 program.storesOfProcessors.forEach(options::keyedStore);
                 int tasks = 2 + 2 * partitions;
                 repeat(definition, broker, random, pipeline -> pipeline.rescale(tasks, options));
@@ -159,9 +162,9 @@ class RandomRescaleIT {
         }
         undone.addAll(places.get());
         before.forEach(undone::remove);
-        ResetOptions back = new ResetOptions().toSavepoint(saved);
+        ReturnOptions back = new ReturnOptions();
         program.topics().stream().filter(topic -> topic.startsWith("own")).forEach(back::skipTopic);
-        repeat(definition, broker, random, pipeline -> pipeline.reset(back));
+        repeat(definition, broker, random, pipeline -> pipeline.returnToSavepoint(saved, back));
     }
 
     /** Kills a command again and again, each time some steps later, until it finishes. */

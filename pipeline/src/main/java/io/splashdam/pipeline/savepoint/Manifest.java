@@ -1,6 +1,7 @@
-package io.splashdam.pipeline.reset;
+package io.splashdam.pipeline.savepoint;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.reset.Journal;
 import io.splashdam.streams.engine.log.LogClient.Commit;
 import java.util.List;
 import java.util.Map;

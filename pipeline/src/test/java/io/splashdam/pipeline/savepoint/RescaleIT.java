@@ -1,4 +1,4 @@
-package io.splashdam.pipeline.reset;
+package io.splashdam.pipeline.savepoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,6 +8,9 @@ import io.splashdam.broker.process.Soak;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.RescaleOptions;
+import io.splashdam.pipeline.reset.Kill;
+import io.splashdam.pipeline.reset.SavedStateFixture;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.embedded.Embedded;
@@ -224,7 +227,7 @@ class RescaleIT extends SavedStateFixture {
         PipelineBuilder definition = processor(key -> key);
         run(definition, "a", 1);
         assertThat(rescale(definition, 2)).contains("add --keyed-store own").doesNotContain("move");
-        assertThat(call(definition, pipeline -> pipeline.rescale(2, new ResetOptions().keyedStore("own"))))
+        assertThat(call(definition, pipeline -> pipeline.rescale(2, new RescaleOptions().keyedStore("own"))))
                 .contains("move store");
         run(definition, "b", 2);
         expect("out", "ab");
@@ -277,7 +280,7 @@ class RescaleIT extends SavedStateFixture {
         run(definition, "b", 2);
         expect("out", "found");
         assertThat(steps).contains("add --keyed-store rows");
-        assertThat(call(definition, pipeline -> pipeline.rescale(4, new ResetOptions().keyedStore("rows"))))
+        assertThat(call(definition, pipeline -> pipeline.rescale(4, new RescaleOptions().keyedStore("rows"))))
                 .contains("move store");
     }
 

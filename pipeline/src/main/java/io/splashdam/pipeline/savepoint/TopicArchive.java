@@ -1,5 +1,7 @@
-package io.splashdam.pipeline.reset;
+package io.splashdam.pipeline.savepoint;
 
+import io.splashdam.pipeline.reset.Cluster;
+import io.splashdam.pipeline.reset.Journal;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.ResetMarker;

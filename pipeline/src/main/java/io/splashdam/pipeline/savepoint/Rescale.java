@@ -1,14 +1,21 @@
-package io.splashdam.pipeline.reset;
+package io.splashdam.pipeline.savepoint;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.ResetReport;
 import io.splashdam.pipeline.definition.TopicDefinition;
+import io.splashdam.pipeline.reset.Cluster;
+import io.splashdam.pipeline.reset.InternalTopics;
+import io.splashdam.pipeline.reset.Journal;
+import io.splashdam.pipeline.reset.Request;
+import io.splashdam.pipeline.reset.ResetStage;
+import io.splashdam.pipeline.reset.Scope;
+import io.splashdam.pipeline.reset.Stopped;
 import io.splashdam.streams.engine.changes.Rescaling;
-import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.LogClient.Commit;
 import io.splashdam.streams.engine.log.ResetMarker;
+import io.splashdam.streams.engine.log.ResetState;
 import io.splashdam.streams.engine.plan.ExecutionPlan;
 import io.splashdam.streams.engine.plan.StartFailure;
 import java.util.ArrayList;
@@ -19,7 +26,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -30,43 +37,36 @@ import java.util.stream.Collectors;
  *   └──── the application can run as before ─────┘
  * </pre>
  */
-public final class Rescale {
-    private static final String COMMAND = "\nrescale --tasks ";
+final class Rescale {
 
     private final Cluster cluster;
     private final Request request;
-    private final int tasks;
-    private final BiFunction<String, Set<String>, Rescaling> planner;
+    private final RescaleOperation operation;
+    private final Function<String, Rescaling> planner;
     private final Report report = new Report();
 
-    /** @param planner returns the plan for the id of an application, and the stores that the user has declared as keyed */
-    public Rescale(
-            LogClient logClient, Request request, int tasks, BiFunction<String, Set<String>, Rescaling> planner) {
-        request.options().expectOnly("a rescale", "application-id|keyed-store");
-        if (tasks < 1) {
-            throw new PipelineException(Reason.INVALID, "--tasks " + tasks + ": expected at least 1");
-        }
-        this.cluster = new Cluster(logClient);
+    /** @param planner returns the plan for the id of an application */
+    Rescale(Request request, RescaleOperation operation, Function<String, Rescaling> planner) {
+        this.cluster = request.cluster();
         this.request = request;
-        this.tasks = tasks;
+        this.operation = operation;
         this.planner = planner;
     }
 
     /** Executes the rescale, or only plans it. */
-    public ResetReport run(List<ResetStage> stages) {
-        List<ResetStage> applications = Scope.ofApplications(stages).applications();
+    ResetReport run() {
+        List<ResetStage> applications = Scope.ofApplications(request.stages()).applications();
         List<String> all = applications.stream().map(ResetStage::id).toList();
-        List<String> named = request.options().applications.stream()
-                .map(request.idOf())
-                .distinct()
-                .toList();
+        List<String> named =
+                operation.applications().stream().map(request::idOf).distinct().toList();
         List<String> ids = named.isEmpty() ? all : named;
-        List<String> interrupted =
-                all.stream().filter(id -> cluster.marker(id).contains(COMMAND)).toList();
+        List<String> interrupted = all.stream()
+                .filter(id -> cluster.marker(id) instanceof ResetState.PendingRescale)
+                .toList();
         interrupted.forEach(id -> report.step("complete", id, "an earlier rescale was interrupted"));
         // The other applications of the pipeline wait for the tasks that they know.
-        try (Stopped stopped = new Stopped(cluster, request, stages, applications)) {
-            if (request.options().isDryRun) {
+        try (Stopped stopped = new Stopped(request, applications)) {
+            if (operation.isDryRun()) {
                 stopped.running().forEach(name -> report.note(name + " is running; stop it before the rescale"));
                 return report.build(!interrupted.isEmpty() || !plan(ids).isEmpty());
             }
@@ -81,10 +81,10 @@ public final class Rescale {
     /** Returns the plans of the applications that change. */
     private Map<String, Rescaling> plan(List<String> ids) {
         Map<String, Rescaling> plans = new LinkedHashMap<>();
-        Set<String> unknown = new TreeSet<>(request.options().keyedStores);
+        Set<String> unknown = new TreeSet<>(operation.keyedStores());
         for (String id : ids) {
             var unused = ResetMarker.generation(cluster.logClient(), id);
-            Rescaling rescaling = planner.apply(id, request.options().keyedStores);
+            Rescaling rescaling = planner.apply(id);
             ExecutionPlan plan = rescaling.tasks().plan();
             unknown.removeAll(plan.topology().storeNames());
             rescaling.tasks().kept().forEach((store, reason) -> report.step("keep store", id + " " + store, reason));
@@ -128,7 +128,7 @@ public final class Rescale {
 
     private void copy(String id, Rescaling rescaling) {
         TopicArchive archive = new TopicArchive(cluster, id);
-        Copier copier = new Copier(cluster, archive, request.options().progress);
+        Copier copier = new Copier(cluster, archive, request.progress());
         int replicas = cluster.describe(id + InternalTopics.DEFINITIONS).replicationFactor();
         archive.prepare(replicas);
         var saved = new Manifest.Application(
@@ -164,11 +164,11 @@ public final class Rescale {
                 Objects.requireNonNull(archive.verify().applications().get(id));
         Map<TopicPartition, Commit> offsets =
                 saved.offsets().stream().collect(Collectors.toMap(Manifest.Offset::input, Manifest.Offset::commit));
-        String marker = new Journal(Map.of(id, saved.topics().keySet()), Map.of()).asPending() + COMMAND + tasks;
+        var journal = new Journal(Map.of(id, saved.topics().keySet()), Map.of());
         stopped.change(
                 Set.of(id),
-                marker,
-                () -> new Copier(cluster, archive, request.options().progress).install(id, saved, offsets));
+                new ResetState.PendingRescale(journal.toJson(), operation.tasks()),
+                () -> new Copier(cluster, archive, request.progress()).install(id, saved, offsets));
         archive.delete();
     }
 }

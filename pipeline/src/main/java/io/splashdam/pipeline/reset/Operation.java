@@ -1,0 +1,39 @@
+package io.splashdam.pipeline.reset;
+
+import io.splashdam.pipeline.ResetReport;
+import io.splashdam.pipeline.definition.PipelineParts;
+import io.splashdam.pipeline.runtime.PipelineRun;
+import io.splashdam.streams.engine.log.LogClient;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** A reset, a savepoint, a return to a savepoint or a rescale, with the choices of the user. */
+public interface Operation {
+    /** Executes the operation, or only plans it. */
+    ResetReport run(Request request);
+
+    /** Returns true if the steps are only reported. */
+    boolean isDryRun();
+
+    /** Runs on the connection of a run that has not started, or that has been closed. */
+    default ResetReport onPipeline(PipelineRun run, Duration timeout, Consumer<String> progress) {
+        PipelineParts parts = run.definition().parts();
+        // A consumer waits for its last fetch when it is closed.
+        try (LogClient log = run.instance().logClient().withSettings(Map.of("fetch.max.wait.ms", 10))) {
+            return run(new Request(
+                    new Cluster(log), parts.id(), ResetStages.of(parts, log), run.definition(), timeout, progress));
+        } catch (RuntimeException e) {
+            throw PipelineRun.failure(e);
+        }
+    }
+
+    /** Runs on an application whose topology is unknown. */
+    default ResetReport onApplication(
+            LogClient log, String id, Path stateDirectory, Duration timeout, Consumer<String> progress) {
+        return run(new Request(
+                new Cluster(log), id, List.of(ResetStage.of(id, stateDirectory, log)), null, timeout, progress));
+    }
+}

@@ -1,0 +1,41 @@
+package io.splashdam.pipeline.savepoint;
+
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.PipelineException.Reason;
+import io.splashdam.pipeline.RescaleOptions;
+import io.splashdam.pipeline.ResetReport;
+import io.splashdam.pipeline.definition.PipelineDefinition;
+import io.splashdam.pipeline.definition.PipelineParts;
+import io.splashdam.pipeline.reset.Operation;
+import io.splashdam.pipeline.reset.Request;
+import io.splashdam.pipeline.runtime.PipelineInstance;
+import io.splashdam.streams.engine.app.Lifecycle;
+import io.splashdam.streams.engine.changes.Rescaling;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Describes a rescale. {@link RescaleOptions} explains the choices. */
+public record RescaleOperation(int tasks, Set<String> applications, Set<String> keyedStores, boolean isDryRun)
+        implements Operation {
+    public RescaleOperation {
+        if (tasks < 1) {
+            throw new PipelineException(Reason.INVALID, "--tasks " + tasks + ": expected at least 1");
+        }
+    }
+
+    @Override
+    public ResetReport run(Request request) {
+        PipelineDefinition definition =
+                Objects.requireNonNull(request.definition(), "Expected a topology, but got only an id");
+        PipelineParts parts = definition.parts();
+        // The applications of the caller would remember the plans for the earlier state.
+        try (var planning = new PipelineInstance(parts, request.cluster().logClient(), definition.clientSettings())) {
+            Function<String, Rescaling> planner = id -> planning.apps()
+                    .get(parts.indexOf(id))
+                    .unwrap(Lifecycle.class)
+                    .rescale(tasks, keyedStores);
+            return new Rescale(request, this, planner).run();
+        }
+    }
+}
