@@ -2,6 +2,7 @@ package io.splashdam.app;
 
 import io.splashdam.shell.CommandShell;
 import io.splashdam.shell.Terminal;
+import io.splashdam.state.remedy.Audience;
 import java.util.Set;
 import org.slf4j.helpers.NOP_FallbackServiceProvider;
 
@@ -20,7 +21,8 @@ public final class Main {
 
     /** Runs a command and returns its exit code, see {@link io.splashdam.shell.ExitCode}. */
     public static int run(Terminal terminal, String... args) {
-        int exitCode = CommandTree.of(terminal, args.length == 0 ? "" : args[0]).execute(args);
+        var root = CommandTree.of(terminal, args.length == 0 ? "" : args[0]);
+        int exitCode = Audience.TOOL.during(() -> root.execute(args));
         terminal.out().flush();
         return exitCode;
     }

@@ -1,5 +1,6 @@
 package io.splashdam.pipeline;
 
+import io.splashdam.state.remedy.Remedy;
 import java.io.IOException;
 import java.util.Map;
 
@@ -54,6 +55,6 @@ public interface SourceConnector {
      * @throws IllegalArgumentException if this source never ends
      */
     default SourceConnector once() {
-        throw new IllegalArgumentException("this source has no end; run it until it is stopped");
+        throw new IllegalArgumentException("this source has no end; " + Remedy.SERVE);
     }
 }

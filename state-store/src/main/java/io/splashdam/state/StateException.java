@@ -5,9 +5,6 @@ package io.splashdam.state;
  * to do.
  */
 public class StateException extends RuntimeException {
-    /** Names the reset in a message that recommends it, together with what it loses. */
-    public static final String RESET =
-            "`splashdam reset`, which deletes all state and results, and reads only the input that retention has kept";
 
     private static final long serialVersionUID = 1L;
 

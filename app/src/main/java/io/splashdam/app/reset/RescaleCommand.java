@@ -48,7 +48,7 @@ public final class RescaleCommand implements Callable<Integer> {
         if (file == null) {
             throw CommandFailure.usage(
                     "FILE is needed, because the topology says where keys belong",
-                    "write one with application.id, app and classpath, or call Pipeline.rescale in the program");
+                    "write one with application.id, app and classpath, use the program's own `rescale`, or call Pipeline.rescale");
         }
         pipeline.run(terminal, file, flags);
         return ExitCode.OK.number();

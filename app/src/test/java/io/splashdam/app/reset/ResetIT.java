@@ -175,7 +175,7 @@ class ResetIT {
         edit(from, to);
         CommandRun changed = command("run FILE --exit-at-end");
         // A renamed source only logs its advice.
-        assertThat(changed.err().contains("`splashdam reset`"))
+        assertThat(changed.err().contains("`splashdam reset --execute`"))
                 .as(changed.err())
                 .isEqualTo(option.isEmpty());
 

@@ -1,5 +1,6 @@
 package io.splashdam.connect.jdbc;
 
+import io.splashdam.state.remedy.Remedy;
 import java.io.File;
 import java.io.IOException;
 import java.sql.Connection;
@@ -176,11 +177,14 @@ public record Database(String url, Map<String, String> properties, int timeoutMs
         try {
             return DriverManager.getDriver(url);
         } catch (SQLException e) {
-            throw new IOException(
-                    this + ": there is no JDBC driver for this address; add " + jar()
-                            + " to the class path, as in classpath=target/classes" + File.pathSeparator
+            String dependency = "the dependencies of the program";
+            var place = new Remedy(
+                    "the class path, as in classpath=target/classes" + File.pathSeparator
                             + "DRIVER.jar in a pipeline file",
-                    e);
+                    dependency,
+                    dependency);
+            throw new IOException(
+                    this + ": there is no JDBC driver for this address; add " + jar() + " to " + place, e);
         }
     }
 

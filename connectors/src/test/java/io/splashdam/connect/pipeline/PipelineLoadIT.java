@@ -299,8 +299,8 @@ class PipelineLoadIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"direct, --empty-topic shops", "two joins, --empty-topic owners --empty-topic shops"})
-    void resetSaysHowOldEventsGetACorrectedTable(String way, String remedy) throws Exception {
+    @CsvSource({"direct, shops", "two joins, owners shops"})
+    void resetSaysHowOldEventsGetACorrectedTable(String way, String topics) throws Exception {
         Path orders = Files.writeString(directory.resolve("orders.csv"), "id,at,note\n");
         Path shops = Files.writeString(directory.resolve("shops.csv"), "id,at,note\n");
         append(orders, ORDERS, 100);
@@ -321,11 +321,13 @@ class PipelineLoadIT {
         assertThat(reset(definition, new ResetOptions()).notes())
                 .singleElement()
                 .asString()
-                .contains("add " + remedy + " (", "source shops: it reads the active file again");
+                .contains(
+                        "add " + topics.replaceAll("\\w+", "ResetOptions.emptyTopic(\"$0\")") + " (",
+                        "source shops: it reads the active file again");
         expectMatches(ORDERS / 200, definition, true);
 
         var options = new ResetOptions();
-        List.of(remedy.replace("--empty-topic ", "").split(" ")).forEach(options::emptyTopic);
+        List.of(topics.split(" ")).forEach(options::emptyTopic);
         assertThat(reset(definition, options).notes()).noneMatch(note -> note.contains("old events"));
         expectMatches(ORDERS / 100, definition, true);
     }

@@ -84,7 +84,7 @@ class SavepointIT extends SavedStateFixture {
         for (int steps = 0; Kill.after(steps, version(""), Embedded.on(broker), this::restore); steps++) {
             if (steps == 10) {
                 assertThatThrownBy(() -> run(version(""), "c", 3))
-                        .hasMessageContaining("repeat `splashdam reset --to-savepoint");
+                        .hasMessageContaining("repeat `pipeline.returnToSavepoint(");
             }
         }
         expect("out", "a");

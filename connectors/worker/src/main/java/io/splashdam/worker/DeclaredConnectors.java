@@ -107,7 +107,7 @@ final class DeclaredConnectors implements AutoCloseable {
         for (String name : stored.connectors()) {
             if (declared.stream().noneMatch(each -> each.connector().equals(name))) {
                 log.warn(
-                        "Removed connector {}, which is not in the pipeline's file. Its offsets are kept under that name",
+                        "Removed connector {}, which the pipeline no longer declares. Its offsets are kept under that name",
                         name);
                 store.removeConnectorConfig(name);
             } else if (stored.targetState(name) != TargetState.STARTED) {

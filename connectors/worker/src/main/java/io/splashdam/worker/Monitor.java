@@ -6,6 +6,7 @@ import io.splashdam.broker.console.InstanceReport;
 import io.splashdam.pipeline.plugin.PluginDefinition;
 import io.splashdam.pipeline.plugin.PluginErrors;
 import io.splashdam.pipeline.plugin.PluginWorker;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.metrics.InputLags;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -123,7 +124,8 @@ final class Monitor implements AutoCloseable {
                 TargetState state = herder.configs().targetState(sink.connector());
                 if (state == TargetState.PAUSED || state == TargetState.STOPPED) {
                     throw new ConnectException(sink + " is " + state
-                            + " and has records left; run without --exit-at-end, and continue it with `splashdam connectors --resume "
+                            + " and has records left; " + Remedy.SERVE
+                            + ", and continue it with `splashdam connectors --resume "
                             + sink.connector() + "`");
                 }
                 if (checks % DRAIN_CHECKS_PER_WARNING == 0) {

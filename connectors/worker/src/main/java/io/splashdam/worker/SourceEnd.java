@@ -2,6 +2,7 @@ package io.splashdam.worker;
 
 import io.splashdam.pipeline.plugin.PluginDefinition;
 import io.splashdam.pipeline.plugin.PluginWorker;
+import io.splashdam.state.remedy.Remedy;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -88,7 +89,8 @@ final class SourceEnd {
         TargetState state = herder.configs().targetState(source.connector());
         if (state == TargetState.PAUSED || state == TargetState.STOPPED) {
             throw new ConnectException(source + " is " + state
-                    + " and may have records left; run without --exit-at-end, and continue it with `splashdam connectors --resume "
+                    + " and may have records left; " + Remedy.SERVE
+                    + ", and continue it with `splashdam connectors --resume "
                     + source.connector() + "`");
         }
         if (quietMs(source.topics(), nowMs) < source.quietMs()) {

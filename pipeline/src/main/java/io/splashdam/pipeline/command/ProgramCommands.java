@@ -11,6 +11,7 @@ import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.OutputOptions;
 import io.splashdam.shell.Terminal;
+import io.splashdam.state.remedy.Audience;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -67,7 +68,7 @@ public final class ProgramCommands {
         if (!namesCommand) {
             words.add(0, "run");
         }
-        int exitCode = root.execute(words.toArray(String[]::new));
+        int exitCode = Audience.PROGRAM.during(() -> root.execute(words.toArray(String[]::new)));
         terminal.out().flush();
         return exitCode;
     }

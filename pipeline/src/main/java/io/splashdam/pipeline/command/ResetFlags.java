@@ -40,7 +40,7 @@ public final class ResetFlags implements OperationFlags {
         @Option(
                 names = "--to-savepoint",
                 paramLabel = "DIR",
-                description = "Return to the state and the offsets of `splashdam savepoint`. No output is emptied.")
+                description = "Return to the state and the offsets of the command `savepoint`. No output is emptied.")
         @Nullable
         Path savepoint;
     }

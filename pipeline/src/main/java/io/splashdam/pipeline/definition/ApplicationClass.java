@@ -2,6 +2,7 @@ package io.splashdam.pipeline.definition;
 
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.Application;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
@@ -19,6 +20,8 @@ import java.util.stream.Stream;
 
 /** Loads the class that {@code --app} or {@code app.NAME.class} names, and adapts it to {@link Application}. */
 final class ApplicationClass {
+    private static final Remedy CLASSPATH = new Remedy("--classpath", "the key classpath", "the key classpath");
+
     private ApplicationClass() {}
 
     /**
@@ -34,10 +37,11 @@ final class ApplicationClass {
             throw new PipelineException(
                     Reason.NOT_FOUND,
                     "there is no class " + name + " in " + classpath
-                            + "; give the full name including the package, and the jar with --classpath");
+                            + "; give the full name including the package, and the jar with " + CLASSPATH);
         } catch (LinkageError e) {
             throw new PipelineException(
-                    Reason.FAILED, "class " + name + " cannot be loaded (" + e + "); is a jar missing in --classpath?");
+                    Reason.FAILED,
+                    "class " + name + " cannot be loaded (" + e + "); is a jar missing in " + CLASSPATH + "?");
         }
         return Application.class.isAssignableFrom(found) ? instance(found) : ofStaticMethod(found);
     }
@@ -58,13 +62,13 @@ final class ApplicationClass {
         for (Path path :
                 classpath.stream().flatMap(entry -> expanded(entry).stream()).toList()) {
             if (!Files.exists(path)) {
-                throw new PipelineException(Reason.NOT_FOUND, "--classpath: " + path + " does not exist");
+                throw new PipelineException(Reason.NOT_FOUND, CLASSPATH + ": " + path + " does not exist");
             }
             try {
                 urls.add(path.toUri().toURL());
             } catch (MalformedURLException e) {
                 throw new PipelineException(
-                        Reason.INVALID, "--classpath " + path + " cannot be used: " + e.getMessage());
+                        Reason.INVALID, CLASSPATH + " " + path + " cannot be used: " + e.getMessage());
             }
         }
         return urls.toArray(URL[]::new);
@@ -80,7 +84,8 @@ final class ApplicationClass {
                     .sorted()
                     .toList();
         } catch (IOException e) {
-            throw new PipelineException(Reason.NOT_FOUND, "--classpath: the directory of " + entry + " cannot be read");
+            throw new PipelineException(
+                    Reason.NOT_FOUND, CLASSPATH + ": the directory of " + entry + " cannot be read");
         }
     }
 

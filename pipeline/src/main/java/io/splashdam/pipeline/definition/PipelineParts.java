@@ -3,6 +3,7 @@ package io.splashdam.pipeline.definition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.plugin.PluginDefinition;
+import io.splashdam.state.remedy.Remedy;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -70,8 +71,8 @@ public record PipelineParts(
     public PipelineParts once() {
         for (PluginDefinition plugin : plugins) {
             if (PluginDefinition.isIceberg(plugin.config())) {
-                throw new IllegalArgumentException(plugin
-                        + ": its offsets do not show when its tables have the records; run without --exit-at-end");
+                throw new IllegalArgumentException(
+                        plugin + ": its offsets do not show when its tables have the records; " + Remedy.SERVE);
             }
         }
         return new PipelineParts(

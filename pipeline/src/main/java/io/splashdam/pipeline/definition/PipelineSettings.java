@@ -6,6 +6,7 @@ import io.splashdam.broker.config.ConsoleConfig;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.plugin.PluginDefinition;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.StreamsConfig;
 import java.io.File;
 import java.nio.file.Path;
@@ -158,7 +159,8 @@ public record PipelineSettings(
         keys.forEach((key, value) ->
                 settings.put(BrokerConfig.isSetting(key) ? key : key.substring("broker.".length()), value));
         if (settings.containsKey("log.dirs") || settings.containsKey("log.dir")) {
-            throw usage("broker.log.dirs would have no effect; name the directory with --embedded DIR");
+            throw usage("broker.log.dirs would have no effect; name the directory with "
+                    + Remedy.flagOrJava("--embedded DIR", "Splashdam.open"));
         }
         return settings;
     }
@@ -169,7 +171,8 @@ public record PipelineSettings(
             throw usage("--set " + prefix + key + ": is a setting of Kafka's clients, which requires --bootstrap");
         }
         if (key.matches("app\\.[^.]+\\.class")) {
-            throw usage(key + " cannot be combined with app or --app; give every application a name");
+            throw usage(key + " cannot be combined with " + new Remedy("app or --app", "app", "app")
+                    + "; give every application a name");
         }
         if (OPTIONS.contains(key)
                 || key.matches("bootstrap\\.servers|(source|sink|broker)\\..*")
@@ -181,7 +184,9 @@ public record PipelineSettings(
                 && !StreamsConfig.configDef().names().contains(key)
                 && !ProducerConfig.configNames().contains(key)
                 && !ConsumerConfig.configNames().contains(key)) {
-            throw usage(prefix + key + " is a setting of brokers; write broker." + key + " for the one of --embedded");
+            throw usage(prefix + key + " is a setting of brokers; "
+                    + Remedy.flagOrJava(
+                            "write broker." + key + " for the one of --embedded", "pass it to Splashdam.open"));
         }
     }
 
@@ -195,7 +200,7 @@ public record PipelineSettings(
             var unused = ConsoleConfig.OF_APPLICATIONS.withListener(given);
             return given;
         } catch (ConfigException e) {
-            throw usage("--console " + given + ": expected auto, off or HOST:PORT");
+            throw usage(Remedy.flagOrJava("--console ", "console=") + given + ": expected auto, off or HOST:PORT");
         }
     }
 
@@ -219,7 +224,7 @@ public record PipelineSettings(
         } catch (NumberFormatException e) {
             // The exception below reports it.
         }
-        throw usage("--listen " + text + ": expected a port");
+        throw usage(Remedy.flagOrJava("--listen ", "listen=") + text + ": expected a port");
     }
 
     public static PipelineException usage(String what) {

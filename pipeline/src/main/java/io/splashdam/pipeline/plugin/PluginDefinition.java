@@ -39,8 +39,7 @@ public record PluginDefinition(
     public static PluginDefinition parse(String pipeline, String name, boolean isSource, Map<String, String> keys) {
         for (String key : READ_BY_PIPELINE) {
             if (keys.getOrDefault(key, "").contains("${")) {
-                throw new IllegalArgumentException(
-                        key + " cannot have a placeholder; give its value, in the file or with --set");
+                throw new IllegalArgumentException(key + " cannot have a placeholder; give its value directly");
             }
         }
         Map<String, String> config = new TreeMap<>(keys);

@@ -6,6 +6,7 @@ import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.ResetReport;
 import io.splashdam.pipeline.definition.TopicDefinition;
 import io.splashdam.pipeline.plugin.PluginDefinition;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.changes.StoreDefinitions;
 import io.splashdam.streams.engine.plan.Layout;
 import java.util.ArrayList;
@@ -72,7 +73,7 @@ final class Planner {
                         "keep",
                         stage,
                         switch (stage.kind()) {
-                            case SOURCE -> "position and topic stay; --reread-sources starts it again";
+                            case SOURCE -> "position and topic stay; " + Remedy.REREAD_SOURCES + " starts it again";
                             case APPLICATION -> "offsets, state and outputs stay";
                             case SINK -> "its position stays, so do not empty its target";
                         }));
@@ -100,7 +101,7 @@ final class Planner {
                         Reason.INVALID,
                         doubt + "; name the pipeline file, or add --empty-topic or --keep-topic " + topic);
             } else {
-                plan.notes().add(doubt + "; it is kept unless you add --empty-topic " + topic);
+                plan.notes().add(doubt + "; it is kept unless you add " + Remedy.emptyTopic(topic));
             }
         }
         // The user may know better if only the name says that a topic is internal.
@@ -111,7 +112,7 @@ final class Planner {
             if (operation.kept().contains(topic)) {
                 throw new PipelineException(
                         Reason.INVALID,
-                        "--keep-topic " + topic + ": it has the state of " + stage + "; remove the option");
+                        Remedy.keepTopic(topic) + ": it has the state of " + stage + "; remove the option");
             }
             step("delete topic", topic, "internal topic of " + stage.id());
         }
@@ -220,8 +221,11 @@ final class Planner {
                     .collect(Collectors.joining("; "));
             plan.notes()
                     .add("old events do not see the later rows of " + String.join(", ", kept)
-                            + "; to give them all rows, as after a correction, add --empty-topic "
-                            + String.join(" --empty-topic ", kept) + " (" + losses + ")");
+                            + "; to give them all rows, as after a correction, add "
+                            + kept.stream()
+                                    .map(topic -> Remedy.emptyTopic(topic).toString())
+                                    .collect(Collectors.joining(" "))
+                            + " (" + losses + ")");
         }
     }
 

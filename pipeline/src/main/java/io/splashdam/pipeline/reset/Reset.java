@@ -6,6 +6,7 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.ResetReport;
 import io.splashdam.pipeline.plugin.PluginDefinition;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.commit.ProgressTopic;
 import io.splashdam.streams.engine.log.LogClient.Commit;
 import io.splashdam.streams.engine.log.ResetMarker;
@@ -53,13 +54,13 @@ final class Reset {
                     && !interrupted.emptied().containsKey(topic)
                     && interrupted.deleted().values().stream().noneMatch(own -> own.contains(topic))) {
                 throw new PipelineException(
-                        Reason.NOT_FOUND, "--empty-topic " + topic + ": there is no such topic; check the name");
+                        Reason.NOT_FOUND, Remedy.emptyTopic(topic) + ": there is no such topic; check the name");
             }
         }
         for (String topic : operation.kept()) {
             if (!topics.contains(topic)) {
                 throw new PipelineException(
-                        Reason.NOT_FOUND, "--keep-topic " + topic + ": there is no such topic; check the name");
+                        Reason.NOT_FOUND, Remedy.keepTopic(topic) + ": there is no such topic; check the name");
             }
         }
         this.scope = scope();
@@ -86,7 +87,7 @@ final class Reset {
             if (emptied.contains(topic)) {
                 throw new PipelineException(
                         Reason.INVALID,
-                        "--keep-topic " + topic
+                        Remedy.keepTopic(topic)
                                 + ": another option or an unfinished reset empties it; remove the option");
             }
         }

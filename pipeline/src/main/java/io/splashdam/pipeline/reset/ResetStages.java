@@ -8,6 +8,7 @@ import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.plugin.PluginDefinition;
 import io.splashdam.pipeline.runtime.LoadPlan;
 import io.splashdam.state.StoreSpec;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.app.FoundSources;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.ExchangeMode;
@@ -154,7 +155,8 @@ final class ResetStages {
                 writes,
                 application.deadLetterTopic(),
                 choosesTopics
-                        ? "the topics that it chooses for each record keep their records unless you add --empty-topic"
+                        ? "the topics that it chooses for each record keep their records unless you add "
+                                + Remedy.emptyTopic("NAME")
                         : "",
                 new StageApplication(
                         tables, globals, load.reloadableRows(application), internal, state, choosesTopics));

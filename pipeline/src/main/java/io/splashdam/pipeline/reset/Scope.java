@@ -2,6 +2,7 @@ package io.splashdam.pipeline.reset;
 
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
+import io.splashdam.state.remedy.Remedy;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -85,8 +86,8 @@ public final class Scope {
             throw new PipelineException(
                     Reason.INVALID,
                     "topic " + topic + " has results, but may also have the only copy of some input;"
-                            + " add --empty-topic " + topic
-                            + ", which loses the input that no source reads again, or --keep-topic " + topic
+                            + " add " + Remedy.emptyTopic(topic)
+                            + ", which loses the input that no source reads again, or " + Remedy.keepTopic(topic)
                             + ", whose readers then get the results twice");
         }
         emptied.add(topic);

@@ -74,7 +74,7 @@ public final class Stopped implements AutoCloseable {
         awaitStopped(0);
         if (!before.equals(commits.get())) {
             throw new PipelineException(
-                    Reason.CONFLICT, "one of " + selected + " has run while its state was read; repeat the command");
+                    Reason.CONFLICT, "one of " + selected + " has run while its state was read; try again");
         }
         return result;
     }
@@ -91,7 +91,7 @@ public final class Stopped implements AutoCloseable {
             Reason ofLog = LogAccessFailure.isTimeout(e) ? Reason.UNREACHABLE : Reason.FAILED;
             throw new PipelineException(
                     e instanceof PipelineException own ? own.reason() : ofLog,
-                    e.getMessage() + "; the applications cannot start until the command has been repeated",
+                    e.getMessage() + "; the applications cannot start until you repeat " + pending.remedy(),
                     e);
         }
         cluster.mark(ids, new ResetState.Done(Instant.now().toString()));

@@ -3,6 +3,7 @@ package io.splashdam.pipeline.runtime;
 import io.splashdam.pipeline.ConnectRunner;
 import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.definition.PipelineParts;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.ContinuedCatchUp;
 import io.splashdam.streams.engine.app.EndOfInput;
@@ -173,7 +174,7 @@ final class PipelineEnd implements AutoCloseable {
         if (System.nanoTime() - sharedSinceNs > OTHERS_TIMEOUT.toNanos()) {
             throw LogAccessFailure.otherInstance(
                     "Another instance of " + parts.id() + " keeps running, so the last windows stay open. Stop it and"
-                            + " run this one again, or end with --keep-windows",
+                            + " run this one again, or end " + Remedy.KEEP_WINDOWS,
                     null);
         }
         return false;

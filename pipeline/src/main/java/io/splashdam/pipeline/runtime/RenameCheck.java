@@ -3,6 +3,7 @@ package io.splashdam.pipeline.runtime;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.definition.PipelineParts;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.StartFailure;
@@ -40,8 +41,9 @@ record RenameCheck(PipelineParts parts, LogClient logClient) {
                 if (hasRead(earlier, each.topology().sourceTopics())) {
                     String key = id.equals(parts.id()) ? "application.id" : each + ".application.id";
                     throw new StartFailure(each + " would start from the beginning as " + id + ", but application "
-                            + earlier + " has read its input before; continue with " + key + "=" + earlier
-                            + ", or calculate the results again after `splashdam reset` with the pipeline's file");
+                            + earlier + " has read its input before; continue with " + Remedy.setting(key, earlier)
+                            + ", or calculate the results again after " + Remedy.RESET_PIPELINE
+                            + new Remedy(" with the pipeline's file", "", ""));
                 }
             }
         }

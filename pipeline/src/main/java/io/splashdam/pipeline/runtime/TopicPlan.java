@@ -6,6 +6,7 @@ import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.definition.TopicDefinition;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.topology.Copartition;
@@ -156,7 +157,8 @@ final class TopicPlan {
         if (!differences.isEmpty()) {
             throw new StartFailure("Existing topics differ from their declarations: " + String.join("; ", differences)
                     + ". Declare the present values, or change the topics with `splashdam topics` and `configs`."
-                    + " `splashdam reset` creates the outputs of applications again with the declared partitions");
+                    + " After " + Remedy.RESET_PIPELINE
+                    + ", the outputs of applications are created again with the declared partitions");
         }
     }
 

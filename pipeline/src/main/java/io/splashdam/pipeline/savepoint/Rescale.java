@@ -12,6 +12,7 @@ import io.splashdam.pipeline.reset.Request;
 import io.splashdam.pipeline.reset.ResetStage;
 import io.splashdam.pipeline.reset.Scope;
 import io.splashdam.pipeline.reset.Stopped;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.changes.Rescaling;
 import io.splashdam.streams.engine.log.LogClient.Commit;
 import io.splashdam.streams.engine.log.ResetMarker;
@@ -110,7 +111,8 @@ final class Rescale {
         }
         if (!unknown.isEmpty()) {
             throw new PipelineException(
-                    Reason.NOT_FOUND, "--keyed-store " + unknown + ": there is no such store; check the name");
+                    Reason.NOT_FOUND,
+                    Remedy.keyedStore(unknown.iterator().next()) + ": there is no such store; check the name");
         }
         return plans;
     }

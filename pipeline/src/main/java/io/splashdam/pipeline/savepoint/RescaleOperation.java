@@ -9,6 +9,7 @@ import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.reset.Operation;
 import io.splashdam.pipeline.reset.Request;
 import io.splashdam.pipeline.runtime.PipelineInstance;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.changes.Rescaling;
 import java.util.Objects;
@@ -20,7 +21,7 @@ public record RescaleOperation(int tasks, Set<String> applications, Set<String> 
         implements Operation {
     public RescaleOperation {
         if (tasks < 1) {
-            throw new PipelineException(Reason.INVALID, "--tasks " + tasks + ": expected at least 1");
+            throw new PipelineException(Reason.INVALID, Remedy.tasks(tasks) + ": expected at least 1");
         }
     }
 

@@ -13,7 +13,7 @@ import io.splashdam.pipeline.reset.Scope;
 import io.splashdam.pipeline.reset.Stopped;
 import io.splashdam.pipeline.reset.TopicOwners;
 import io.splashdam.pipeline.task.Withdrawal;
-import io.splashdam.state.StateException;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.input.InputRows;
 import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LogClient.Commit;
@@ -61,7 +61,9 @@ final class Restore {
         Path directory = operation.directory();
         if (!Files.isDirectory(directory)) {
             throw new PipelineException(
-                    Reason.NOT_FOUND, "--to-savepoint " + directory + ": there is no such directory; check the path");
+                    Reason.NOT_FOUND,
+                    Remedy.flagOrJava("--to-savepoint", "savepoint") + " " + directory
+                            + ": there is no such directory; check the path");
         }
         this.cluster = request.cluster();
         this.request = request;
@@ -82,7 +84,7 @@ final class Restore {
                     Reason.INVALID,
                     copier.archive() + " has the applications "
                             + manifest.applications().keySet() + ", and not " + ids
-                            + "; name the pipeline file with which it was written");
+                            + "; use the pipeline with which it was written");
         }
         try (Stopped stopped = new Stopped(request, scope.applications())) {
             if (operation.isDryRun()) {
@@ -146,9 +148,9 @@ final class Restore {
         if (scope.mayHaveInput(topic) && !operation.skipped().contains(topic)) {
             throw new PipelineException(
                     Reason.INVALID,
-                    "topic " + topic + " has results since the savepoint, but may also have input; add --skip-topic "
-                            + topic + ", which loses that input, or --keep-topic " + topic
-                            + ", whose readers then get the results twice");
+                    "topic " + topic + " has results since the savepoint, but may also have input; add "
+                            + Remedy.skipTopic(topic) + ", which loses that input, or "
+                            + Remedy.keepTopicOnReturn(topic) + ", whose readers then get the results twice");
         }
         changed.put(topic, output);
         if (output.content() != null) {
@@ -165,7 +167,7 @@ final class Restore {
         }
         if (output.content() != null || output.unread() != null) {
             report.note("what other producers have written to topic " + topic
-                    + " since the savepoint is undone too, unless you add --keep-topic " + topic);
+                    + " since the savepoint is undone too, unless you add " + Remedy.keepTopicOnReturn(topic));
         }
     }
 
@@ -215,7 +217,7 @@ final class Restore {
                 : "topic " + topic + " has been deleted since the savepoint, or is in another cluster";
         if (!problem.isEmpty()) {
             throw new PipelineException(
-                    Reason.CONFLICT, problem + "; use a later savepoint, or " + StateException.RESET);
+                    Reason.CONFLICT, problem + "; use a later savepoint, or " + Remedy.RESET_AND_LOSSES);
         }
     }
 

@@ -6,6 +6,7 @@ import io.splashdam.pipeline.Source;
 import io.splashdam.pipeline.SourceConnector;
 import io.splashdam.pipeline.SourceOutput;
 import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
@@ -119,11 +120,12 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         if (committed.isEmpty() && logClient.hasRecords(topic)) {
             log.warn(
                     "Source {} has no position and starts from its beginning, but topic {} is not empty. If the source"
-                            + " or its pipeline was renamed, the topic gets its records twice; in that case run"
-                            + " `splashdam reset --reread-sources`, which loses the records that the sources cannot"
+                            + " or its pipeline was renamed, the topic gets its records twice; in that case use"
+                            + " {}, which loses the records that the sources cannot"
                             + " read again",
                     name,
-                    topic);
+                    topic,
+                    Remedy.RESET_SOURCES.toString());
         }
         topicId = logClient.topicId(topic);
         Map<String, String> valid = offsets.validFor(topic, topicId, committed);
@@ -226,7 +228,12 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
             // The other remedies in the message are for topologies.
             String reason = String.valueOf(refusal.getMessage())
                     .replace(TopicLimits.OR_SKIP, "")
-                    .replace(TopicLimits.AND_OF_PRODUCER, "(with --embedded, set broker.message.max.bytes), or");
+                    .replace(
+                            TopicLimits.AND_OF_PRODUCER,
+                            Remedy.flagOrJava(
+                                            "(with --embedded, set broker.message.max.bytes)",
+                                            "(or message.max.bytes of the broker)")
+                                    + ", or");
             deadLetters.reject(transaction(), place.get(), record, reason);
             pendingRejected++;
             return false;

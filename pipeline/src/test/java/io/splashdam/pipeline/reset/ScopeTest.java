@@ -44,9 +44,9 @@ class ScopeTest {
         ResetStage mixed = application("mixed", "other", "raw");
 
         assertThatThrownBy(() -> new Scope(List.of(SUM, back), List.of(back), Set.of(), Set.of()))
-                .hasMessageContaining("--keep-topic mid");
+                .hasMessageContaining("keepTopic(\"mid\")");
         assertThatThrownBy(() -> new Scope(List.of(SOURCE, mixed), List.of(mixed), Set.of(), Set.of()))
-                .hasMessageContaining("--empty-topic raw");
+                .hasMessageContaining("emptyTopic(\"raw\")");
     }
 
     @Test

@@ -123,7 +123,7 @@ class RescaleIT extends SavedStateFixture {
             try {
                 run(definition, "b", 2);
             } catch (PipelineException e) {
-                assertThat(e).hasMessageContaining("repeat `splashdam rescale --tasks 4 --execute`");
+                assertThat(e).hasMessageContaining("repeat `pipeline.rescale(4)`");
             }
             rescale(definition, 4);
             run(definition, "c", 3);
@@ -226,7 +226,9 @@ class RescaleIT extends SavedStateFixture {
     void theStoreOfAProcessorMovesIfItHasTheKeysOfItsRecords() throws Exception {
         PipelineBuilder definition = processor(key -> key);
         run(definition, "a", 1);
-        assertThat(rescale(definition, 2)).contains("add --keyed-store own").doesNotContain("move");
+        assertThat(rescale(definition, 2))
+                .contains("add RescaleOptions.keyedStore(\"own\")")
+                .doesNotContain("move");
         assertThat(call(definition, pipeline -> pipeline.rescale(2, new RescaleOptions().keyedStore("own"))))
                 .contains("move store");
         run(definition, "b", 2);
@@ -243,7 +245,7 @@ class RescaleIT extends SavedStateFixture {
                 count -> pipeline(builder -> concat(in(builder).repartition(Repartitioned.numberOfPartitions(count))));
         run(version.apply(2), "a", 1);
         assertThat(rescale(version.apply(2), 4)).contains("change that to 4");
-        assertThatThrownBy(() -> run(version.apply(4), "b", 2)).hasMessageContaining("splashdam rescale");
+        assertThatThrownBy(() -> run(version.apply(4), "b", 2)).hasMessageContaining("pipeline.rescale(4)");
         rescale(version.apply(4), 4);
         run(version.apply(4), "c", 3);
         expect("out", "abc");
@@ -279,7 +281,7 @@ class RescaleIT extends SavedStateFixture {
         String steps = rescale(definition, 4);
         run(definition, "b", 2);
         expect("out", "found");
-        assertThat(steps).contains("add --keyed-store rows");
+        assertThat(steps).contains("add RescaleOptions.keyedStore(\"rows\")");
         assertThat(call(definition, pipeline -> pipeline.rescale(4, new RescaleOptions().keyedStore("rows"))))
                 .contains("move store");
     }

@@ -6,6 +6,7 @@ import static io.splashdam.state.StoreShape.Kind.WINDOW;
 import io.splashdam.state.StateException;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
+import io.splashdam.state.remedy.Remedy;
 import java.nio.ByteBuffer;
 
 /**
@@ -78,7 +79,7 @@ final class KeyCheck {
     private StateException otherKind(String found) {
         return new StateException("The changelog of store " + store.name() + " contains " + found
                 + ", but the topology now has a " + name(store.shape().kind())
-                + " with this name. Let the store start empty with another name, or use " + StateException.RESET);
+                + " with this name. Let the store start empty with another name, or use " + Remedy.RESET_AND_LOSSES);
     }
 
     private static String name(StoreShape.Kind kind) {

@@ -9,6 +9,7 @@ import io.splashdam.state.StoreFormat;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.StoreType;
+import io.splashdam.state.remedy.Remedy;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -186,17 +187,18 @@ public final class RocksBackend implements StateBackend {
             throw new StateException("Store " + spec.name() + " in " + directory + " has used topic "
                     + stored.sourceTopic() + " as its changelog, but the topology no longer does, so the store would"
                     + " lose its rows. Set topology.optimization to all or reuse.ktable.source.topics again, or reset"
-                    + " the application with `splashdam reset`");
+                    + " the application with " + Remedy.RESET);
         }
         if (compatibility == StoreFormat.Compatibility.RESTORE_REQUIRED && !spec.isLogged()) {
             throw new StateException("Store " + spec.name() + " in " + directory + " has another retention or layout"
                     + " than in the topology, and no changelog from which it could be built again."
-                    + " Let the store start empty with another name, or use " + StateException.RESET);
+                    + " Let the store start empty with another name, or use " + Remedy.RESET_AND_LOSSES);
         }
         if (compatibility == StoreFormat.Compatibility.INCOMPATIBLE) {
             throw new StateException("Store " + spec.name() + " in " + directory + " was " + stored.describe()
                     + ", but the topology now has " + expected.describe()
-                    + " with this name. Let the store start empty with another name, or use " + StateException.RESET);
+                    + " with this name. Let the store start empty with another name, or use "
+                    + Remedy.RESET_AND_LOSSES);
         }
         if (expected.losesSourceTopicOf(stored)
                 && spec.shape().equals(StoreShape.KEY_VALUE)

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.input.EndMarks;
 import io.splashdam.streams.engine.plan.GroupLayout;
 import io.splashdam.streams.engine.runtime.TaskEngine;
@@ -130,7 +131,7 @@ public final class EndOfInput {
                                 EndMarks.ofAll(keepsWindows))) {
                     break;
                 }
-                pause("the active instance has not ended its input. Each instance has to call endInput");
+                pause("the active instance has not ended its input. Each instance has to " + Remedy.CLOSE_WINDOWS);
             }
             return true;
         } catch (TimeoutException e) {
@@ -220,8 +221,8 @@ public final class EndOfInput {
         // A task with held records may have been assigned since.
         if (!onThreads(
                 engine -> !step.isBlocked(engine) && engine.endInput(open.tasks(), step.node(), step.number()))) {
-            pause("the tasks " + open.tasks()
-                    + " of other instances have not ended their input. Each instance has to call endInput");
+            pause("the tasks " + open.tasks() + " of other instances have not ended their input. Each instance has to "
+                    + Remedy.CLOSE_WINDOWS);
         }
     }
 

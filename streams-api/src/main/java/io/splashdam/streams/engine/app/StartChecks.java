@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.app;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.state.StateException;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.changelog.ChangelogReader;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.dsl.GeneratedNames;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
@@ -119,7 +119,7 @@ public final class StartChecks {
                                     applicationId,
                                     at.getKey(),
                                     keptMs,
-                                    StateException.RESET));
+                                    Remedy.RESET_AND_LOSSES));
                 }
             }
         } catch (LogAccessFailure e) {

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.changes;
 
-import io.splashdam.state.StateException;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.commit.OpenCallsCheck;
 import io.splashdam.streams.engine.dsl.GeneratedNames;
 import io.splashdam.streams.engine.log.Fills;
@@ -142,7 +142,7 @@ public final class ChangeCheck {
                             + " has stored records that wait for mapAsync, and its topology or exchange has"
                             + " changed. Run the previous version until these calls have ended, and close it. If a call always fails,"
                             + " change its function there, or set processing.exception.handler. To process the input"
-                            + " again with empty state, use " + StateException.RESET);
+                            + " again with empty state, use " + Remedy.RESET_AND_LOSSES);
         }
         if (exchange.isRefused()
                 || (!plan.conflicts().isEmpty()
@@ -171,9 +171,10 @@ public final class ChangeCheck {
         reportTwins();
         if (exchange() == ExchangeMode.LOCAL && settings.exchange(logClient) != ExchangeMode.LOCAL) {
             log.warn(
-                    "Application {} has one active instance, with exchange=local, because {}. `splashdam rescale` lets instances share its tasks, if that keeps the order",
+                    "Application {} has one active instance, with exchange=local, because {}. With {}, instances share its tasks, if that keeps the order",
                     applicationId,
-                    execution.reasonForOneInstance());
+                    execution.reasonForOneInstance(),
+                    Remedy.rescale("N").toString());
         }
         // Programs for Kafka Streams have never had this order, and processing.order=arrival gives it up.
         String effect = settings.text("processing.order").equals("arrival") ? "" : exchange.effectOnJoins();

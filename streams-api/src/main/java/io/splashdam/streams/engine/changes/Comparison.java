@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.changes;
 
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.dsl.GeneratedNames;
 import io.splashdam.streams.engine.plan.TaskCountChange;
 import io.splashdam.streams.engine.topology.SubTopology;
@@ -156,7 +157,7 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
             String problem =
                     "has used topic " + before.get(StoreDefinition.INPUTS) + " as its changelog, and would lose"
                             + " its rows. Set topology.optimization to all or reuse.ktable.source.topics again. A table with"
-                            + " versions or a time to live always has its own changelog, and requires splashdam reset";
+                            + " versions or a time to live always has its own changelog, and requires " + Remedy.RESET;
             return change(store, StateChange.Outcome.CHANGED, problem, "");
         }
         if (!isSame && stored.hasData(storedName)) {

@@ -2,11 +2,11 @@ package io.splashdam.streams.engine.changes;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.StateException;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.StoreType;
 import io.splashdam.state.changelog.ChangelogReader;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.commit.ProgressTopic;
 import io.splashdam.streams.engine.delay.HeldRecords;
 import io.splashdam.streams.engine.input.InputRows;
@@ -194,8 +194,9 @@ public final class Rescaling {
                         "Store " + store.name() + " of application " + earlier.applicationId()
                                 + " is not partitioned by its keys: task " + partition + " has a key of task "
                                 + task % before
-                                + ". Leave out its --keyed-store, or give its input more partitions and use "
-                                + StateException.RESET);
+                                + ". Leave out its " + Remedy.flagOrJava("--keyed-store", "RescaleOptions.keyedStore")
+                                + ", or give its input more partitions and use "
+                                + Remedy.RESET_AND_LOSSES);
             }
             for (; task < count; task += key == null ? before : count) {
                 next.accept(task, offset, row);

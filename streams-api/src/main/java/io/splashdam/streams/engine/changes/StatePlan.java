@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.changes;
 
-import io.splashdam.state.StateException;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.dsl.GeneratedNames;
 import io.splashdam.streams.engine.plan.TaskCountChange;
 import io.splashdam.streams.engine.topology.SubTopology;
@@ -96,7 +96,7 @@ public record StatePlan(
                 && present.stream().noneMatch(change -> change.confirmation().isEmpty())) {
             remedies.add("If the new names are intended, keep them, and set " + confirmation(present));
         }
-        remedies.add("To process the input again with empty state, use " + StateException.RESET + ".");
+        remedies.add("To process the input again with empty state, use " + Remedy.RESET_AND_LOSSES + ".");
         return remedies;
     }
 

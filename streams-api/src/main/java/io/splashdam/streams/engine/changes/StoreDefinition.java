@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.changes;
 
+import io.splashdam.state.remedy.Remedy;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -260,7 +261,8 @@ public record StoreDefinition(Map<String, String> fields) {
                     case TABLE_JOINS -> "Rows keep the results of the previous join until they are updated.";
                     default ->
                         "Results of open windows can be lost or repeated, unless you first end the input of the previous"
-                                + " version (run --exit-at-end, or endInput). Later records of these windows are then late.";
+                                + " version (" + Remedy.CLOSE_WINDOWS
+                                + "). Later records of these windows are then late.";
                 });
     }
 

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.commit;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
@@ -132,7 +133,7 @@ public final class ProgressTopic {
         }
         if (isExactlyOnce) {
             throw new StartFailure("Topic " + topic + " no longer says which records of " + input
-                    + " have been processed; restore that topic, or process the input again with `splashdam reset`");
+                    + " have been processed; restore that topic, or process the input again with " + Remedy.RESET);
         }
         return committed;
     }

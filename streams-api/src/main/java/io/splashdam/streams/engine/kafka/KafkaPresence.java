@@ -43,10 +43,7 @@ final class KafkaPresence {
         } catch (WakeupException e) {
             log.debug("Left group {}", group);
         } catch (KafkaException e) {
-            log.info(
-                    "Group {} cannot be joined ({}), so `splashdam reset` cannot see this instance",
-                    group,
-                    e.getMessage());
+            log.info("Group {} cannot be joined ({}), so a reset cannot see this instance", group, e.getMessage());
         }
     }
 

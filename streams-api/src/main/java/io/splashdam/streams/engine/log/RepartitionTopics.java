@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.log;
 
-import io.splashdam.state.StateException;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.plan.TaskPlan;
@@ -101,7 +101,7 @@ public final class RepartitionTopics {
                                                 + present + ")"
                                         : ". If partitions were added to it, give the repartitioning a new name, which"
                                                 + " loses its unread records")
-                                + ". Or use " + StateException.RESET);
+                                + ". Or use " + Remedy.RESET_AND_LOSSES);
             }
         });
     }

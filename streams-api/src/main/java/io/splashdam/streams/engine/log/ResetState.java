@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.log;
 
+import io.splashdam.state.remedy.Remedy;
+
 /**
  * The progress of the last operation that has changed the state of an application, as its {@link ResetMarker} stores it.
  *
@@ -86,7 +88,7 @@ public sealed interface ResetState {
 
         @Override
         public String remedy() {
-            return "`splashdam reset --execute`";
+            return Remedy.RESET.toString();
         }
     }
 
@@ -106,7 +108,7 @@ public sealed interface ResetState {
 
         @Override
         public String remedy() {
-            return "`splashdam reset --to-savepoint " + directory + " --execute`";
+            return Remedy.returnToSavepoint(directory).toString();
         }
     }
 
@@ -126,7 +128,7 @@ public sealed interface ResetState {
 
         @Override
         public String remedy() {
-            return "`splashdam rescale --tasks " + tasks + " --execute`";
+            return Remedy.rescale(tasks).toString();
         }
     }
 

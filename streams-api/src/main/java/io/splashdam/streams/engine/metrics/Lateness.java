@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.metrics;
 
-import io.splashdam.state.StateException;
+import io.splashdam.state.remedy.Remedy;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -21,11 +21,6 @@ public final class Lateness {
                     limits("years", 365 * DAY_MS, 2, 5, 10, 100))
             .flatMap(each -> each)
             .toList();
-
-    /** No grace period helps after the end of the input, because that closes the last windows whatever their grace period is. */
-    public static final String AFTER_AN_END =
-            "If a run to the end has closed them, reset the pipeline, and end its runs"
-                    + " with runToEndKeepingWindows or --keep-windows";
 
     private final AtomicLongArray counts = new AtomicLongArray(LIMITS.size());
     private final AtomicLong closedAtStart = new AtomicLong();
@@ -55,14 +50,19 @@ public final class Lateness {
             return "Use a longer grace period or history";
         }
         Limit needed = covering(total * KEPT_SHARE);
-        String earlier = "Their windows were already closed at the start. " + AFTER_AN_END + ". Otherwise half";
+        String earlier = "Their windows were already closed at the start. " + afterAnEnd() + ". Otherwise half";
         return (closedAtStart.get() > total / 2 ? earlier : "Half") + " of them came within "
                 + covering(total / 2.0).text + " after their window, and a grace period of "
                 + needed.text + " would have kept 99.9 % of them. "
                 + (needed.durationMs > DAY_MS
-                        ? "The input is not ordered by time, as in a snapshot of a database. Load it with backfill=true or run --backfill, after "
-                                + StateException.RESET
+                        ? "The input is not ordered by time, as in a snapshot of a database. Load it with "
+                                + Remedy.BACKFILL + ", after " + Remedy.RESET_AND_LOSSES
                         : "Set that grace period, or save such records with withLateRecords");
+    }
+
+    /** No grace period helps after the end of the input, because that closes the last windows whatever their grace period is. */
+    public static String afterAnEnd() {
+        return "If a run to the end has closed them, reset the pipeline, and end its runs " + Remedy.KEEP_WINDOWS;
     }
 
     private Limit covering(double records) {

@@ -134,7 +134,7 @@ public final class LateRecords {
                 startMs == endMs ? "" : ", window " + DropCounts.time(startMs) + " to " + DropCounts.time(endMs);
         String time = (usesWatermarks ? ", watermark " : ", stream time ") + DropCounts.time(streamTimeMs);
         if (endMs <= closedAtStartMs) {
-            return window + time + ". Its windows were already closed at the start. " + Lateness.AFTER_AN_END;
+            return window + time + ". Its windows were already closed at the start. " + Lateness.afterAnEnd();
         }
         if (ahead != null) {
             return window + time + ", closed by partition " + ahead.partition() + " of " + ahead.topic();

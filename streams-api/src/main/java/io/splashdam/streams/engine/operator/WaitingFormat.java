@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.operator;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.StateException;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.StandardCodecs;
 import io.splashdam.streams.errors.TopologyException;
@@ -135,7 +135,7 @@ public final class WaitingFormat {
         if (codec == null) {
             throw new TopologyException(
                     "a record that waits for mapAsync was stored with a serde that has been removed."
-                            + " Run the previous version until it has caught up, or use " + StateException.RESET);
+                            + " Run the previous version until it has caught up, or use " + Remedy.RESET_AND_LOSSES);
         }
         return Field.of(bytes, codec);
     }

@@ -2,7 +2,7 @@ package io.splashdam.streams.engine.operator;
 
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.StateCursor;
-import io.splashdam.state.StateException;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.time.Position;
 import io.splashdam.streams.engine.time.Sequencer;
@@ -307,7 +307,7 @@ public final class WaitingRecords {
                 return;
             }
             throw new TopologyException("a record of another topology still waits for mapAsync, at " + id
-                    + ". Run the previous version until it has caught up, or use " + StateException.RESET);
+                    + ". Run the previous version until it has caught up, or use " + Remedy.RESET_AND_LOSSES);
         }
         place.restoredQueue = queue;
         place.receiver.accept(place.format.read(from));

@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.plan;
 
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.StoreType;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.KeyRoute;
@@ -89,8 +90,8 @@ public final class MoreTasks {
                 return "the key changes before the processor of store " + store.name() + "; add repartition() there";
             }
             if (isOfUser(group, store) && !group.isDeclaredKeyed(store) && !keyed.contains(store.name())) {
-                return "a processor has store " + store.name()
-                        + "; if it uses only the key of each record, add --keyed-store " + store.name();
+                return "a processor has store " + store.name() + "; if it uses only the key of each record, add "
+                        + Remedy.keyedStore(store.name());
             }
         }
         if (group.stores()
@@ -120,7 +121,7 @@ public final class MoreTasks {
     private void expectMultiple(StoreSpec store) {
         int count = earlierTasks(store);
         if (count > 0 && tasks % count != 0) {
-            throw new StartFailure("--tasks " + tasks + ": store " + store.name() + " has " + count
+            throw new StartFailure(Remedy.tasks(tasks) + ": store " + store.name() + " has " + count
                     + " tasks; choose a multiple, such as " + (tasks / count + 1) * count);
         }
     }

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.plan;
 
-import io.splashdam.state.StateException;
 import io.splashdam.state.StoreSpec;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
@@ -175,7 +175,7 @@ final class Partitioning {
         draft.addConflict("Store " + group.topology().storeLabel(store.name())
                 + " has its keys in the partitions of its producers,"
                 + " but now shares its tasks with a repartitioned input, so its entries would not be found. Give it a new name"
-                + ", so that it starts empty or is filled from its table, or use " + StateException.RESET);
+                + ", so that it starts empty or is filled from its table, or use " + Remedy.RESET_AND_LOSSES);
     }
 
     private boolean hasMisplacedEntries(StoreSpec store) {

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.plan;
 
-import io.splashdam.state.StateException;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.topology.Profile;
 
 /**
@@ -27,7 +27,7 @@ public record TaskCountChange(int before, int now, boolean hasOwnChangelog) {
                 + " replaces table(). This requires keys that were hashed as by Kafka's Java client. Start with"
                 + " state.changes=fail, because generated names change. ";
         String move = hasOwnChangelog && now % before == 0 && !Profile.isKafkaStreams()
-                ? "If the program asks for more tasks, `splashdam rescale --tasks " + now + "` moves the state. "
+                ? "If the program asks for more tasks, " + Remedy.rescale(now) + " moves the state. "
                 : "";
         return move + (hasOwnChangelog ? keep : "")
                 + "Even empty state needs a repartition() before it if an input has grown, because the records of a"
@@ -39,6 +39,6 @@ public record TaskCountChange(int before, int now, boolean hasOwnChangelog) {
         return new StartFailure(
                 StartFailure.Kind.MISCONFIGURED_INTERNAL_TOPIC,
                 "A topic has another number of partitions, so the keys of store " + store + " " + problem() + ". "
-                        + remedy() + " To start again, use " + StateException.RESET);
+                        + remedy() + " To start again, use " + Remedy.RESET_AND_LOSSES);
     }
 }

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.restore;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.state.StateException;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.engine.log.KnownPartitions;
 import io.splashdam.streams.engine.log.LogClient;
@@ -73,7 +73,7 @@ public final class StartOffsets {
     /** Throws a {@link StartFailure} if a partition must not be read without a committed offset. */
     public void checkUncommitted(TopicPartition partition) {
         if (!Profile.isKafkaStreams()) {
-            known.expectNew(partition, "Or use " + StateException.RESET);
+            known.expectNew(partition, "Or use " + Remedy.RESET_AND_LOSSES);
         }
         expectReset(partition, "has committed no offset of " + partition);
     }
@@ -212,7 +212,7 @@ public final class StartOffsets {
         return new StartFailure("Group " + config.applicationId() + " has no committed offset for any of " + inputs
                 + ", but its stores are not empty. The offsets may have expired, or have been deleted with their topics."
                 + " Set each offset to the first unprocessed record with `splashdam groups --reset-offsets`, or use "
-                + StateException.RESET);
+                + Remedy.RESET_AND_LOSSES);
     }
 
     private static boolean hasState(Task task) {

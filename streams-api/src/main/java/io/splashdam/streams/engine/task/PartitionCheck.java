@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.task;
 
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.Row;
@@ -70,7 +71,7 @@ interface PartitionCheck {
             }
             return "A record is in partition " + read + " of topic " + topic + ", but operator " + join
                     + " joins it with repartitioned records, and those with its key go to partition " + expected
-                    + ". " + remedy + " Then process the input again with splashdam reset";
+                    + ". " + remedy + " Then process the input again with " + Remedy.RESET;
         }
     }
 }

@@ -10,7 +10,7 @@ import io.splashdam.broker.local.LocalReader;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.record.RecordCursor;
-import io.splashdam.state.StateException;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.StreamsBuilder;
@@ -192,7 +192,7 @@ class KafkaClusterIT {
             assertThat(app.failure())
                     .isInstanceOf(StartFailure.class)
                     .hasMessageStartingWith("Group word-count has no committed offset for any of ")
-                    .hasMessageEndingWith("`splashdam groups --reset-offsets`, or use " + StateException.RESET);
+                    .hasMessageEndingWith("`splashdam groups --reset-offsets`, or use " + Remedy.RESET_AND_LOSSES);
         }
     }
 

@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.operator.table;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.StateException;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.StoredRow;
 import java.nio.BufferUnderflowException;
@@ -106,7 +107,7 @@ public record BufferedChange(
             // Reported below.
         }
         throw new StateException("Store " + store + " holds records in the format of an earlier snapshot of Splashdam,"
-                + " or of Kafka Streams before 2.6. Use " + StateException.RESET);
+                + " or of Kafka Streams before 2.6. Use " + Remedy.RESET_AND_LOSSES);
     }
 
     private static BufferedChange read(ByteBuffer from) {

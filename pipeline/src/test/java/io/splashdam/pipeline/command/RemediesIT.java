@@ -1,0 +1,123 @@
+package io.splashdam.pipeline.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.splashdam.pipeline.Pipeline;
+import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.ResetOptions;
+import io.splashdam.pipeline.reset.Kill;
+import io.splashdam.pipeline.reset.SavedStateFixture;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.ResetMarker;
+import io.splashdam.streams.engine.log.ResetState;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.TimeWindows;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Follows the remedies that messages name for a program and for Java. {@code ResetIT} in {@code app} does so for the tool. */
+class RemediesIT extends SavedStateFixture {
+    private String address = "";
+
+    @Test
+    void aProgramIsToldItsOwnReset() throws Exception {
+        run(windows(1), "a", 1);
+        assertThat(execute(windows(2), "run", 5))
+                .contains("this program's `reset --execute`")
+                .doesNotContain("splashdam reset");
+        execute(windows(2), "reset --execute", 0);
+        execute(windows(2), "run", 0);
+    }
+
+    @Test
+    void javaIsToldTheMethodAlsoAfterACommand() throws Exception {
+        run(windows(1), "a", 1);
+        execute(windows(2), "plan", 5);
+        assertThatThrownBy(() -> run(windows(2), "b", 2))
+                .hasMessageContainingAll("`pipeline.reset()`", "splashdam reset --application-id ID");
+        call(windows(2), Pipeline::reset);
+        run(windows(2), "c", 3);
+    }
+
+    @Test
+    void anOptionIsAFlagOrAMethod() {
+        PipelineBuilder loop =
+                pipeline(builder -> in(builder).filter((key, value) -> false).to("in"));
+        assertThatThrownBy(() -> call(loop, Pipeline::reset))
+                .hasMessageContaining("add ResetOptions.emptyTopic(\"in\")")
+                .hasMessageNotContaining("--");
+        assertThat(call(loop, pipeline -> pipeline.reset(new ResetOptions().emptyTopic("in"))))
+                .contains("empty topic in");
+        assertThat(execute(loop, "reset --execute", 2)).contains("add --empty-topic in");
+        execute(loop, "reset --execute --empty-topic in", 0);
+    }
+
+    @Test
+    void aProgramCompletesTheRescaleThatJavaHasBegun() throws Exception {
+        PipelineBuilder definition = pipeline(builder -> concat(in(builder)));
+        run(definition, "a", 1);
+        try (LogClient log = Embedded.on(broker).unwrap(LogClient.class)) {
+            for (int steps = 0; !(ResetMarker.state(log, "p-a") instanceof ResetState.PendingRescale); steps++) {
+                assertThat(Kill.after(steps, definition, Embedded.on(broker), pipeline -> pipeline.rescale(2)))
+                        .isTrue();
+            }
+        }
+        assertThat(execute(definition, "run", 1)).contains("repeat this program's `rescale --tasks 2 --execute`");
+        execute(definition, "rescale --tasks 2 --execute", 0);
+        run(definition, "b", 2);
+        expect("out", "ab");
+    }
+
+    @Test
+    void aProgramWithoutDataIsToldHowToFindIt() {
+        assertThat(execute(
+                        windows(1),
+                        3,
+                        "reset",
+                        "--embedded",
+                        temp.resolve("none").toString()))
+                .contains("run this program once", "--bootstrap");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--skip-topic t",
+                "--to-savepoint s --empty-topic t",
+                "--to-savepoint s --reread-sources",
+                "--to-savepoint s --application-id a"
+            })
+    void flagsWithoutEffectAreRefused(String flags) {
+        assertThat(execute(windows(1), "reset " + flags, 2)).contains("has no effect for");
+    }
+
+    private PipelineBuilder windows(int hours) {
+        return pipeline(builder -> in(builder)
+                .groupByKey()
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofHours(hours)))
+                .count(Materialized.as("counts")));
+    }
+
+    private String execute(PipelineBuilder program, String line, int exitCode) {
+        if (address.isEmpty()) {
+            address = broker.listen(0);
+        }
+        return execute(program, exitCode, (line + " --bootstrap " + address).split(" ", -1));
+    }
+
+    private static String execute(PipelineBuilder program, int exitCode, String... args) {
+        var bytes = new ByteArrayOutputStream();
+        var out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
+        int actual = program.execute(out, out, args);
+        String text = bytes.toString(StandardCharsets.UTF_8);
+        assertThat(actual).as(text).isEqualTo(exitCode);
+        return text;
+    }
+}

@@ -1,0 +1,121 @@
+package io.splashdam.state.remedy;
+
+/**
+ * Holds a part of a message in a form for each {@link Audience}, as in {@code "use " + Remedy.RESET}. The form is chosen when
+ * the message is written, so do not keep the text in a constant. Immutable.
+ */
+public record Remedy(String tool, String program, String java) {
+    /** Names the reset of a whole pipeline. */
+    public static final Remedy RESET_PIPELINE = command("reset", "reset()");
+
+    /** Names the reset of an application, which may not be a part of a pipeline. */
+    public static final Remedy RESET = RESET_PIPELINE.orWithoutPipeline("reset");
+
+    /** Names the reset together with what it loses. */
+    public static final Remedy RESET_AND_LOSSES =
+            RESET.followedBy(", which deletes all state and results, and reads only the input that retention has kept");
+
+    /** Names the reset after which the sources read their input again. */
+    public static final Remedy RESET_SOURCES =
+            command("reset --reread-sources", "reset(new ResetOptions().rereadSources())");
+
+    /** Asks for a run that follows its input. */
+    public static final Remedy SERVE = new Remedy(
+            "run without --exit-at-end", "use this program's `serve`", "call start() instead of a run to the end");
+
+    /** Says how a run ends with open windows. */
+    public static final Remedy KEEP_WINDOWS =
+            new Remedy("with --keep-windows", "without --close-windows", "with runToEndKeepingWindows()");
+
+    /** Asks for a run that closes the last windows. */
+    public static final Remedy CLOSE_WINDOWS =
+            new Remedy("run with --exit-at-end", "run with --close-windows", "call endInput() or runToEnd()");
+
+    public static final Remedy BACKFILL = new Remedy("run --backfill", "--backfill", "the setting backfill=true");
+    public static final Remedy REREAD_SOURCES = flagOrJava("--reread-sources", "ResetOptions.rereadSources()");
+
+    public static Remedy returnToSavepoint(String directory) {
+        String arguments = "reset --to-savepoint " + directory;
+        return command(arguments, "returnToSavepoint(Path.of(" + literal(directory) + "))")
+                .orWithoutPipeline(arguments);
+    }
+
+    /** @param tasks a number or a placeholder */
+    public static Remedy rescale(Object tasks) {
+        return command("rescale --tasks " + tasks, "rescale(" + tasks + ")")
+                .inJavaAlso("wrap the topology with `new Pipeline(topology, config, connection)`");
+    }
+
+    public static Remedy emptyTopic(String topic) {
+        return option("--empty-topic", "ResetOptions.emptyTopic", topic);
+    }
+
+    public static Remedy keepTopic(String topic) {
+        return option("--keep-topic", "ResetOptions.keepTopic", topic);
+    }
+
+    public static Remedy keepTopicOnReturn(String topic) {
+        return option("--keep-topic", "ReturnOptions.keepTopic", topic);
+    }
+
+    public static Remedy skipTopic(String topic) {
+        return option("--skip-topic", "ReturnOptions.skipTopic", topic);
+    }
+
+    public static Remedy keyedStore(String store) {
+        return option("--keyed-store", "RescaleOptions.keyedStore", store);
+    }
+
+    /** Names the number of tasks that a rescale was given. */
+    public static Remedy tasks(int tasks) {
+        return flagOrJava("--tasks " + tasks, "rescale(" + tasks + ")");
+    }
+
+    /** Names a key of a pipeline with its value. */
+    public static Remedy setting(String key, String value) {
+        String line = key + "=" + value;
+        return new Remedy(line, "--set " + line, ".set(" + literal(key) + ", " + literal(value) + ")");
+    }
+
+    /** Returns a remedy that is the same on both command lines. */
+    public static Remedy flagOrJava(String flag, String java) {
+        return new Remedy(flag, flag, java);
+    }
+
+    /** Returns the form for the current audience. */
+    @Override
+    public String toString() {
+        return switch (Audience.current()) {
+            case TOOL -> tool;
+            case PROGRAM -> program;
+            case JAVA -> java;
+        };
+    }
+
+    private static Remedy command(String arguments, String call) {
+        return new Remedy(
+                "`splashdam " + arguments + " --execute`",
+                "this program's `" + arguments + " --execute`",
+                "`pipeline." + call + "`");
+    }
+
+    private static Remedy option(String flag, String method, String value) {
+        return flagOrJava(flag + " " + value, method + "(" + literal(value) + ")");
+    }
+
+    private Remedy orWithoutPipeline(String arguments) {
+        return inJavaAlso("`splashdam " + arguments + " --application-id ID --execute`");
+    }
+
+    private Remedy inJavaAlso(String alternative) {
+        return new Remedy(tool, program, java + " (without a Pipeline: " + alternative + ")");
+    }
+
+    private Remedy followedBy(String text) {
+        return new Remedy(tool + text, program + text, java + text);
+    }
+
+    private static String literal(String text) {
+        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    }
+}

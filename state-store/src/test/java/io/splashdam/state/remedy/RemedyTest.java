@@ -1,0 +1,40 @@
+package io.splashdam.state.remedy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+
+class RemedyTest {
+    @Test
+    void eachAudienceGetsItsForm() {
+        expect(Audience.TOOL, "with --keep-windows");
+        expect(Audience.PROGRAM, "without --close-windows");
+        expect(Audience.JAVA, "with runToEndKeepingWindows()");
+    }
+
+    @Test
+    void aFailedCommandRestoresTheAudience() {
+        Audience.TOOL.during(() -> {
+            assertThatThrownBy(() -> Audience.PROGRAM.during(() -> {
+                        throw new IllegalStateException();
+                    }))
+                    .isInstanceOf(IllegalStateException.class);
+            assertThat(Audience.current()).isEqualTo(Audience.TOOL);
+            return 0;
+        });
+        assertThat(Audience.current()).isEqualTo(Audience.JAVA);
+    }
+
+    @Test
+    void aPathBecomesAJavaLiteral() {
+        assertThat(Remedy.returnToSavepoint("C:\\saved").java()).contains("Path.of(\"C:\\\\saved\")");
+    }
+
+    private static void expect(Audience audience, String text) {
+        audience.during(() -> {
+            assertThat(Remedy.KEEP_WINDOWS).hasToString(text);
+            return 0;
+        });
+    }
+}
