@@ -23,6 +23,7 @@
     <fileSet>
       <directory>${project.basedir}/../..</directory><outputDirectory>/</outputDirectory>
       <includes><include>LICENSE</include><include>NOTICE</include><include>CHANGELOG.md</include><include>docs/**</include><include>*/README.md</include><include>schemas/*/README.md</include><include>connectors/*/README.md</include></includes>
+      <excludes><exclude>docs/site/**</exclude></excludes>
     </fileSet>
     <fileSet><directory>${project.basedir}/../../connectors/worker/target/lib</directory><outputDirectory>connect/worker</outputDirectory></fileSet>
     <fileSet><directory>${project.basedir}/../../connectors/installer/target/lib</directory><outputDirectory>connect/installer</outputDirectory></fileSet>

@@ -60,7 +60,8 @@ class PublicApiTest {
     void samplesAndDocumentationImportOnlyThePublicApi() throws IOException {
         Set<String> violations = new TreeSet<>();
         for (Path file : PublicApi.files(ROOT, "README.md", "docs", "samples")) {
-            if (file.toString().matches(".*\\.(java|md)") && !file.toString().matches(".*[/\\\\]target[/\\\\].*")) {
+            if (file.toString().matches(".*\\.(java|md)")
+                    && !file.toString().matches(".*[/\\\\](target|node_modules)[/\\\\].*")) {
                 Files.readAllLines(file).stream()
                         .filter(line -> line.strip().startsWith("import "))
                         .flatMap(PublicApiTest::internalTypes)

@@ -4,7 +4,7 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { slug } from 'github-slugger'
 
-const root = fileURLToPath(new URL('../..', import.meta.url)), docs = path.join(root, 'docs')
+const root = fileURLToPath(new URL('../../..', import.meta.url)), docs = path.join(root, 'docs'), site = path.join(docs, 'site')
 const read = page => fs.readFileSync(path.join(root, page), 'utf8')
 const published = page => page.replace(/README\.md/, 'index.md')
 const isPage = file => /^(docs\/.*|[A-Z]+)\.md$/.test(file)
@@ -40,9 +40,10 @@ export default {
   description: "A durable log with Kafka's protocol, and stream processing in one JVM",
   base: process.env.SITE_BASE,
   srcDir: root,
-  srcExclude: fs.readdirSync(root, { withFileTypes: true }).filter(entry => entry.isDirectory() && entry.name !== 'docs').map(({ name }) => `${name}/**`),
-  outDir: '../target/site',
-  cacheDir: '../target/site-cache',
+  srcExclude: fs.readdirSync(root, { withFileTypes: true }).filter(entry => entry.isDirectory() && entry.name !== 'docs')
+    .map(({ name }) => `${name}/**`).concat('docs/site/**'),
+  outDir: '../../target/site',
+  cacheDir: '../../target/site-cache',
   rewrites: published,
   markdown: {
     anchor: { slugify: heading => slug(heading) },
@@ -55,8 +56,8 @@ export default {
         .forEach(token => Object.assign(token, { type: 'fence', info: 'text' })))
     }
   },
-  vite: { resolve: { alias: [{ find: /^vue(?=$|\/server-renderer)/, replacement: path.join(root, 'site/node_modules/vue') }] } },
-  buildEnd: ({ outDir }) => fs.cpSync(docs, path.join(outDir, 'docs'), { recursive: true, filter: file => !file.endsWith('.md') }),
+  vite: { resolve: { alias: [{ find: /^vue(?=$|\/server-renderer)/, replacement: path.join(site, 'node_modules/vue') }] } },
+  buildEnd: ({ outDir }) => fs.cpSync(docs, path.join(outDir, 'docs'), { recursive: true, filter: file => file !== site && !file.endsWith('.md') }),
   themeConfig: {
     nav: [
       { text: 'Documentation', link: '/docs/' },
