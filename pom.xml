@@ -204,7 +204,6 @@
     <jdeb.version>1.15</jdeb.version>
     <deploy.plugin.version>3.2.0</deploy.plugin.version>
     <javadoc.plugin.version>3.12.0</javadoc.plugin.version>
-    <japicmp.version>0.27.0</japicmp.version>
     <gpg.plugin.version>3.2.8</gpg.plugin.version>
     <cyclonedx.plugin.version>2.9.3</cyclonedx.plugin.version>
     <dependency.check.version>13.0.0</dependency.check.version>
@@ -215,7 +214,6 @@
     <license.plugin.version>2.7.1</license.plugin.version>
     <flatten.version>1.8.0</flatten.version>
     <source.plugin.version>3.4.0</source.plugin.version>
-    <exec.plugin.version>3.6.4</exec.plugin.version>
 
     <!-- Flags for every JVM that runs our tests: natives without warnings on 24 and later, small memory. -->
     <test.jvm.args>--enable-native-access=ALL-UNNAMED -Xmx1g -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target ${test.compiler.args} -Darchunit.resolveMissingDependenciesFromClassPath=${archunit.reads.libraries} -Dsoak.percent=${soak.percent} ${module.test.args}</test.jvm.args>

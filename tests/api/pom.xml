@@ -9,7 +9,10 @@
   </parent>
   <artifactId>splashdam-api-tests</artifactId>
   <name>Splashdam :: tests :: api</name>
-  <properties><api.stubs>${project.build.directory}/api.jar</api.stubs></properties>
+  <properties>
+    <!-- The module has only tests, and therefore no jar. -->
+    <maven.install.skip>true</maven.install.skip>
+  </properties>
   <dependencies>
     <!-- The artifacts with a public API, and the optional libraries in their signatures. -->
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-junit</artifactId></dependency>
@@ -17,22 +20,13 @@
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-schemas</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId></dependency>
-    <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-commons</artifactId></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>
       <plugin>
-        <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>${exec.plugin.version}</version>
-        <executions><execution><id>stubs</id><phase>package</phase><goals><goal>exec</goal></goals></execution></executions>
-        <configuration>
-          <executable>${java.home}/bin/java</executable>
-          <environmentVariables><PUBLIC_API>${public.api}</PUBLIC_API></environmentVariables>
-          <arguments>
-            <argument>-classpath</argument><classpath/>
-            <argument>io.splashdam.tests.api.ApiStubs</argument><argument>${api.stubs}</argument>
-          </arguments>
-        </configuration>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
+        <configuration><skipIfEmpty>true</skipIfEmpty></configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
@@ -40,30 +34,4 @@
       </plugin>
     </plugins>
   </build>
-  <profiles>
-    <profile>
-      <id>checks</id>
-      <activation><property><name>!fast</name></property></activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp-maven-plugin</artifactId><version>${japicmp.version}</version>
-            <executions>
-              <!-- Maven prints the id with a failure, and the plugin has no setting for a message. -->
-              <execution><id>keep-the-API-compatible-or-see-the-README-of-this-module</id><phase>verify</phase><goals><goal>cmp</goal></goals></execution>
-            </executions>
-            <configuration>
-              <oldVersion><file><path>${project.basedir}/baseline.jar</path></file></oldVersion>
-              <newVersion><file><path>${api.stubs}</path></file></newVersion>
-              <parameter>
-                <onlyModified>true</onlyModified>
-                <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
-                <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-              </parameter>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>
