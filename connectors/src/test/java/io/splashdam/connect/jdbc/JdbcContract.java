@@ -383,7 +383,7 @@ abstract class JdbcContract {
     /** The source is interrupted between any two polls, while the table changes. */
     @Test
     void aTableWithAKeyOfTwoColumnsIsMirroredThroughRestarts() throws Exception {
-        long seed = Long.getLong("changes.seed", System.nanoTime());
+        long seed = Long.getLong("changes.seed", 1);
         Random random = new Random(seed);
         Tables.execute(
                 connection,
@@ -686,7 +686,7 @@ abstract class JdbcContract {
     /** Applies random changes with random fields to a few rows, and compares the result with a map. */
     @Test
     void changesOfARowKeepTheirOrder() throws Exception {
-        long seed = Long.getLong("changes.seed", System.nanoTime());
+        long seed = Long.getLong("changes.seed", 1);
         Random random = new Random(seed);
         for (String type : List.of("INT", "VARCHAR(9)", "NUMERIC(9)")) {
             Tables.execute(

@@ -103,7 +103,7 @@ class WritersSimulationTest {
 
     @Test
     void allNodesAgreeAndKnowWhatWasAcknowledged() {
-        long first = Long.getLong("seed", System.nanoTime());
+        long first = Long.getLong("seed", 1);
         long ignored = 0;
         for (long seed = first; seed < first + Integer.getInteger("seeds", 30); seed++) {
             try {

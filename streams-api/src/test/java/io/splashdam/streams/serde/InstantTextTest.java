@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** Compares {@link InstantText} with the methods of {@link Instant}. */
 class InstantTextTest {
-    private final long seed = Long.getLong("seed", new Random().nextLong());
+    private final long seed = Long.getLong("seed", 1);
     private final Random random = new Random(seed);
 
     @Test

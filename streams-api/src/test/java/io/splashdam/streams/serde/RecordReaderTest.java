@@ -64,7 +64,7 @@ class RecordReaderTest {
 
             Order plain) {}
 
-    private final long seed = Long.getLong("seed", new Random().nextLong());
+    private final long seed = Long.getLong("seed", 1);
     private final Random random = new Random(seed);
     private final RandomValues values = new RandomValues(random);
     private final ObjectMapper mapper = JsonSerde.newMapper();

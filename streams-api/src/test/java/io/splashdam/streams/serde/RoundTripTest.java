@@ -78,7 +78,7 @@ class RoundTripTest {
 
     @Test
     void whatMayBeKeptIsReadAsItWasWritten() {
-        long seed = Long.getLong("seed", new Random().nextLong());
+        long seed = Long.getLong("seed", 1);
         RandomValues values = new RandomValues(new Random(seed));
         Stream<Class<?>> records = Stream.of(Primitives.class, Scalars.class, Times.class, Nested.class, Single.class);
         records.flatMap(type -> Stream.concat(

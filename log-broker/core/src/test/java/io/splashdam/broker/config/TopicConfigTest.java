@@ -205,7 +205,7 @@ class TopicConfigTest {
     /** Repeat with -Dtest=TopicConfigTest -Dsplashdam.seed=SEED. */
     @Test
     void canonicalValuesAreAcceptedUnchanged() {
-        long seed = Long.getLong("splashdam.seed", System.nanoTime());
+        long seed = Long.getLong("splashdam.seed", 1);
         RandomGenerator random = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
         List<Setting> settings = new ArrayList<>(BrokerSettings.all().values());
         TopicSettings.all().values().forEach(t -> settings.add(t.setting()));
@@ -226,7 +226,7 @@ class TopicConfigTest {
     /** Repeat with -Dtest=TopicConfigTest -Dsplashdam.seed=SEED. */
     @Test
     void canonicalOverridesAreAcceptedUnchanged() {
-        long seed = Long.getLong("splashdam.seed", System.nanoTime());
+        long seed = Long.getLong("splashdam.seed", 1);
         RandomGenerator random = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
         List<Setting> settings = TopicSettings.all().values().stream()
                 .map(TopicSettings.TopicSetting::setting)

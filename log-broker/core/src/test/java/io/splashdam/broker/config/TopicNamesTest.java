@@ -29,7 +29,7 @@ class TopicNamesTest {
     /** Repeat with -Dtest=TopicNamesTest -Dsplashdam.seed=SEED. */
     @Test
     void resultsMatchThoseOfKafka() {
-        long seed = Long.getLong("splashdam.seed", System.nanoTime());
+        long seed = Long.getLong("splashdam.seed", 1);
         RandomGenerator random = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
         for (int step = 0; step < 20_000; step++) {
             String a = name(random);

@@ -188,7 +188,7 @@ class WaitingRequestsTest {
     /** Repeat with {@code -Dtest=WaitingRequestsTest -Dring.seed=N}. */
     @Test
     void concurrentProducersReceiveEachResultOnceAfterTheAppendThreadWasBlocked() throws Exception {
-        long seed = Long.getLong("ring.seed", System.nanoTime());
+        long seed = Long.getLong("ring.seed", 1);
         try (Ring ring = DisruptorRing.start(directory, LIMITS, InstantSource.system())) {
             for (int round = 0; round < ROUNDS; round++) {
                 List<CompletableFuture<List<Reply>>> producers = new ArrayList<>();

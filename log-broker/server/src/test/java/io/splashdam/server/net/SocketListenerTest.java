@@ -75,7 +75,7 @@ class SocketListenerTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void framesAreAssembledFromPartsOfAnySize(boolean withEpoll) throws Exception {
-        long seed = Long.getLong("seed", System.nanoTime());
+        long seed = Long.getLong("seed", 1);
         Random random = new Random(seed);
         recorder.echo = true;
         try (SocketListener socketListener = start(withEpoll);

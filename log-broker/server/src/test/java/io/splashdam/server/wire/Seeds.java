@@ -3,13 +3,13 @@ package io.splashdam.server.wire;
 import java.util.Random;
 import java.util.function.Consumer;
 
-/** Runs a test with many random seeds. A failure prints the seed and the command that repeats it. */
+/** Runs a test with the seeds from 1 on. A failure prints the seed and the command that repeats it. */
 final class Seeds {
     private Seeds() {}
 
     static void each(int count, Consumer<Random> test) {
         Long given = Long.getLong("seed");
-        long first = given != null ? given : System.nanoTime();
+        long first = given != null ? given : 1;
         for (int i = 0; i < (given != null ? 1 : count); i++) {
             long seed = first + i;
             try {

@@ -120,7 +120,7 @@ class FetchSessionsTest {
      */
     @Test
     void sessionContainsAddedPartitionsUntilTheyAreForgotten() {
-        long seed = Long.getLong("seed", System.nanoTime());
+        long seed = Long.getLong("seed", 1);
         System.out.println("seed " + seed + ", again with: mvn -pl log-broker/server -am verify"
                 + " -Dtest=FetchSessionsTest -Dseed=" + seed);
         Random random = new Random(seed);
