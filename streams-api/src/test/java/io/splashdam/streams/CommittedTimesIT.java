@@ -147,7 +147,7 @@ class CommittedTimesIT {
 
     /** The data of {@code ReleasedDataIT} lacks these entries. Another name would lose them in an upgrade. */
     @Test
-    void entriesHaveTheNamesOfTheFirstRelease() throws Exception {
+    void entriesHaveTheReleasedNames() throws Exception {
         rig.lines.writeByKey("payments", "k", "payment", 100);
 
         rig.start(

@@ -84,7 +84,17 @@ class NewerFormatIT {
                 .noneMatch(each -> each.name().endsWith("-changelog"));
     }
 
-    /** Release 0.1.0 would take some of the later entries for stores. */
+    @Test
+    void definitionsWithoutAVersionAreRefused() {
+        rig.create("app-store-definitions");
+        rig.lines.writeByKey("app-store-definitions", "counts", "kind=key-value\n");
+
+        assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, NewerFormatIT::count))
+                .hasMessageContainingAll("app-store-definitions", "format version 1", "reset the application");
+
+        assertThat(rig.client.endOffset("app-store-definitions", 0)).isEqualTo(1);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void versionPrecedesAllOtherEntries(boolean hasStore) throws Exception {

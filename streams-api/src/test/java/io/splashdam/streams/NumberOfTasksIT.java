@@ -49,7 +49,7 @@ class NumberOfTasksIT {
         rig.close();
     }
 
-    /** State without definitions is that of Kafka Streams. Those of 0.1.0 lack the number of tasks too. */
+    /** State without definitions is that of Kafka Streams. */
     @ParameterizedTest
     @CsvSource({
         "EMBEDDED, fail, false, true, false",

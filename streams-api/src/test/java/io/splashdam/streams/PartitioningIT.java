@@ -7,7 +7,6 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.app.Lifecycle;
-import io.splashdam.streams.engine.changes.StoreDefinitions;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.JoinWindows;
@@ -747,32 +746,6 @@ class PartitioningIT {
         }
 
         Rig.eventually(() -> assertThat(rig.lines.values("out")).containsExactly("2000000", "2000000"));
-    }
-
-    @Test
-    void joinsOnOneLineContinueWithTheDefinitionOfTheFirstRelease() throws Exception {
-        Consumer<StreamsBuilder> topology = builder -> {
-            KStream<String, String> a = builder.stream("a");
-            var b = builder.<String, String>table("b");
-            var out = a.join(b.join(b, value -> "key0", String::concat, Materialized.as("f")), String::concat);
-            out.to("out");
-        };
-        likeJava("b", 1);
-        run(Setup.EMBEDDED, topology, "exchange", "topic");
-        stop();
-        String recorded = rig.lines.values(StoreDefinitions.topic("app")).stream()
-                .filter(text -> text.contains("table.join.count") && text.contains("partitioning.of.joins"))
-                .findFirst()
-                .orElseThrow();
-        String old = recorded.replace("table.join.count=1\n", "")
-                .replace("inputs=b", "inputs=a,b")
-                .replace("\npartitioning.of.joins=", " and ");
-        rig.lines.writeByKey(StoreDefinitions.topic("app"), "f", old);
-        likeJava("a", 2);
-
-        run(Setup.EMBEDDED, topology, "exchange", "topic");
-
-        assertResults("211");
     }
 
     @Test

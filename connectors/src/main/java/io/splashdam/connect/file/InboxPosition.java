@@ -53,7 +53,7 @@ record InboxPosition(Stamp file, long position, long line, Fingerprint fingerpri
                     Long.parseLong(words[9]),
                     Fingerprint.parse(words[11]),
                     State.valueOf(words[12]),
-                    words.length > 14 ? Long.parseLong(words[14]) : -1);
+                    Long.parseLong(words[14]));
         } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
             throw new IOException(
                     "the source offset '" + text + "' does not have the format of a directory; if another source or an"

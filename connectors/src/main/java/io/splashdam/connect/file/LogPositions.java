@@ -60,7 +60,7 @@ final class LogPositions {
             parsed.properties.remove(name + GLOBS);
         }
         if (parsed.activeKey == null) {
-            // Version 0.1.0 did not mark the active file.
+            // No position is marked if the active file was never read, or if its position was removed.
             parsed.positions.keySet().stream()
                     .max(Comparator.comparingLong(key -> parsed.of(key).file().writtenNs()))
                     .ifPresent(parsed::setActive);

@@ -166,18 +166,11 @@ class CopiedFilesTest {
     }
 
     @Test
-    void positionsOfTheFirstReleaseContinueInACopy() throws Exception {
+    void positionsWithoutAnActiveFileContinueInACopy() throws Exception {
         shell("mkdir d && seq 3 > d/in");
         run(tail("d/in"));
         out.offsets.replaceAll((key, offset) -> offset.replaceFirst("(missing -1).*", "$1"));
         replace(COPIES.get(0), false, tail("d/in"));
-        assertLines(3);
-
-        out.offsets.clear();
-        out.values.clear();
-        begin(1 << 20);
-        out.offsets.replaceAll((key, offset) -> offset.replaceFirst("(DONE).*", "$1"));
-        replace(COPIES.get(0), false, inbox());
         assertLines(3);
     }
 

@@ -13,7 +13,7 @@ import java.util.List;
  * @param produceLatency the counts of the buckets of a {@code Histogram}
  * @param transactions those that are not complete
  * @param omitted the number of groups and transactions for which there was no room
- * @param omittedGroups the groups among them, or 0 if the node has version 0.1.0
+ * @param omittedGroups the groups among them
  */
 public record NodeReport(
         long timeMs,

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RocksFormatTest {
     /** An update of RocksDB can change its default format, which the previous release may be unable to read. */
     @Test
-    void tablesHaveTheFormatOfTheFirstRelease(@TempDir Path directory) throws IOException {
+    void tablesHaveTheReleasedFormat(@TempDir Path directory) throws IOException {
         List<StoreSpec> specs = List.of(new StoreSpec("s", ValueLayout.PLAIN, true));
         RocksBackend.open(directory, specs, RocksMemory.shared(32 << 20)).close();
 

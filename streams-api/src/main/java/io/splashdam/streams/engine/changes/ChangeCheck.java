@@ -79,10 +79,6 @@ public final class ChangeCheck {
         exchange = new ExchangeCheck(execution, earlier, logClient);
         Map<Integer, Integer> tasks = execution.tasks().partitions();
         declared = DeclaredState.of(execution, settings);
-        declared.stores().stream()
-                .filter(store -> DeclaredState.isReadOnItsLine(topology, store.name()))
-                .forEach(store -> definitions.computeIfPresent(
-                        topology.storedName(store.name()), (name, old) -> old.withWritersOf(store.definition())));
         var fillCheck = new FillCheck(
                 earlier.applicationId(), topology, logClient, id -> tasks.getOrDefault(id, 0), Map.copyOf(definitions));
         definitions.keySet().removeIf(key -> key.startsWith(StoreDefinitions.FILL));

@@ -122,15 +122,6 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
                         > 1;
     }
 
-    /** Returns true if another call of the same method, on the same line as the one that has added a store, uses it. */
-    static boolean isReadOnItsLine(ProcessorTopology topology, String store) {
-        CallSite call = topology.storeCallSite(store).orElse(null);
-        return topology.subTopologies().stream()
-                .flatMap(part -> users(part, store))
-                .flatMap(node -> topology.nodeCallSite(node.name()).stream())
-                .anyMatch(other -> !other.equals(call) && other.toString().equals(String.valueOf(call)));
-    }
-
     static boolean isExpiryIndex(StoreSpec store) {
         return store.type() instanceof StoreType.Companion of && store.name().equals(of.store() + EXPIRY);
     }

@@ -86,8 +86,8 @@ final class StateReader {
     }
 
     /**
-     * Returns the number of tasks that have written a changelog, or 0 if none has. Kafka Streams and version 0.1.0 record
-     * no number. Their changelogs have a partition for each task, unless the keys show that partitions were added.
+     * Returns the number of tasks that have written a changelog, or 0 if none has. Kafka Streams records
+     * no number. Its changelogs have a partition for each task, unless the keys show that partitions were added.
      */
     int tasks(String store, StoreDefinition stored, KeySamples samples) {
         String changelog = EngineConfig.changelogTopic(applicationId, store);

@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -83,14 +82,11 @@ public record StoreDefinition(Map<String, String> fields) {
     /** The repartition topics directly before a store whose operators have times or hold records, or {@link #NONE}. Offsets keep these times. */
     static final String REPARTITIONS = "repartitions";
 
-    /** The number of tasks over which the keys are spread. Version 0.1.0 has it only for stores without a changelog. */
+    /** The number of tasks over which the keys are spread. */
     static final String TASKS = "tasks";
 
     /** The methods of the table joins whose results a table is derived from. They decide which rows it has. */
     static final String TABLE_JOINS = "table.joins";
-
-    /** Absent in version 0.1.0, which has listed equal joins on one line of code only once. */
-    static final String TABLE_JOIN_COUNT = "table.join.count";
 
     /** Says whether a table is derived from all updates of windows, or from {@link #FINAL_RESULTS}. */
     static final String WINDOW_RESULTS = "window.results";
@@ -202,9 +198,7 @@ public record StoreDefinition(Map<String, String> fields) {
                         .containsAll(List.of(stored.get(TYPES).split(",")))) {
             compared.add(TYPES);
         }
-        if (differs(TABLE_JOINS, stored)
-                && (stored.fields.containsKey(TABLE_JOIN_COUNT)
-                        || !kindsOfJoins().equals(stored.kindsOfJoins()))) {
+        if (differs(TABLE_JOINS, stored)) {
             compared.add(TABLE_JOINS);
         }
         // A final result does not replace the updates that an aggregation has already added.
@@ -229,23 +223,6 @@ public record StoreDefinition(Map<String, String> fields) {
                 .filter(field -> !get(field).equals(stored.get(field)))
                 .map(field -> field + " from " + stored.shown(field) + " to " + shown(field))
                 .toList();
-    }
-
-    /** Corrects a definition of version 0.1.0, which took a reader on the line of a table join for a writer. */
-    StoreDefinition withWritersOf(StoreDefinition now) {
-        if (fields.containsKey(TABLE_JOIN_COUNT)
-                || !get(METHOD).matches("join|leftJoin|outerJoin")
-                || !get(METHOD).equals(now.get(METHOD))
-                || !inputs().containsAll(now.inputs())) {
-            return this;
-        }
-        Map<String, String> kept = new HashMap<>(fields);
-        kept.keySet().removeAll(Set.of(PLACEMENT, LOOKUPS));
-        return new StoreDefinition(kept).with(INPUTS, now.get(INPUTS));
-    }
-
-    private Set<String> kindsOfJoins() {
-        return Set.copyOf(List.of(get(TABLE_JOINS).split(",")));
     }
 
     /** Returns sentences that say how the results are affected if the store continues with the data of {@code stored}. */

@@ -125,8 +125,6 @@ record StoreMeaning(
         return Map.of(
                 StoreDefinition.TABLE_JOINS,
                 String.join(",", joins),
-                StoreDefinition.TABLE_JOIN_COUNT,
-                joins.isEmpty() ? "" : String.valueOf(joins.size()),
                 StoreDefinition.WINDOW_RESULTS,
                 isAggregate && !windows.isEmpty() ? results : "");
     }

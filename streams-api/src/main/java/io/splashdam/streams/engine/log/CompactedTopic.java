@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.log;
 import io.splashdam.broker.failure.FormatVersion;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.task.Outputs;
@@ -18,11 +19,17 @@ public final class CompactedTopic {
     /**
      * Returns the last committed value of each key in a topic of an application or pipeline. The topic must exist.
      *
-     * @throws StartFailure if the topic has a newer format
+     * @throws StartFailure if the topic has a format that this version does not read
      */
     public static Map<String, String> read(LogClient logClient, String topic) {
         Map<String, String> values = read(logClient, topic, 0);
-        FormatVersion.APPLICATION.check("Topic " + topic, values.remove(FormatVersion.KEY), StartFailure::new);
+        String version = values.remove(FormatVersion.KEY);
+        FormatVersion.APPLICATION.check("Topic " + topic, version, StartFailure::new);
+        // In format 2, only the definitions always have a version.
+        if (version == null && !values.isEmpty() && topic.endsWith(EngineConfig.definitionsTopic(""))) {
+            throw new StartFailure("Topic " + topic + " has format version 1, which Splashdam no longer reads:"
+                    + " reset the application or pipeline, or use another id");
+        }
         return values;
     }
 

@@ -17,7 +17,7 @@ public record Layout(Map<String, String> entries) {
     /** Is {@link #INHERITED} or {@link #PLANNED} in each recorded layout. */
     public static final String ORIGIN = "origin";
 
-    /** The application had state before the planner could rewrite it: in Kafka Streams, in 0.1.0, or with other settings. */
+    /** The application had state before the planner could rewrite it: in Kafka Streams, or with other settings. */
     static final String INHERITED = "inherited";
 
     static final String PLANNED = "planned";

@@ -29,7 +29,7 @@ public record MergeState(Position lowerBound, Map<Long, WriterTime> times, Sorte
     /** The entry in the metadata for the logical time of an input that is behind the lower bound of its task. */
     public static final String BEHIND = CommitMetadata.OF_INPUT + "behind";
 
-    /** Is added to the topic of a second entry, which has the passed time in place of the hold. 0.1.0 ignores it. */
+    /** Is added to the topic of a second entry, which has the passed time in place of the hold. */
     private static final long PASSED = 1L << 32;
 
     /** Says that the records of a writer have been processed up to a row (exclusive), and their logical time. */

@@ -84,7 +84,7 @@ class ReleasedDataIT {
     }
 
     @ParameterizedTest
-    @MethodSource("releasesWithShop")
+    @MethodSource("releases")
     void declaredTypesAndRankingsContinue(Path release) throws Exception {
         unpack(release.resolve(ReleasedShop.ARCHIVE));
 
@@ -92,17 +92,13 @@ class ReleasedDataIT {
     }
 
     @ParameterizedTest
-    @MethodSource("releasesWithShop")
+    @MethodSource("releases")
     void pipelineReturnsToItsSavepoint(Path release) throws Exception {
         unpack(release.resolve(ReleasedShop.ARCHIVE));
 
         ReleasedPipeline.complete(directory, UnaryOperator.identity(), "reset", "--to-savepoint=saved", "--execute");
 
         ReleasedShop.verify(directory);
-    }
-
-    static Stream<Path> releasesWithShop() throws IOException {
-        return releases().stream().filter(release -> !release.endsWith("0.1.0"));
     }
 
     private void unpack(Path archive) throws IOException {

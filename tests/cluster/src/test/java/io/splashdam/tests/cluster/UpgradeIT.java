@@ -88,11 +88,6 @@ class UpgradeIT extends ClusterFixture {
         for (NodeProcess instance : instances.brokers()) {
             instance.stop();
         }
-        NodeProcess refused = instances.node(1);
-        launchInstance(refused, earlier);
-        Eventually.holds(
-                "the earlier release refuses the newer format",
-                () -> assertThat(refused.log()).contains("sums-store-definitions has format version 2"));
         load.stopAndVerify();
         for (NodeProcess node : cluster.brokers()) {
             assertThat(node.log()).doesNotContain("damaged", "repaired", "set.aside");
@@ -143,7 +138,7 @@ class UpgradeIT extends ClusterFixture {
         assertThat(load.takeFailures()).isEmpty();
     }
 
-    /** The format of applications has changed since the earlier release, so the two must not run together. */
+    /** Stops all instances first, because two versions of an application need not be able to run together. */
     private void replaceInstances(Build build) throws Exception {
         for (NodeProcess instance : instances.brokers()) {
             instance.stop();
@@ -163,11 +158,6 @@ class UpgradeIT extends ClusterFixture {
     }
 
     private void startInstance(NodeProcess instance, Build build) throws Exception {
-        launchInstance(instance, build);
-        awaitReady(instance, build);
-    }
-
-    private void launchInstance(NodeProcess instance, Build build) throws Exception {
         Path application = Path.of(
                 Sums.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         List<String> arguments = List.of(
@@ -181,6 +171,7 @@ class UpgradeIT extends ClusterFixture {
                 "--set=state.flush.interval.ms=2000");
         install(instance, build, "127.29.4." + instance.id(), command -> arguments);
         instance.launch();
+        awaitReady(instance, build);
     }
 
     /** Lets the next process run a command of a build, and list its classes. */
