@@ -90,7 +90,7 @@ class NewerFormatIT {
         rig.lines.writeByKey("app-store-definitions", "counts", "kind=key-value\n");
 
         assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, NewerFormatIT::count))
-                .hasMessageContainingAll("app-store-definitions", "format version 1", "reset the application");
+                .hasMessageContainingAll("app-store-definitions", "format version 1", "use another id");
 
         assertThat(rig.client.endOffset("app-store-definitions", 0)).isEqualTo(1);
     }

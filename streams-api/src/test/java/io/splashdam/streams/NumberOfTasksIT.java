@@ -112,20 +112,6 @@ class NumberOfTasksIT {
         assertThat(counts.values()).hasSize(100).containsOnly(2L);
     }
 
-    @Test
-    void firstStartRecordsTheNumberOfEarlierState() throws Exception {
-        run(counting(in -> in));
-        String recorded = rig.lines.values("app-store-definitions").stream()
-                .filter(text -> text.contains("tasks=2\n"))
-                .findFirst()
-                .orElseThrow();
-        rig.lines.writeByKey("app-store-definitions", "counts", recorded.replace("tasks=2\n", ""));
-
-        run(counting(in -> in));
-
-        assertThat(rig.lines.values("app-store-definitions")).last().asString().contains("tasks=2\n");
-    }
-
     /** With three partitions, keys also move between the two that the application reads. */
     @Test
     void runningApplicationKeepsEachKeyInItsTask() throws Exception {

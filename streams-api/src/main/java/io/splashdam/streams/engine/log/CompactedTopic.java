@@ -28,7 +28,7 @@ public final class CompactedTopic {
         // In format 2, only the definitions always have a version.
         if (version == null && !values.isEmpty() && topic.endsWith(EngineConfig.definitionsTopic(""))) {
             throw new StartFailure("Topic " + topic + " has format version 1, which Splashdam no longer reads:"
-                    + " reset the application or pipeline, or use another id");
+                    + " use another id for the application or pipeline");
         }
         return values;
     }
