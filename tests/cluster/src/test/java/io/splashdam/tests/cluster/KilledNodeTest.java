@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Three processes share a pipeline that reads a file, repartitions its lines and adds them up exactly once. This is the
  * short form of {@link ApplicationFailoverIT} for every build.
  */
-class KilledNodeIT {
+class KilledNodeTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
 

@@ -18,14 +18,20 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The process is killed while it counts; what is counted afterwards is every word, once. The short one is {@code KilledChainIT}. */
-class KilledAppIT {
+/** Kills a process with an embedded broker while it counts words. Afterwards, every word must be counted once. */
+class KilledAppTest {
     @TempDir
     Path temp;
+
+    @Test
+    void everyWordIsCountedOnceAfterTwoKills() throws Exception {
+        killAndCount(2, 1, 1);
+    }
 
     /** The second and third thread are workers. Repeat with {@code -Dkill.seed=N}. */
     @ParameterizedTest(name = "{0} threads")
@@ -103,8 +109,10 @@ class KilledAppIT {
                 }
             });
             app.start();
-            System.out.println("started");
             Lines lines = new Lines(Broker.of(splashdam).client());
+            // Even on a slow machine, there is input before the kill.
+            lines.write(0, "first");
+            System.out.println("started");
             while (true) {
                 String[] batch = new String[20];
                 for (int i = 0; i < batch.length; i++) {
