@@ -24,14 +24,15 @@ env:
   MAVEN_ARGS: --batch-mode --no-transfer-progress
 
 jobs:
-  unit:
+  test:
     if: github.event_name != 'schedule'
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:
-        java: [17, 21, 25]
+        # The job integration runs the same tests on JDK 17.
+        java: [21, 25]
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
