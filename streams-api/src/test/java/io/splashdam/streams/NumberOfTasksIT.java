@@ -49,7 +49,7 @@ class NumberOfTasksIT {
         rig.close();
     }
 
-    /** State without definitions is that of Kafka Streams. Those of 0.1.0 lack the number of tasks too. */
+    /** State without definitions is that of Kafka Streams. */
     @ParameterizedTest
     @CsvSource({
         "EMBEDDED, fail, false, true, false",
@@ -110,20 +110,6 @@ class NumberOfTasksIT {
         run(changed, withNames.apply(names));
 
         assertThat(counts.values()).hasSize(100).containsOnly(2L);
-    }
-
-    @Test
-    void firstStartRecordsTheNumberOfEarlierState() throws Exception {
-        run(counting(in -> in));
-        String recorded = rig.lines.values("app-store-definitions").stream()
-                .filter(text -> text.contains("tasks=2\n"))
-                .findFirst()
-                .orElseThrow();
-        rig.lines.writeByKey("app-store-definitions", "counts", recorded.replace("tasks=2\n", ""));
-
-        run(counting(in -> in));
-
-        assertThat(rig.lines.values("app-store-definitions")).last().asString().contains("tasks=2\n");
     }
 
     /** With three partitions, keys also move between the two that the application reads. */
