@@ -8,7 +8,6 @@ import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.access.Permissions;
 import io.splashdam.broker.backup.remote.BackupSessions;
 import io.splashdam.broker.cluster.ClusterImage;
-import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.SecurityImage;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.DynamicBrokerConfig;
@@ -50,24 +49,17 @@ import io.splashdam.broker.telemetry.RemoteReports;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.InstantSource;
-import java.util.Deque;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Implements a broker. Creates all components in dependency order, with the steps of {@link BrokerStartup}, and
- * closes them in the reverse order. All public methods may be called by any thread.
+ * closes them with {@link BrokerShutdown}. All public methods may be called by any thread.
  */
 public final class Broker implements AutoCloseable {
     private final DynamicBrokerConfig config;
@@ -86,8 +78,7 @@ public final class Broker implements AutoCloseable {
     private final GroupConfigChanges groupSettings;
     private final Coordinators coordinators;
     private final LocalClient client;
-    private final @Nullable ClusterClient clusterClient;
-    private final Deque<AutoCloseable> toClose;
+    private final BrokerShutdown shutdown;
     private final Supervisor supervisor;
     private final BrokerMonitoring monitoring;
     private final ScheduledExecutorService maintenance;
@@ -99,9 +90,6 @@ public final class Broker implements AutoCloseable {
     private final SchemaRegistryFactory.@Nullable Server schemaRegistry;
     private final BrokerEndpoints endpoints;
     private volatile ClusterImage image;
-    private final AtomicBoolean isClosed = new AtomicBoolean();
-    private final Set<AutoCloseable> clients = ConcurrentHashMap.newKeySet();
-    private volatile boolean isAbandoned;
 
     /** Defines which threads run the stages of the ring. */
     public enum Threads {
@@ -114,7 +102,6 @@ public final class Broker implements AutoCloseable {
     Broker(BrokerStartup startup) throws IOException {
         config = startup.config();
         clock = startup.clock();
-        toClose = startup.toClose();
         supervisor = startup.supervisor();
         mode = startup.mode();
         partitions = startup.partitions();
@@ -144,10 +131,11 @@ public final class Broker implements AutoCloseable {
         mode.start(storage, image, this::publish, groups().admin()::onTopicDeleted, coordinators);
         coordinators.start(startup.expiryClock()::read).forEach(supervisor::add);
 
-        clusterClient = startup.createClusterClient(loaded, this::image);
+        ClusterClient clusterClient = startup.createClusterClient(loaded, this::image);
         client = startup.createClient(this::image, ring, topics, coordinators, security, clusterClient);
-        startup.startLogCleaner(storage, this::unreadFrom, monitoring);
-        maintenance = startup.startMaintenance(storage, this::unreadFrom);
+        UnreadOffsets unread = new UnreadOffsets(this::image, groups(), peers);
+        startup.startLogCleaner(storage, unread::first, monitoring);
+        maintenance = startup.startMaintenance(storage, unread::first);
         backups = new BackupSessions(
                 new BackupSessions.Source(directory, partitions, ring, this::image, controller::producerIdsEnd),
                 maintenance);
@@ -158,7 +146,8 @@ public final class Broker implements AutoCloseable {
         site().addRemote(remoteReports);
         mode.addMetrics(monitoring.metrics());
         monitoring.onComponentsStarted(directory, ring, groups(), transactions(), controlPlane(), mode::isUnreachable);
-        endpoints = new BrokerEndpoints(this, monitoring, peers, toClose);
+        shutdown = new BrokerShutdown(startup, monitoring, clusterClient);
+        endpoints = new BrokerEndpoints(this, monitoring, peers, startup.toClose());
         schemaRegistry = startup.openSchemaRegistry(this);
     }
 
@@ -212,27 +201,6 @@ public final class Broker implements AutoCloseable {
     private @Nullable SecurityImage loadedSecurity() {
         ClusterImage loaded = image;
         return loaded == null ? null : loaded.security();
-    }
-
-    /** Asks all group coordinators for the first offset that an application has not read. It is 0 if one of them fails. */
-    private CompletionStage<Long> unreadFrom(String topic, int partition) {
-        ClusterImage now = image;
-        TopicImage offsets = now.topic(ClusterImage.OFFSETS_TOPIC);
-        CompletionStage<Long> lowest = CompletableFuture.completedFuture(Long.MAX_VALUE);
-        if (offsets == null) {
-            return lowest;
-        }
-        var byLeader = IntStream.range(0, offsets.partitions())
-                .boxed()
-                .collect(Collectors.groupingBy(
-                        shard -> now.partition(offsets, shard).leader()));
-        for (var shards : byLeader.entrySet()) {
-            CompletionStage<Long> part = peers == null || shards.getKey() == now.nodeId()
-                    ? groups().admin().lowestPermanentOffset(shards.getValue(), topic, partition)
-                    : peers.lowestPermanentOffset(shards.getKey(), shards.getValue(), topic, partition);
-            lowest = lowest.thenCombine(part, Math::min);
-        }
-        return lowest.exceptionally(failure -> 0L);
     }
 
     private void publish(ClusterImage changed) {
@@ -489,16 +457,12 @@ public final class Broker implements AutoCloseable {
      * @throws IllegalStateException if the broker is closed
      */
     public Runnable onClose(AutoCloseable ownClient) {
-        clients.add(ownClient);
-        if (isClosed()) {
-            throw new IllegalStateException("Expected an open broker, but it has been closed");
-        }
-        return () -> clients.remove(ownClient);
+        return shutdown.onClose(ownClient);
     }
 
     /** Returns whether {@link #close} has been called. */
     public boolean isClosed() {
-        return isClosed.get();
+        return shutdown.hasBegun();
     }
 
     /**
@@ -507,36 +471,13 @@ public final class Broker implements AutoCloseable {
      */
     @Override
     public void close() {
-        if (isClosed.getAndSet(true)) {
-            return;
-        }
-        monitoring.onStopping();
-        long sinceMs = clock.millis();
-        clients.forEach(supervisor::tryClose);
-        if (clusterClient != null) {
-            supervisor.tryClose(clusterClient::close);
-        }
-        isAbandoned = !supervisor.tryClose(mode::beginShutdown);
-        synchronized (toClose) {
-            while (!toClose.isEmpty()) {
-                close(toClose.pop());
-            }
-        }
-        monitoring.onStopped(sinceMs, !isAbandoned);
-    }
-
-    /** A stuck thread may resume and write, so the directory must neither be marked as clean nor be unlocked. */
-    private void close(AutoCloseable component) {
-        boolean isSkipped = isAbandoned && component instanceof LogDirectory;
-        if (!isSkipped && !supervisor.tryClose(component) && !(component instanceof ListenerFactory.Listener)) {
-            isAbandoned = true;
-        }
+        shutdown.run();
     }
 
     /**
      * Returns whether {@link #close} has given up because of a stuck thread. The data directory is still locked then.
      */
     public boolean isAbandoned() {
-        return isAbandoned;
+        return shutdown.isAbandoned();
     }
 }
