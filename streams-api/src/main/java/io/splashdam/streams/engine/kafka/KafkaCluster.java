@@ -9,7 +9,6 @@ import io.splashdam.streams.GroupProtocol;
 import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.GroupMember;
 import io.splashdam.streams.engine.log.HostBroker;
-import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogAdmin;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
@@ -22,36 +21,21 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.MemberToRemove;
-import org.apache.kafka.clients.admin.NewPartitions;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
-import org.apache.kafka.clients.admin.TopicDescription;
-import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.IsolationLevel;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartitionInfo;
-import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.errors.AuthorizationException;
-import org.apache.kafka.common.errors.InvalidPartitionsException;
-import org.apache.kafka.common.errors.TimeoutException;
-import org.apache.kafka.common.errors.TopicExistsException;
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,7 +51,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KafkaCluster implements LogClient {
 
-    private static final long AUTO_CREATE_TIMEOUT_MS = 20_000;
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
 
     /** Limits a thread to 100 transactions a second (ADR 91). */
@@ -75,7 +58,7 @@ public final class KafkaCluster implements LogClient {
 
     private volatile ClientSettings settings;
     private final SharedAdminClient admin;
-    private final Map<String, String> firstTopicIds = new ConcurrentHashMap<>();
+    private final KafkaTopics topics;
     private final Set<String> slowTransactionalIds = ConcurrentHashMap.newKeySet();
 
     /** The node of the cluster in whose process the application runs, or null if it runs elsewhere. */
@@ -89,6 +72,7 @@ public final class KafkaCluster implements LogClient {
         this.electionTopic = electionTopic;
         this.settings = settings;
         this.admin = new SharedAdminClient(settings, host == null);
+        this.topics = new KafkaTopics(admin);
     }
 
     /**
@@ -166,115 +150,47 @@ public final class KafkaCluster implements LogClient {
 
     @Override
     public int partitionCount(String topic) {
-        TopicDescription description = description(topic);
-        return description == null ? -1 : description.partitions().size();
+        return topics.partitionCount(topic);
     }
 
     /** Returns the partitions of a topic, or none if it does not exist. */
     List<TopicPartitionInfo> partitions(String topic) {
-        TopicDescription description = description(topic);
-        return description == null ? List.of() : description.partitions();
+        return topics.partitions(topic);
     }
 
     @Override
     public boolean autoCreate(String topic) {
-        Map<String, Object> config = settings.producer();
-        config.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, Math.min(AUTO_CREATE_TIMEOUT_MS, settings.timeoutMs()));
-        try (Producer<byte[], byte[]> producer = settings.clients().producer(config)) {
-            return !producer.partitionsFor(topic).isEmpty();
-        } catch (TimeoutException e) {
-            // A producer cannot tell a broker that refuses from one that is slow.
-            return false;
-        } catch (KafkaException e) {
-            throw KafkaFailure.of(settings, "creating topic " + topic, e);
-        }
-    }
-
-    private @Nullable TopicDescription description(String topic) {
-        try {
-            return admin.callForTopics(
-                            Set.of(topic),
-                            "describing topic " + topic,
-                            client -> client.describeTopics(List.of(topic)).allTopicNames())
-                    .get(topic);
-        } catch (LogAccessFailure e) {
-            if (e.getCause() instanceof UnknownTopicOrPartitionException) {
-                return null;
-            }
-            throw e;
-        }
+        return topics.autoCreate(topic, settings);
     }
 
     @Override
     public String topicId(String topic) {
-        TopicDescription description = description(topic);
-        if (description == null || description.topicId().equals(Uuid.ZERO_UUID)) {
-            return "";
-        }
-        Uuid id = description.topicId();
-        String text = new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits()).toString();
-        firstTopicIds.putIfAbsent(topic, text);
-        return text;
+        return topics.id(topic);
     }
 
     @Override
     public boolean isCreatedAgain(String topic) {
-        String id = topicId(topic);
-        return !id.equals(firstTopicIds.getOrDefault(topic, id));
+        return topics.isCreatedAgain(topic);
     }
 
     @Override
     public Set<String> topics() {
-        return admin.call("listing topics", client -> client.listTopics().names());
+        return topics.names();
     }
 
     @Override
     public void createTopicIfAbsent(String topic, int partitions, Map<String, String> config) {
-        if (partitionCount(topic) >= 0) {
-            return;
-        }
-        Map<String, String> others = new HashMap<>(config);
-        String given = others.remove(REPLICATION_FACTOR);
-        short replicas = given == null ? settings.replicationFactor() : Short.parseShort(given);
-        NewTopic wanted = new NewTopic(
-                        topic,
-                        partitions < 0 ? Optional.empty() : Optional.of(partitions),
-                        replicas < 0 ? Optional.empty() : Optional.of(replicas))
-                .configs(others);
-        admin.callOrNull(
-                "creating topic " + topic,
-                client -> client.createTopics(List.of(wanted)).all(),
-                TopicExistsException.class);
+        topics.createIfAbsent(topic, partitions, config, settings);
     }
 
     @Override
     public void growTopic(String topic, int partitions) {
-        String what = "adding partitions to topic " + topic;
-        for (long sinceMs = InstantSource.system().millis(); partitionCount(topic) < partitions; ) {
-            // The controller refuses if the topic has grown already, which a broker may learn later.
-            admin.callOrNull(
-                    what,
-                    client -> client.createPartitions(Map.of(topic, NewPartitions.increaseTo(partitions)))
-                            .all(),
-                    InvalidPartitionsException.class);
-            admin.backOff(sinceMs, what);
-        }
+        topics.grow(topic, partitions);
     }
 
     @Override
     public void setTopicSetting(String topic, String key, String value) {
-        String what = "setting " + key + " of topic " + topic;
-        var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-        var change = new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET);
-        admin.call(
-                what,
-                client -> client.incrementalAlterConfigs(Map.of(resource, List.of(change)))
-                        .all());
-        long sinceMs = InstantSource.system().millis();
-        // The value never appears if another client changes it again.
-        for (int tries = 0; tries < 10 && !value.equals(topicSettings(topic).get(key)); tries++) {
-            admin.backOff(sinceMs, what);
-        }
+        topics.set(topic, key, value);
     }
 
     @Override
@@ -284,14 +200,7 @@ public final class KafkaCluster implements LogClient {
 
     @Override
     public Map<String, String> topicSettings(String topic) {
-        Map<String, String> found = new HashMap<>();
-        configIfAllowed(topic).entries().forEach(entry -> found.put(entry.name(), entry.value()));
-        // A partition has more replicas while it is being moved.
-        partitions(topic).stream()
-                .mapToInt(partition -> partition.replicas().size())
-                .min()
-                .ifPresent(replicas -> found.put(REPLICATION_FACTOR, Integer.toString(replicas)));
-        return found;
+        return topics.settings(topic);
     }
 
     @Override
@@ -408,24 +317,11 @@ public final class KafkaCluster implements LogClient {
 
     /** Returns the settings of a topic, or none if the application is not allowed to read them. */
     Config configIfAllowed(String topic) {
-        try {
-            return config(topic);
-        } catch (LogAccessFailure e) {
-            if (e.getCause() instanceof AuthorizationException) {
-                return new Config(List.of());
-            }
-            throw e;
-        }
+        return topics.configIfAllowed(topic);
     }
 
     Config config(String topic) {
-        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-        Config found = admin.callForTopics(
-                        Set.of(topic),
-                        "reading the settings of topic " + topic,
-                        client -> client.describeConfigs(List.of(resource)).all())
-                .get(resource);
-        return found == null ? new Config(List.of()) : found;
+        return topics.config(topic);
     }
 
     GroupOffsets offsetsOf(String applicationId) {
