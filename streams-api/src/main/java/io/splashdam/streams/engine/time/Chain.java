@@ -17,4 +17,9 @@ public record Chain(List<Application> writers, Set<String> outputs, Set<String> 
 
     /** A found writer is no longer awaited after it has been silent, or has delayed others, for this time. */
     public static final long MAX_WAIT_MS = 300_000;
+
+    /** Returns true if an application is one of the {@link #writers}. */
+    boolean hasWriter(String applicationId) {
+        return writers.stream().anyMatch(writer -> writer.id().equals(applicationId));
+    }
 }

@@ -34,11 +34,11 @@ public final class OrderPlan {
     private final Chain chain;
     private final PipelineGraph graph;
     private final Observers observers;
+    private final OrderedTopics topics;
     private final HoldGraph holds;
     private final int applicationNumber;
     private final Map<Integer, Part> parts = new HashMap<>();
     private final Map<Integer, CallStages> stages = new HashMap<>();
-    private final Map<String, List<Part>> awaitedWriters = new HashMap<>();
     private final Set<Integer> ordered = new HashSet<>();
     private final Set<Integer> sequenced = new HashSet<>();
     private final Set<Integer> timed = new HashSet<>();
@@ -47,8 +47,6 @@ public final class OrderPlan {
     private final Set<String> queued = new HashSet<>();
     private final Map<Integer, Depths> depths = new HashMap<>();
     private final Set<Integer> readingResults = new HashSet<>();
-    private final Map<Integer, Set<String>> returning = new HashMap<>();
-    private final SortedSet<String> conflicts = new TreeSet<>();
     private final SortedSet<String> warnings = new TreeSet<>();
 
     /**
@@ -110,10 +108,8 @@ public final class OrderPlan {
         graph.parts().stream()
                 .filter(part -> part.application().id().equals(applicationId))
                 .forEach(part -> parts.put(part.subTopology().id(), part));
-        for (Part part : parts.values()) {
-            findAwaitedWriters(part, isLocal);
-            returning.put(part.subTopology().id(), findReturning(part));
-        }
+        this.topics = new OrderedTopics(graph, observers, chain, parts.values(), isLocal);
+        warnings.addAll(topics.warnings());
         parts.values().forEach(this::findPositionedOutputs);
         parts.values().forEach(part -> warnings.addAll(observers.joinsOutOfOrder(part)));
         for (Part part : parts.values()) {
@@ -129,83 +125,11 @@ public final class OrderPlan {
         return new OrderPlan(applicationId, isLocal, List.of(new Application(applicationId, topology, isLocal)));
     }
 
-    private void findAwaitedWriters(Part reader, boolean isLocal) {
-        Application own = reader.application();
-        for (SourceNode source : reader.subTopology().sources()) {
-            for (String topic : source.topics()) {
-                boolean isTogether = isLocal && !own.topology().isRepartition(topic);
-
-                List<Part> writers = needsPositions(reader, source, topic)
-                        ? graph.awaitable(own.logTopic(topic), reader, isTogether)
-                        : List.of();
-                // A table keeps the last value in the log, also if a second application writes all times again.
-                if (own.topology().isReadAsTable(reader.subTopology(), source)
-                        && writers.stream().map(Part::application).distinct().count() > 1) {
-                    writers = writers.stream().filter(each -> !isFound(each)).toList();
-                }
-                if (!writers.isEmpty()) {
-                    awaitedWriters.put(topic, writers);
-                }
-                if (observers.needsOrder(reader, source.name())
-                        && !graph.writers(own.logTopic(topic)).stream().allMatch(this::isFound)
-                        && (!isLocal || isTogether)) {
-                    checkOrder(reader, source, topic);
-                }
-            }
-        }
-    }
-
-    /** Notes it if a topic of the log does not give its reader the order that it needs. */
-    private void checkOrder(Part reader, SourceNode source, String topic) {
-        String inLog = reader.application().logTopic(topic);
-        if (graph.leadsBack(inLog, reader)) {
-            conflicts.add("the records of " + topic
-                    + " lead back to their tasks. Start a single instance with exchange=local, and then remove the setting,"
-                    + " so that further instances stand by");
-        } else if (awaitedWriters.containsKey(topic)) {
-            return;
-        } else if (graph.cycle(reader).stream().anyMatch(this::hasLoop)) {
-            warnings.add("topic " + topic + " closes a loop, so its records are new input. Their place among other"
-                    + " records depends on when they arrive");
-        } else if (!needsPositions(reader, source, topic)) {
-            conflicts.add("topic " + topic + " is also the changelog of a table. Set topology.optimization=none");
-        } else if (graph.writersBefore(inLog, reader).isEmpty()) {
-            conflicts.add("topic " + topic
-                    + " leads back to the tasks that it comes from. Use the stream or table itself instead"
-                    + " of reading the topic, or repartition() the other input of the join or merge");
-        } else {
-            boolean hasCycle = parts.values().stream()
-                    .anyMatch(part -> !findReturning(part).isEmpty());
-            conflicts.add("topic " + topic
-                    + " connects tasks that exchange records in memory. Use repartition() instead of reading the topic"
-                    + (hasCycle ? "" : ", or set exchange=packed"));
-        }
-    }
-
-    private boolean hasLoop(Part part) {
-        return part.subTopology().sources().stream().anyMatch(source -> observers.isInLoop(part, source));
-    }
-
-    private Set<String> findReturning(Part part) {
-        return graph.repartitionCycle(part).stream()
-                .flatMap(reader -> reader.subTopology().sources().stream()
-                        .filter(source -> observers.needsOrder(reader, source.name()))
-                        .flatMap(source -> source.topics().stream())
-                        .filter(topic -> graph.leadsBack(part.application().logTopic(topic), reader)))
-                .collect(Collectors.toSet());
-    }
-
-    /** A store that is restored from its input needs the order of the log. */
-    private boolean needsPositions(Part reader, SourceNode source, String topic) {
-        return observers.needsOrder(reader, source.name())
-                && reader.subTopology().stores().stream().noneMatch(store -> topic.equals(store.sourceTopic()));
-    }
-
     private void findPositionedOutputs(Part writer) {
         writer.subTopology().sinks().forEach(sink -> {
             String topic = sink.topic();
             if (isOrderedForOthers(writer.application(), writer.application().logTopic(topic))
-                    || awaitedWriters.containsKey(topic)) {
+                    || topics.isMerged(topic)) {
                 withPositions.add(topic);
             }
         });
@@ -213,12 +137,7 @@ public final class OrderPlan {
 
     /** Returns true if another application than its writer needs the order of a topic, which has its name in the log. */
     boolean isOrderedForOthers(Application writer, String topic) {
-        return !writer.isRepartition(topic)
-                && graph.readers(topic).stream()
-                        .filter(reader -> !reader.application().equals(writer))
-                        .anyMatch(reader -> reader.subTopology().sources().stream()
-                                .anyMatch(source ->
-                                        source.topics().contains(topic) && needsPositions(reader, source, topic)));
+        return topics.isOrderedForOthers(writer, topic);
     }
 
     /** Plans sub-topologies that take their records in one order. */
@@ -277,7 +196,7 @@ public final class OrderPlan {
                 for (String topic : source.topics()) {
                     if (exchanges.contains(topic) && needsOrder(part, source.name())) {
                         orderedExchanges.add(topic);
-                    } else if (awaitedWriters.containsKey(topic) && source.timestampExtractor() == null) {
+                    } else if (topics.isMerged(topic) && source.timestampExtractor() == null) {
                         all.forEach(each -> readingResults.add(each.id()));
                     }
                 }
@@ -345,7 +264,7 @@ public final class OrderPlan {
 
     /** Returns the places at which an operator needs the order but cannot get it, each with a remedy. */
     public SortedSet<String> conflicts() {
-        return Collections.unmodifiableSortedSet(conflicts);
+        return topics.conflicts();
     }
 
     /** Returns what the user should know about a plan that can run. */
@@ -357,7 +276,7 @@ public final class OrderPlan {
      * Returns the repartition topics that need order in the cycle of a sub-topology, such as those of a foreign-key join.
      */
     public Set<String> returningTopics(int subTopology) {
-        return returning.getOrDefault(subTopology, Set.of());
+        return topics.returning(subTopology);
     }
 
     /** See {@link Upstream#sourcesThatMeetBehindHolders}. */
@@ -416,12 +335,12 @@ public final class OrderPlan {
     private boolean merges(Part part) {
         return part.subTopology().sources().stream()
                 .flatMap(source -> source.topics().stream())
-                .anyMatch(awaitedWriters::containsKey);
+                .anyMatch(topics::isMerged);
     }
 
     /** Returns the topics whose readers wait for their writers. */
     public Set<String> mergedTopics() {
-        return Collections.unmodifiableSet(awaitedWriters.keySet());
+        return topics.merged();
     }
 
     /** Returns the number that orders applications when they read the same record. They need not know each other. */
@@ -521,15 +440,12 @@ public final class OrderPlan {
 
     /** Returns the writers whose records the reader of a topic merges. Without any, it is read like a source. */
     public List<Part> awaitedWriters(String topic) {
-        return awaitedWriters.getOrDefault(topic, List.of());
+        return topics.awaitedWriters(topic);
     }
 
     /** Returns the sub-topologies of all applications for whose progress records may wait. */
     public Set<Part> upstream() {
-        return awaitedWriters.values().stream()
-                .flatMap(List::stream)
-                .flatMap(part -> graph.upstream(part).stream())
-                .collect(Collectors.toSet());
+        return topics.upstream();
     }
 
     /** Returns the sub-topologies whose records are merged with those of other tasks, here or later. */
@@ -565,7 +481,7 @@ public final class OrderPlan {
 
     /** Returns true if an application is known only from its announcement, so that waits for it are limited. */
     public boolean isFound(String applicationId) {
-        return chain.writers().stream().anyMatch(writer -> writer.id().equals(applicationId));
+        return chain.hasWriter(applicationId);
     }
 
     /** Returns true if a record passes the operators behind an exchange in memory before its writer continues. */
@@ -602,7 +518,7 @@ public final class OrderPlan {
      * results of their source record that are still in the log, because a commit cannot store them.
      */
     public boolean isExact() {
-        return conflicts.isEmpty()
+        return conflicts().isEmpty()
                 && depths.entrySet().stream()
                         .allMatch(each -> each.getValue().isEven() || !readsResults(each.getKey()));
     }
