@@ -15,24 +15,18 @@ import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.PassThrough;
 import io.splashdam.streams.engine.operator.Row;
-import io.splashdam.streams.engine.operator.RowTopicExtractor;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.TaskThread;
-import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.stores.QuerySettings;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.time.CallStages;
-import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.engine.time.OrderPlan;
-import io.splashdam.streams.engine.time.PositionHeader;
 import io.splashdam.streams.engine.time.Sequencer;
 import io.splashdam.streams.engine.time.TableUpdates;
 import io.splashdam.streams.engine.time.TableUpdates.MergedSink;
-import io.splashdam.streams.engine.time.WriterHeader;
 import io.splashdam.streams.engine.topology.CallStore;
 import io.splashdam.streams.engine.topology.FlushStages;
 import io.splashdam.streams.engine.topology.KeyRoute;
-import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Profile;
@@ -70,13 +64,13 @@ public final class TaskBuilder {
     private final TaskContext context;
     private final Map<String, Operator> operators = new LinkedHashMap<>();
     private final TaskProgress taskProgress;
-    private final Map<String, SinkTarget> packed = new HashMap<>();
     private final FailurePolicy policy;
     private final TaskMeter meter;
     private final OrderPlan order;
     private final CallStages stages;
     private final CallPaths callPaths;
-    private final JoinPlacement placement;
+    private final RecordFormats formats;
+    private final SinkBuilder sinks;
     private final KeyChecks keyChecks;
     private final TaskPosition position;
     private final List<MergedSink> mergedSinks;
@@ -134,8 +128,10 @@ public final class TaskBuilder {
         this.stages = order.stages(part.id());
         this.callPaths = new CallPaths(topology);
         this.position = new TaskPosition(partition, CallStore.generations(topology));
-        this.placement = new JoinPlacement(topology, environment.serdes(), environment.hashedPartitions());
+        JoinPlacement placement = new JoinPlacement(topology, environment.serdes(), environment.hashedPartitions());
         this.keyChecks = new KeyChecks(topology, environment, placement);
+        this.formats = new RecordFormats(topology, environment, context);
+        this.sinks = new SinkBuilder(topology, part, partition, environment, context, placement);
         this.mergedSinks = order.updates(part.id())
                 .filter(any -> environment.isCaching() && !environment.commitsEachRecord())
                 .map(TableUpdates::mergedSinks)
@@ -187,7 +183,7 @@ public final class TaskBuilder {
             } else if (topologyNode instanceof ProcessorNode processor) {
                 join(topologyNode, operator(processor, stores));
             } else if (topologyNode instanceof SinkNode sink) {
-                Operator writer = sink(sink);
+                Operator writer = sinks.build(sink);
                 mergedSinks.stream()
                         .filter(merged -> merged.sink().name().equals(sink.name()))
                         .forEach(merged -> addMerge(merged, (TopicSink) writer, Objects.requireNonNull(stores)));
@@ -339,7 +335,7 @@ public final class TaskBuilder {
                 : source.keySerde();
         boolean copiesValues = part.isSender() && source.timestampExtractor() == null;
         RecordFormat format =
-                format(source.name(), topic, keySerde, copiesValues ? Serdes.ByteArray() : source.valueSerde());
+                formats.of(source.name(), topic, keySerde, copiesValues ? Serdes.ByteArray() : source.valueSerde());
         List<TaskInput.Processor> processors = new ArrayList<>();
         boolean hasOwnTimes = !taskProgress.usesWatermarks() && (!stages.calls().isEmpty() || order.isTimed(part.id()));
         for (TopologyNode node : part.nodes()) {
@@ -368,34 +364,18 @@ public final class TaskBuilder {
             input.checkKeys(
                     new KeyOwner(checked.hash(), environment.serdes(), RequiredSerdes.user(topology, source.name())));
         } else if (source.route() instanceof KeyRoute.Received) {
-            input.setFormats(read -> format(source.name(), read, keySerde, source.valueSerde()));
+            input.setFormats(read -> formats.of(source.name(), read, keySerde, source.valueSerde()));
         }
         if (callPaths.contains(source.name())) {
-            input.giveIds(environment.topicId().apply(topicInLog(topic)), topology.isRepartition(topic));
+            input.giveIds(environment.topicId().apply(formats.topicInLog(topic)), topology.isRepartition(topic));
         }
         return input;
-    }
-
-    private RecordFormat format(String node, String topic, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde) {
-        DefaultSerdes serdes = environment.serdes();
-        return new RecordFormat(
-                Codecs.forTopic(serdes.key(RequiredSerdes.user(topology, node), keySerde), topicInLog(topic)),
-                environment.omitsValues() && RequiredSerdes.isValueless(topology, topic)
-                        ? OmittedValueSerde.INSTANCE
-                        : context.checked(Codecs.forTopic(
-                                serdes.value(RequiredSerdes.user(topology, node), valueSerde), topicInLog(topic))),
-                topology.hasChangeValues(topic));
     }
 
     /** Returns the context of a source, which is connected to no store. */
     private OperatorContext contextOf(SourceNode source) {
         return context.of(
                 new ProcessorNode(source.name(), List.of(source.name()), PassThrough.factory(), List.of()), null);
-    }
-
-    /** Returns the name that a topic has on a cluster. That of a repartition topic begins with the application id. */
-    private String topicInLog(String topic) {
-        return topology.logTopic(environment.applicationId(), topic);
     }
 
     private Operator operator(ProcessorNode node, @Nullable StateStores stores) {
@@ -418,84 +398,5 @@ public final class TaskBuilder {
             taskProgress.clock().of(node.name()).keepPostponed(taskProgress.operatorTimes(), name);
         }
         return meter.of(node.name()).call(() -> factory.create(context.of(node, stores)));
-    }
-
-    private Operator sink(SinkNode sink) {
-        DefaultSerdes serdes = environment.serdes();
-        if (sink.topicExtractor() instanceof RowTopicExtractor topics) {
-            Serde<?> keySerde = serdes.outputKey(RequiredSerdes.user(topology, sink.name()), sink.keySerde());
-            Serde<?> valueSerde = serdes.outputValue(RequiredSerdes.user(topology, sink.name()), sink.valueSerde());
-            return new DynamicTopicSink(topics, topic -> {
-                RecordFormat format = format(sink.name(), topic, keySerde, valueSerde);
-                return new TopicSink(sink, topic, environment.outputs().topic(topic), format, policy, partition);
-            });
-        }
-        String topic = sink.topic();
-        List<LocalPartition> local = environment.localPartitions() == null
-                ? null
-                : environment.localPartitions().of(topic);
-        if (local != null && order.isQueued(topic)) {
-            local.forEach(each -> each.queueIn(
-                    environment.order().sequencer(), stages.of(sink.name()), order.isSequenced(part.id())));
-        }
-        SinkTarget target = local != null ? new LocalExchange(local) : output(sink);
-        RecordFormat format = topology.isRepartition(topic)
-                ? format(sink.name(), topic, sink.keySerde(), sink.valueSerde())
-                : format(
-                        sink.name(),
-                        topic,
-                        serdes.outputKey(RequiredSerdes.user(topology, sink.name()), sink.keySerde()),
-                        serdes.outputValue(RequiredSerdes.user(topology, sink.name()), sink.valueSerde()));
-        TopicSink operator = new TopicSink(placement.place(sink), topicInLog(topic), target, format, policy, partition);
-        operator.setPlannedPartitions(environment.hashedPartitions().applyAsInt(topic));
-        if (topology.isInserted(topic)) {
-            operator.carryOrigins();
-        }
-        if (part.sources().get(0).route() instanceof KeyRoute.Sent sent) {
-            operator.sendTo(new KeyOwner(sent.hash(), serdes, RequiredSerdes.user(topology, sink.name())));
-        }
-        if (part.nodes().stream()
-                .anyMatch(node ->
-                        OperatorKind.FOREIGN_KEY_JOIN.is(node) && sink.parents().contains(node.name()))) {
-            operator.keepOrderOfNullKeys();
-        }
-        if (!format.hasValues()
-                && environment.handlers().deadLetterTopic() != null
-                && (sink.valueSerde() != null || serdes.value() != null)) {
-            operator.keepUnreadValues(Codecs.forTopic(serdes.value(sink.name(), sink.valueSerde()), topicInLog(topic)));
-        }
-        if (order.hasPositions(topic)) {
-            operator.setPositions(
-                    environment.order().sequencer(),
-                    stages.of(sink.name()),
-                    order.addedDepth(part.id(), topic),
-                    taskProgress.clock().of(sink.name()),
-                    topology.isRepartition(topic)
-                            ? PositionHeader.NO_WRITER
-                            : order.part(part.id()).writer(partition));
-        } else if (order.namesWriters(topic)) {
-            var writer = order.part(part.id());
-            List<EventClock> clocks = part.sinks().stream()
-                    .filter(each -> each.topic().equals(topic) && order.isTimed(part.id()))
-                    .map(each -> taskProgress.clock().of(each.name()))
-                    .toList();
-            operator.nameWriter(new WriterHeader(writer.writer(partition), order.claims(writer, topic), clocks));
-        }
-        return operator;
-    }
-
-    /** Several sinks of a task for one topic must share their blocks. */
-    private SinkTarget output(SinkNode sink) {
-        String inLog = environment.logTopic().apply(sink.topic());
-        return order.hasPositions(sink.topic()) && topology.isRepartition(sink.topic())
-                ? packed.computeIfAbsent(
-                        inLog,
-                        any -> environment
-                                .outputs()
-                                .topic(
-                                        inLog,
-                                        order.part(part.id()).writer(partition),
-                                        environment.order().sequencer().timedPosition()))
-                : environment.outputs().topic(inLog);
     }
 }

@@ -1,0 +1,36 @@
+package io.splashdam.streams.engine.task;
+
+import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import org.apache.kafka.common.serialization.Serde;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the formats of a task's sources and sinks. Owned by the thread that runs the task. */
+final class RecordFormats {
+    private final ProcessorTopology topology;
+    private final TaskBuilder.Environment environment;
+    private final TaskContext context;
+
+    RecordFormats(ProcessorTopology topology, TaskBuilder.Environment environment, TaskContext context) {
+        this.topology = topology;
+        this.environment = environment;
+        this.context = context;
+    }
+
+    /** Returns the format in which a node reads or writes a topic. A null serde stands for the default serde. */
+    RecordFormat of(String node, String topic, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde) {
+        DefaultSerdes serdes = environment.serdes();
+        return new RecordFormat(
+                Codecs.forTopic(serdes.key(RequiredSerdes.user(topology, node), keySerde), topicInLog(topic)),
+                environment.omitsValues() && RequiredSerdes.isValueless(topology, topic)
+                        ? OmittedValueSerde.INSTANCE
+                        : context.checked(Codecs.forTopic(
+                                serdes.value(RequiredSerdes.user(topology, node), valueSerde), topicInLog(topic))),
+                topology.hasChangeValues(topic));
+    }
+
+    /** Returns the name that a topic has on a cluster. That of a repartition topic begins with the application id. */
+    String topicInLog(String topic) {
+        return topology.logTopic(environment.applicationId(), topic);
+    }
+}
