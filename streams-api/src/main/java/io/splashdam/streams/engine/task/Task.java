@@ -9,7 +9,6 @@ import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.operator.Punctuations;
 import io.splashdam.streams.engine.operator.ReplayTarget;
-import io.splashdam.streams.engine.operator.StatelessOperator;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.WaitingRecords;
 import io.splashdam.streams.engine.time.CommitMetadata;
@@ -23,10 +22,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,16 +33,13 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by the thread that runs it. Created by {@link TaskBuilder}.
  */
 public final class Task implements TimedTask, AutoCloseable {
-    /** The end of a backfill commits when the operators of a task have received this many records. */
-    private static final int MAX_CLOSING_RECORDS = 20_000;
-
     private final TaskId id;
     private final Map<String, TaskInput> sources;
 
     /** Creates a source for a topic (the second argument) at the node that reads another one. */
     private final BiFunction<String, String, TaskInput> sourceLike;
 
-    private final Map<String, Operator> operators;
+    private final TaskOperators operators;
     private final List<Map<String, Operator>> stages = new ArrayList<>();
     private final Map<String, DeferringOperator> deferring = new LinkedHashMap<>();
     private final @Nullable StateStores stores;
@@ -90,7 +84,7 @@ public final class Task implements TimedTask, AutoCloseable {
         this.position = position;
         this.sources = sources;
         this.sourceLike = sourceLike;
-        this.operators = operators;
+        this.operators = new TaskOperators(operators, meter, clock);
         operators.forEach((name, operator) -> {
             int stage = stageOf.getOrDefault(name, 0);
             while (stages.size() <= stage) {
@@ -268,10 +262,10 @@ public final class Task implements TimedTask, AutoCloseable {
 
     private boolean onWatermark(String node, long watermarkMs) {
         if (!usesWatermarks()) {
-            return call(node, operator -> operator.catchUp(watermarkMs));
+            return operators.call(node, operator -> operator.catchUp(watermarkMs));
         }
         taskProgress.setStreamTime(node, watermarkMs);
-        boolean hasForwarded = call(node, operator -> operator.onWatermark(watermarkMs));
+        boolean hasForwarded = operators.call(node, operator -> operator.onWatermark(watermarkMs));
         return punctuations.runByStreamTime(node, watermarkMs) || hasForwarded;
     }
 
@@ -281,7 +275,7 @@ public final class Task implements TimedTask, AutoCloseable {
     }
 
     public Stream<ReplayTarget> replayTargets() {
-        return operators.values().stream().map(Operator::replayTarget).filter(Objects::nonNull);
+        return operators.replayTargets();
     }
 
     /** Returns true if the task has this node, and it holds records. */
@@ -296,7 +290,7 @@ public final class Task implements TimedTask, AutoCloseable {
      * @throws OperatorFailure if the user's code throws an exception
      */
     public boolean endInput(String node) {
-        return call(node, Operator::endInput);
+        return operators.call(node, Operator::endInput);
     }
 
     /**
@@ -307,37 +301,7 @@ public final class Task implements TimedTask, AutoCloseable {
      * @throws OperatorFailure if the user's code throws an exception
      */
     public boolean closeOldWindows(String node, boolean keepsWindows) {
-        long endMs = keepsWindows ? clock.of(node).dueMs() : Long.MAX_VALUE;
-        long limit = meter.records() + MAX_CLOSING_RECORDS;
-        return call(node, operator -> {
-            for (long nextMs = operator.nextClosingMs();
-                    nextMs >= 0 && nextMs < endMs;
-                    nextMs = operator.nextClosingMs()) {
-                if (meter.records() >= limit) {
-                    return false;
-                }
-                operator.onWatermark(nextMs);
-            }
-            if (keepsWindows && endMs >= 0) {
-                operator.onWatermark(endMs);
-            }
-            return true;
-        });
-    }
-
-    /** Calls an operator between records. Those without state have nothing to do then, and may be running on a worker. */
-    private boolean call(String node, Predicate<Operator> method) {
-        Operator operator = operators.get(node);
-        if (operator == null || operator instanceof StatelessOperator || operator instanceof TopicSink) {
-            return false;
-        }
-        try {
-            return meter.of(node).call(() -> method.test(operator));
-        } catch (OperatorFailure e) {
-            throw e;
-        } catch (Exception e) {
-            throw new OperatorFailure(node, null, e);
-        }
+        return operators.closeOldWindows(node, keepsWindows);
     }
 
     /**
@@ -345,10 +309,7 @@ public final class Task implements TimedTask, AutoCloseable {
      * another thread than the one that commits, if its exception handlers write nothing.
      */
     public boolean isStateless() {
-        return stores == null
-                && !usesWatermarks()
-                && operators.values().stream()
-                        .allMatch(operator -> operator instanceof StatelessOperator || exchangeOf(operator) != null);
+        return stores == null && !usesWatermarks() && operators.areStateless();
     }
 
     /** Returns true if stream time closes windows, removes entries or causes punctuations in this task. */
@@ -363,17 +324,7 @@ public final class Task implements TimedTask, AutoCloseable {
 
     /** Makes the task add the next records for in-memory partitions to {@code results} instead. Called by the worker that processes them. */
     public void collectInto(ExchangeResults results) {
-        meter.moveToCurrentThread();
-        for (Operator operator : operators.values()) {
-            LocalExchange exchange = exchangeOf(operator);
-            if (exchange != null) {
-                exchange.collectInto(results);
-            }
-        }
-    }
-
-    private static @Nullable LocalExchange exchangeOf(Operator operator) {
-        return operator instanceof TopicSink sink ? sink.exchange() : null;
+        operators.collectInto(results);
     }
 
     /** Returns true if the task has operators that may hold records during asynchronous calls. */
@@ -449,7 +400,7 @@ public final class Task implements TimedTask, AutoCloseable {
             return;
         }
         for (String node : stages.get(stage).keySet()) {
-            call(node, operator -> {
+            operators.call(node, operator -> {
                 if (!fill.isFrozen(node)) {
                     operator.flush();
                 }
@@ -528,7 +479,7 @@ public final class Task implements TimedTask, AutoCloseable {
     public void close() {
         meter.moveToCurrentThread();
         try {
-            operators.forEach((node, operator) -> meter.of(node).run(operator::close));
+            operators.close();
         } finally {
             onClosed.run();
             if (stores != null) {

@@ -1,0 +1,96 @@
+package io.splashdam.streams.engine.task;
+
+import io.splashdam.streams.engine.metrics.TaskMeter;
+import io.splashdam.streams.engine.operator.Operator;
+import io.splashdam.streams.engine.operator.OperatorFailure;
+import io.splashdam.streams.engine.operator.ReplayTarget;
+import io.splashdam.streams.engine.operator.StatelessOperator;
+import io.splashdam.streams.engine.time.TaskClock;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calls the operators of a {@link Task} between records. Records do not pass this class, because each operator forwards
+ * them directly. Owned by the thread that runs the task.
+ */
+final class TaskOperators {
+    /** The end of a backfill commits when the operators of a task have received this many records. */
+    private static final int MAX_CLOSING_RECORDS = 20_000;
+
+    private final Map<String, Operator> operators;
+    private final TaskMeter meter;
+    private final TaskClock clock;
+
+    TaskOperators(Map<String, Operator> operators, TaskMeter meter, TaskClock clock) {
+        this.operators = operators;
+        this.meter = meter;
+        this.clock = clock;
+    }
+
+    /** Calls an operator between records. Those without state have nothing to do then, and may be running on a worker. */
+    boolean call(String node, Predicate<Operator> method) {
+        Operator operator = operators.get(node);
+        if (operator == null || operator instanceof StatelessOperator || operator instanceof TopicSink) {
+            return false;
+        }
+        try {
+            return meter.of(node).call(() -> method.test(operator));
+        } catch (OperatorFailure e) {
+            throw e;
+        } catch (Exception e) {
+            throw new OperatorFailure(node, null, e);
+        }
+    }
+
+    /** Implements {@link Task#closeOldWindows}. */
+    boolean closeOldWindows(String node, boolean keepsWindows) {
+        long endMs = keepsWindows ? clock.of(node).dueMs() : Long.MAX_VALUE;
+        long limit = meter.records() + MAX_CLOSING_RECORDS;
+        return call(node, operator -> {
+            for (long nextMs = operator.nextClosingMs();
+                    nextMs >= 0 && nextMs < endMs;
+                    nextMs = operator.nextClosingMs()) {
+                if (meter.records() >= limit) {
+                    return false;
+                }
+                operator.onWatermark(nextMs);
+            }
+            if (keepsWindows && endMs >= 0) {
+                operator.onWatermark(endMs);
+            }
+            return true;
+        });
+    }
+
+    Stream<ReplayTarget> replayTargets() {
+        return operators.values().stream().map(Operator::replayTarget).filter(Objects::nonNull);
+    }
+
+    /** Returns true if each operator is stateless, or writes to in-memory partitions. */
+    boolean areStateless() {
+        return operators.values().stream()
+                .allMatch(operator -> operator instanceof StatelessOperator || exchangeOf(operator) != null);
+    }
+
+    /** Implements {@link Task#collectInto}. */
+    void collectInto(ExchangeResults results) {
+        meter.moveToCurrentThread();
+        for (Operator operator : operators.values()) {
+            LocalExchange exchange = exchangeOf(operator);
+            if (exchange != null) {
+                exchange.collectInto(results);
+            }
+        }
+    }
+
+    private static @Nullable LocalExchange exchangeOf(Operator operator) {
+        return operator instanceof TopicSink sink ? sink.exchange() : null;
+    }
+
+    void close() {
+        operators.forEach((node, operator) -> meter.of(node).run(operator::close));
+    }
+}
