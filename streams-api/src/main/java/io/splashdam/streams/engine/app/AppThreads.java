@@ -1,23 +1,19 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.state.StoreType;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.changes.ChangeCheck;
 import io.splashdam.streams.engine.group.Instances;
 import io.splashdam.streams.engine.localstate.AppStores;
 import io.splashdam.streams.engine.localstate.StandbyReports;
 import io.splashdam.streams.engine.localstate.StateDirectory;
-import io.splashdam.streams.engine.localstate.StoreFlushes;
 import io.splashdam.streams.engine.localstate.TaskDatabases;
 import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.HostTasks;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.log.ResetMarker;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.monitor.AppMonitor;
 import io.splashdam.streams.engine.monitor.SlowFrames;
 import io.splashdam.streams.engine.monitor.StuckFunctions;
-import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.GroupLayout;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.restore.FollowedStores;
@@ -28,7 +24,6 @@ import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.errors.StreamsRebalancingException;
 import io.splashdam.streams.processor.StandbyUpdateListener;
 import io.splashdam.streams.processor.StateRestoreListener;
@@ -41,8 +36,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +57,7 @@ public final class AppThreads {
     private final List<StreamThread> threads = new CopyOnWriteArrayList<>();
     private final AppMonitor monitor;
     private final WaitWatch waits;
+    private final LocalState localState;
     private volatile boolean isPaused;
     private volatile @Nullable TaskPlan taskPlan;
     private volatile @Nullable GroupLayout layout;
@@ -72,8 +66,6 @@ public final class AppThreads {
     private @Nullable StandbyUpdateListener standbyListener;
     private volatile @Nullable Election election;
     private Runnable endPresence = () -> {};
-    private @Nullable StateDirectory directory;
-    private @Nullable StoreFlushes storeFlushes;
     private volatile @Nullable EndOfInput endOfInput;
     private volatile @Nullable AppStores stores;
     private volatile @Nullable GlobalStores globals;
@@ -97,6 +89,7 @@ public final class AppThreads {
         this.listener = listener;
         this.restoreListener = restoreListener;
         this.server = server;
+        this.localState = new LocalState(context);
         this.waits = new WaitWatch(this, context, stuck);
     }
 
@@ -107,15 +100,7 @@ public final class AppThreads {
      */
     void open(@Nullable StandbyUpdateListener standbyListener) {
         this.standbyListener = standbyListener;
-        // As in Kafka Streams, the members of a group may share state.dir if they keep nothing on disk.
-        boolean isShareable = exchange().hasTopics()
-                && logClient.hasGroups()
-                && Stream.concat(topology.subTopologies().stream(), topology.globals().stream())
-                        .flatMap(part -> part.stores().stream())
-                        .allMatch(store -> store.type() == StoreType.BuiltIn.IN_MEMORY);
-        directory = isShareable
-                ? StateDirectory.openFirstUnused(config.stateDirectory(logClient), config.applicationId())
-                : StateDirectory.open(config.stateDirectory(logClient), config.applicationId());
+        localState.lock(topology);
     }
 
     /**
@@ -125,7 +110,7 @@ public final class AppThreads {
      * @throws io.splashdam.streams.engine.plan.StartFailure if a topic is missing
      */
     void prepare() {
-        deleteOutdatedStores();
+        localState.deleteOutdatedStores();
 
         if (config.isOn("create.missing.topics")) {
             StartChecks.createMissingTopics(topology, config, logClient);
@@ -137,7 +122,7 @@ public final class AppThreads {
         topology = start.plan().topology();
         boolean isInGroup = context.isInGroup(topology);
 
-        StateDirectory opened = Objects.requireNonNull(directory);
+        StateDirectory opened = localState.directory();
         AppStores openStores = openStores(opened);
         if (!topology.globals().isEmpty()) {
             globalStreamThread = globalThread(openStores);
@@ -168,14 +153,8 @@ public final class AppThreads {
 
     /** Implements {@link Lifecycle#check}. Must be called after {@link #open}, instead of {@link #prepare}. */
     void check(Map<String, Integer> planned) {
-        deleteOutdatedStores();
+        localState.deleteOutdatedStores();
         planning.examine(planned).changes().verify();
-    }
-
-    /** Deletes stores that are from another log or older than a reset. Fails if a reset has not finished. */
-    private void deleteOutdatedStores() {
-        String generation = ResetMarker.generation(logClient, config.applicationId());
-        Objects.requireNonNull(directory).deleteStoresOfOtherLog(logClient.logId() + generation);
     }
 
     private AppStores openStores(StateDirectory opened) {
@@ -188,10 +167,6 @@ public final class AppThreads {
                 this::globals);
         stores = open;
         return open;
-    }
-
-    private ExchangeMode exchange() {
-        return context.exchange();
     }
 
     private void usePlan(TopicWatch.Plan plan) {
@@ -438,7 +413,7 @@ public final class AppThreads {
 
     /** Thread-safe. */
     String processId() {
-        return Objects.requireNonNull(directory).processId();
+        return localState.directory().processId();
     }
 
     void pause(boolean isPaused) {
@@ -448,26 +423,7 @@ public final class AppThreads {
 
     /** Starts to flush the stores periodically, and to delete unused ones. Only the first call has an effect. */
     void startFlushes(BooleanSupplier isRunning) {
-        if (storeFlushes != null) {
-            return;
-        }
-        StoreFlushes flushes =
-                new StoreFlushes(config.applicationId(), threads, config.number("state.flush.interval.ms"));
-        GlobalStores all = globals;
-        if (all != null) {
-            flushes.alsoFlush(all);
-        }
-        // Only the members of a group lock their tasks. During a rebalance, any task may come back.
-        Set<Integer> unlocked = Stream.concat(
-                        topology.globals().stream(),
-                        members == null ? topology.subTopologies().stream() : Stream.empty())
-                .map(SubTopology::id)
-                .collect(Collectors.toSet());
-        flushes.alsoDeleteUnused(
-                Objects.requireNonNull(directory),
-                task -> unlocked.contains(task.subtopology()) || !isRunning.getAsBoolean(),
-                config.number("state.cleanup.delay.ms"));
-        storeFlushes = flushes;
+        localState.startFlushes(topology, threads, globals, isInGroup(), isRunning);
     }
 
     /** Signals all threads to commit and stop. Thread-safe. */
@@ -510,11 +466,6 @@ public final class AppThreads {
         monitor.close();
         waits.close();
         context.metrics().meter().lags().clear();
-        if (storeFlushes != null) {
-            storeFlushes.close();
-        }
-        if (directory != null) {
-            directory.close();
-        }
+        localState.close();
     }
 }
