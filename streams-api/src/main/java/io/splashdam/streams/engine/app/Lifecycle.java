@@ -8,12 +8,10 @@ import io.splashdam.streams.engine.changes.Rescaling;
 import io.splashdam.streams.engine.changes.StateNames;
 import io.splashdam.streams.engine.localstate.StateDirectory;
 import io.splashdam.streams.engine.log.HostBroker;
-import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.metrics.ThreadState;
 import io.splashdam.streams.engine.monitor.StuckFunctions;
 import io.splashdam.streams.engine.plan.StartFailure;
-import io.splashdam.streams.engine.runtime.ProcessingFailure;
 import io.splashdam.streams.engine.runtime.ShutdownRequest;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.stores.TableFormats;
@@ -23,7 +21,6 @@ import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.errors.MissingSourceTopicException;
 import io.splashdam.streams.errors.StreamsException;
 import io.splashdam.streams.errors.StreamsUncaughtExceptionHandler;
-import io.splashdam.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.processor.StandbyUpdateListener;
 import io.splashdam.streams.processor.StateRestoreListener;
@@ -34,7 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -59,8 +55,7 @@ public final class Lifecycle {
     private final Planning planning;
     private final StuckFunctions stuck;
     private final ClientStates states = new ClientStates();
-    private final AtomicInteger failedThreads = new AtomicInteger();
-    private volatile @Nullable StreamsUncaughtExceptionHandler uncaughtHandler;
+    private final ThreadFailures threadFailures;
     private volatile boolean isPaused;
     private volatile boolean hasRun;
     private StateRestoreListener restoreListener = new StateRestoreListener() {};
@@ -89,6 +84,7 @@ public final class Lifecycle {
             throw new TopologyException("there is no source; begin with StreamsBuilder.stream(topic)");
         }
         this.context = context;
+        this.threadFailures = new ThreadFailures(context);
         this.topology = StateNames.of(context.settings())
                 .applyTo(TableFormats.apply(topology, context.settings().given()));
         StartChecks.checkNames(this.topology, context.settings());
@@ -109,7 +105,7 @@ public final class Lifecycle {
 
     public synchronized void setUncaughtExceptionHandler(StreamsUncaughtExceptionHandler handler) {
         expectCreated();
-        uncaughtHandler = handler;
+        threadFailures.setHandler(handler);
     }
 
     public synchronized void setRestoreListener(StateRestoreListener listener) {
@@ -324,12 +320,7 @@ public final class Lifecycle {
 
         @Override
         public boolean shouldReplace(Throwable failure) {
-            failedThreads.incrementAndGet();
-            if (failure instanceof ProcessingFailure processing) {
-                context.metrics().meter().onFailure(processing.operator());
-            }
-            // A log that was given to the instance has been closed, or has exceeded its timeout.
-            return handle(failure) && (context.waitsForCluster() || !(failure instanceof LogAccessFailure));
+            return threadFailures.shouldReplace(failure, Lifecycle.this::stopAllInstances);
         }
 
         @Override
@@ -355,25 +346,10 @@ public final class Lifecycle {
         }
     }
 
-    /** Calls the user's handler, without the lock. Returns true if it wants the thread to be replaced. */
-    private boolean handle(Throwable failure) {
-        StreamsUncaughtExceptionHandler handler = uncaughtHandler;
-        if (handler == null) {
-            return false;
-        }
-        StreamThreadExceptionResponse response;
-        try {
-            response = handler.handle(KafkaExceptions.of(failure));
-        } catch (RuntimeException | Error e) {
-            log.error("Application {}: the uncaught exception handler has failed", context.applicationId(), e);
-            return false;
-        }
-        if (response == StreamThreadExceptionResponse.SHUTDOWN_APPLICATION) {
-            moveTo(State.PENDING_ERROR);
-            started().threads().forEach(StreamThread::closeAllInstances);
-            states.deliver();
-        }
-        return response == StreamThreadExceptionResponse.REPLACE_THREAD;
+    private void stopAllInstances() {
+        moveTo(State.PENDING_ERROR);
+        started().threads().forEach(StreamThread::closeAllInstances);
+        states.deliver();
     }
 
     private void onEnded(@Nullable Throwable cause) {
@@ -662,6 +638,6 @@ public final class Lifecycle {
     }
 
     int failedThreads() {
-        return failedThreads.get();
+        return threadFailures.count();
     }
 }
