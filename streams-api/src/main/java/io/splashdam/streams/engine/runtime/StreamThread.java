@@ -17,7 +17,6 @@ import io.splashdam.streams.engine.metrics.ThreadState;
 import io.splashdam.streams.engine.task.MisplacedKey;
 import io.splashdam.streams.processor.TaskId;
 import java.time.InstantSource;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -53,7 +52,6 @@ public final class StreamThread {
 
     private static final long REPLACE_DELAY_NS = 100_000_000;
     private static final long MAX_ROUND_END_MS = 1_000;
-    private static final long MAX_QUERY_WAIT_MS = 5_000;
 
     private final Supplier<ThreadTasks> taskFactory;
     private final long commitIntervalMs;
@@ -74,10 +72,8 @@ public final class StreamThread {
     private final ExecutorService background;
 
     private final CountDownLatch ended = new CountDownLatch(1);
-    /** The tasks that this thread has closed for a new plan, until it runs all tasks again. */
-    private final Set<TaskId> replanned = new HashSet<>();
+    private final Replanning replanning = new Replanning();
 
-    private volatile CountDownLatch replanning = new CountDownLatch(0);
     private ThreadTasks tasks;
     private ThreadMetrics metrics = ThreadMetrics.NONE;
     private Set<TaskId> countedTasks = Set.of();
@@ -190,7 +186,7 @@ public final class StreamThread {
             requestShutdown();
         }
         hasEnded = true;
-        endReplanning();
+        replanning.end(engine);
         if (failure == null && !isRunningAllTasks) {
             // Releases callers that wait until the thread is running.
             listener.running();
@@ -221,7 +217,8 @@ public final class StreamThread {
             engine.commitIfNeeded();
             if (!isClosing) {
                 log.info("{}: the inputs of the tasks have changed; they are created again", thread.getName());
-                beginReplanning();
+                replanning.begin(engine, isRunningAllTasks);
+                reportRebalancing();
                 return false;
             }
             if (isKeepingMembership) {
@@ -244,32 +241,10 @@ public final class StreamThread {
         }
     }
 
-    private void beginReplanning() {
-        // A processor may change a store while it is closed, which would discard the committed entries of the cache.
-        engine.writeStores();
-        replanned.addAll(taskIds());
-        engine.heap().keep(taskIds());
-        if (isRunningAllTasks) {
-            replanning = new CountDownLatch(1);
-        }
-        reportRebalancing();
-    }
-
-    private void endReplanning() {
-        engine.heap().release(replanned);
-        replanned.clear();
-        replanning.countDown();
-    }
-
     /** Waits for a limited time while the tasks are created again for a new plan. May be called by any thread. */
     public void awaitReplanning() {
-        try {
-            if (!thread.equals(Thread.currentThread()) && !replanning.await(MAX_QUERY_WAIT_MS, TimeUnit.MILLISECONDS)) {
-                // Further queries fail at once, as in a rebalance.
-                replanning.countDown();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        if (!thread.equals(Thread.currentThread())) {
+            replanning.await();
         }
     }
 
@@ -370,7 +345,7 @@ public final class StreamThread {
         if (isSettledNow != isRunningAllTasks) {
             isRunningAllTasks = isSettledNow;
             if (isSettledNow) {
-                endReplanning();
+                replanning.end(engine);
                 listener.running();
             } else {
                 listener.rebalancing();
