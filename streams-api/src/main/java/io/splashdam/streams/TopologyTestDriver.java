@@ -1,19 +1,15 @@
 package io.splashdam.streams;
 
-import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.app.FoundSources;
 import io.splashdam.streams.engine.app.StartChecks;
-import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.plan.Catalog;
 import io.splashdam.streams.engine.plan.Draft;
-import io.splashdam.streams.engine.plan.DriverPlan;
 import io.splashdam.streams.engine.plan.EngineConfig;
-import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.ExecutionPlan;
 import io.splashdam.streams.engine.plan.Planner;
 import io.splashdam.streams.engine.plan.Semantics;
 import io.splashdam.streams.engine.runtime.GlobalStores;
-import io.splashdam.streams.engine.runtime.TaskEngine;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.RegistryBinding.Role;
@@ -23,17 +19,16 @@ import io.splashdam.streams.engine.stores.StoreViews;
 import io.splashdam.streams.engine.stores.TableFormats;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.task.RequiredSerdes;
-import io.splashdam.streams.engine.task.TaskOrder;
+import io.splashdam.streams.engine.testing.DriverTasks;
 import io.splashdam.streams.engine.testing.MemoryLog;
 import io.splashdam.streams.engine.testing.PatternSources;
 import io.splashdam.streams.engine.testing.StoredRecord;
 import io.splashdam.streams.engine.testing.TemporaryStores;
-import io.splashdam.streams.engine.testing.UnprocessedRecords;
+import io.splashdam.streams.engine.testing.UnreadOutputs;
 import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.StoreSerdes;
-import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.errors.ExceptionHandlers;
 import io.splashdam.streams.errors.LogAndContinueExceptionHandler;
 import io.splashdam.streams.kstream.internals.WindowSize;
@@ -54,9 +49,6 @@ import java.io.Closeable;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -87,14 +79,14 @@ import org.slf4j.LoggerFactory;
  * test's thread only.
  *
  * <p>In {@code kafka-streams-test-utils}, all nodes run in one task and share its stream time, and repartition topics
- * can be read, as in the driver of Kafka Streams. In {@code splashdam-streams-api}, and with watermarks, each
- * sub-topology has its own task, and records are repartitioned in memory.
+ * can be read, as in the driver of Kafka Streams. In {@code splashdam-streams-api}, and with watermarks, the driver
+ * runs the plan of an embedded application: each sub-topology has its own task, and records are repartitioned in
+ * memory unless only topics keep their order.
  */
 public class TopologyTestDriver implements Closeable {
     /** The cache size with which tables forward every update. */
     public static final long NO_CACHE = 0;
 
-    private static final BitSet NONE = new BitSet();
     private static final long CACHE_BYTES = 1 << 20;
 
     /** Kafka's default has this length, which counts for the limit of bytes in {@code suppress}. */
@@ -105,22 +97,15 @@ public class TopologyTestDriver implements Closeable {
     private final @Nullable TimestampExtractor defaultExtractor;
     private final MemoryLog log = new MemoryLog(1);
     private final GlobalStores globals;
-    private ProcessorTopology topology;
-    private boolean isBegun;
-    private boolean isTimed; // at once, unless patterns wait for topics
-    private final List<TaskEngine> engines = new ArrayList<>();
-    private final Map<String, TaskEngine> readers = new HashMap<>();
-    private final Map<String, Integer> read = new HashMap<>();
-    private final Map<String, BitSet> pipedIn = new HashMap<>(); // by topic: offsets that the test put there itself
-    private final SourceBatch batch = new SourceBatch();
     private final DefaultSerdes serdes;
-    private final UnprocessedRecords unprocessed = new UnprocessedRecords();
+    private final Semantics semantics;
     private final TemporaryStores stores = new InMemory();
-    private final PatternSources patterns = new PatternSources();
-    private long nowMs;
+    private final DriverTasks tasks;
+    private final UnreadOutputs outputs = new UnreadOutputs(log);
+    private ProcessorTopology topology;
 
-    /** See {@link DriverPlan#isMerging}. */
-    private boolean isMerging;
+    /** The tasks begin at once, unless patterns wait for topics. */
+    private boolean isBegun;
 
     /** Creates a driver whose wall clock starts at 0, or at the current time in {@code kafka-streams-test-utils}. */
     public TopologyTestDriver(Topology topology) {
@@ -233,21 +218,24 @@ public class TopologyTestDriver implements Closeable {
         boolean isOneTask = Profile.isKafkaStreams() && !topology.hasWatermarks();
         ProcessorTopology formatted =
                 TableFormats.apply(topology, config.serdes().appConfigs());
+        PatternSources patterns = new PatternSources();
         this.topology = isOneTask ? patterns.replacePatterns(formatted.merged()) : formatted;
-        this.config = isOneTask ? config.withExchange(ExchangeMode.TOPIC) : config;
+        this.config = config;
+        this.semantics = isOneTask
+                ? Semantics.ofKafkaStreams(config.applicationId(), config.serdes())
+                : Semantics.embedded(config.applicationId(), null, config.serdes());
         this.defaultExtractor = defaultExtractor;
         this.serdes = config.serdes();
         serdes.registry().inMemory();
-        this.nowMs = initialMs;
         RequiredSerdes.check(topology, serdes, !isOneTask);
-        log.onCommitted(this::onWritten);
         // In the driver of Kafka Streams, global stores skip unreadable records regardless of the settings.
         ExceptionHandlers ofGlobals = topology.globals().isEmpty()
                 ? config.handlers()
                 : config.handlers().withDeserialization(new LogAndContinueExceptionHandler());
         this.globals =
                 new GlobalStores(config.applicationId(), formatted, serdes, ofGlobals, config.metrics(), log, stores);
-        globals.open(nowMs);
+        this.tasks = new DriverTasks(config, log, globals, patterns, initialMs);
+        globals.open(initialMs);
         if (FoundSources.patterns(this.topology).isEmpty()) {
             begin();
         }
@@ -259,29 +247,10 @@ public class TopologyTestDriver implements Closeable {
         }
         isBegun = true;
         topology = FoundSources.of(topology, config.applicationId(), defaultExtractor, log::topics);
-        if (config.exchange() == ExchangeMode.LOCAL) {
-            Semantics semantics = Semantics.embedded(config.applicationId(), null, serdes);
-            Draft draft = Planner.layOut(topology, semantics, Catalog.ofNewApplication(log::partitionCount));
-            topology = Planner.plan(draft, List.of()).topology();
-        }
-        DriverPlan plan = DriverPlan.of(
-                config.applicationId(),
-                topology,
-                config.exchange(),
-                TaskOrder.isByTime(serdes.appConfigs()),
-                log::partitionCount);
-        isMerging = plan.isMerging();
-        isTimed = topology.hasWatermarks() || plan.tasks().order().isTimed();
-        if (isTimed) {
-            log.keepMetadata();
-        }
-        for (List<SubTopology> group : plan.groups()) {
-            TaskEngine engine =
-                    new TaskEngine(topology, plan.tasks(), config.withExchange(plan.exchange()), log, stores);
-            engines.add(engine);
-            engine.punctuate(nowMs);
-            engine.start(group).keySet().forEach(partition -> readers.put(partition.topic(), engine));
-        }
+        Draft draft = Planner.layOut(topology, semantics, Catalog.ofNewApplication(log::partitionCount));
+        ExecutionPlan plan = Planner.plan(draft, List.of());
+        topology = plan.topology();
+        tasks.start(plan, stores);
     }
 
     /** Returns the metrics of the tasks, and those that processors have added. */
@@ -300,7 +269,8 @@ public class TopologyTestDriver implements Closeable {
      */
     public <K, V> TestInputTopic<K, V> createInputTopic(
             String topic, Serializer<K> keySerializer, Serializer<V> valueSerializer) {
-        return createInputTopic(topic, keySerializer, valueSerializer, Instant.ofEpochMilli(nowMs), Duration.ZERO);
+        return createInputTopic(
+                topic, keySerializer, valueSerializer, Instant.ofEpochMilli(tasks.nowMs()), Duration.ZERO);
     }
 
     /** Returns an input topic whose time advances by {@code autoAdvance} with each record that has no timestamp. */
@@ -341,10 +311,7 @@ public class TopologyTestDriver implements Closeable {
 
     /** Returns the sum of the metric {@code dropped-records-total} of all tasks. Kafka Streams does not have this method. */
     public long droppedRecords() {
-        return engines.stream()
-                .flatMap(engine -> engine.droppedCounts().values().stream())
-                .mapToLong(Long::longValue)
-                .sum();
+        return tasks.droppedRecords();
     }
 
     /** Returns the topics that the topology has written to, including changelogs. */
@@ -357,7 +324,7 @@ public class TopologyTestDriver implements Closeable {
      * method.
      */
     public long nowMs() {
-        return nowMs;
+        return tasks.nowMs();
     }
 
     /** Advances the wall clock, and runs the punctuations that are due. */
@@ -366,15 +333,7 @@ public class TopologyTestDriver implements Closeable {
             throw new IllegalArgumentException("Expected an advance of at least 0, but found " + by);
         }
         begin();
-        nowMs += by.toMillis();
-        for (TaskEngine engine : engines) {
-            engine.punctuate(nowMs);
-            engine.commit();
-            if (isMerging) {
-                processAll();
-            }
-        }
-        processAll();
+        tasks.advanceWallClock(by.toMillis());
     }
 
     /**
@@ -390,8 +349,7 @@ public class TopologyTestDriver implements Closeable {
     @SuppressWarnings({"unchecked", "NullAway", "TypeParameterUnusedInFormals"})
     private <S> S ofKind(Class<?> kind, String name, View view) {
         begin();
-        boolean exists = globals.store(name) != null
-                || engines.stream().anyMatch(engine -> !engine.store(name).isEmpty());
+        boolean exists = globals.store(name) != null || tasks.store(name).isPresent();
         StateStore store = exists ? view(name, view) : null;
         return kind.isInstance(store) ? (S) store : null;
     }
@@ -482,91 +440,16 @@ public class TopologyTestDriver implements Closeable {
         SharedStore shared = globals.store(name);
         return shared != null
                 ? shared.read(store -> store)
-                : engines.stream()
-                        .flatMap(engine -> engine.store(name).stream())
-                        .findFirst()
-                        .orElseThrow(() -> new IllegalArgumentException("No task uses store " + name));
+                : tasks.store(name).orElseThrow(() -> new IllegalArgumentException("No task uses store " + name));
     }
 
     void pipe(String topic, StoredRecord record) {
         begin();
-        if (!isRead(topic) && !globals.reads(topic)) {
+        if (!tasks.reads(topic) && !globals.reads(topic)) {
             throw new IllegalArgumentException("Unknown topic: " + topic);
         }
-        List<StoredRecord> records = log.records(new TopicPartition(topic, 0));
-        pipedIn.computeIfAbsent(topic, any -> new BitSet()).set(records.size());
-        records.add(record);
-        onWritten(new UnprocessedRecords.Entry(topic, records.size() - 1L, record));
-        processAll();
-    }
-
-    /** Returns true if a task reads a topic. A topic that matches a pattern is added to the task first. */
-    private boolean isRead(String topic) {
-        boolean isInternal = topic.startsWith(config.applicationId() + "-") && topic.endsWith("-changelog");
-        String placeholder = readers.containsKey(topic) || isInternal ? null : patterns.placeholderOf(topic);
-        if (placeholder != null) {
-            TaskEngine engine = Objects.requireNonNull(readers.get(placeholder));
-            engine.addInput(new TopicPartition(placeholder, 0), topic);
-            readers.put(topic, engine);
-        }
-        return readers.containsKey(topic);
-    }
-
-    private void onWritten(UnprocessedRecords.Entry entry) {
-        if (isRead(entry.topic())) {
-            unprocessed.add(entry);
-        }
-    }
-
-    /** Time passes a topic with the commits of its writer. An idle operator needs two rounds to read a commit. */
-    private void processAll() {
-        processRecords();
-        for (int round = 0; isTimed && round <= engines.size(); round++) {
-            for (TaskEngine engine : engines) {
-                engine.followWriters();
-                processRecords();
-            }
-        }
-    }
-
-    /** Processes and commits one record after the other, including those that the topology writes for itself. */
-    private void processRecords() {
-        refillGlobals();
-        for (UnprocessedRecords.Entry next = nextRecord(); next != null; next = nextRecord()) {
-            TaskEngine engine = Objects.requireNonNull(readers.get(next.topic()));
-            next.record().fill(batch, new TopicPartition(next.topic(), 0), next.offset());
-            engine.add(batch);
-            if (!isMerging) {
-                processQueued(engine);
-            }
-            // A task needs the results of all tasks before it, so the first one with input runs when nothing is left.
-            for (int i = 0; isMerging && i < engines.size() && unprocessed.isEmpty(); i++) {
-                processQueued(engines.get(i));
-            }
-        }
-    }
-
-    private void processQueued(TaskEngine engine) {
-        if (engine.hasQueued()) {
-            engine.processQueued();
-            engine.commit();
-            refillGlobals();
-        }
-    }
-
-    private UnprocessedRecords.@Nullable Entry nextRecord() {
-        return unprocessed.poll(readers.keySet(), nowMs, isMerging ? 0 : config.maxTaskIdleMs());
-    }
-
-    private void refillGlobals() {
-        for (SubTopology part : topology.globals()) {
-            TopicPartition partition =
-                    new TopicPartition(part.sources().get(0).topics().get(0), 0);
-            for (StoredRecord record : log.recordsFrom(partition, globals.position(partition))) {
-                record.fill(batch, partition, globals.position(partition));
-                globals.process(batch, nowMs);
-            }
-        }
+        outputs.skipNextAppended(topic);
+        tasks.pipe(topic, record);
     }
 
     /** Returns a serializer or deserializer of a test's topic, with the registry in memory if it needs one. */
@@ -576,37 +459,24 @@ public class TopologyTestDriver implements Closeable {
 
     @Nullable
     StoredRecord peek(String topic) {
-        List<StoredRecord> records = log.records(new TopicPartition(topic, 0));
-        int next = pipedIn.getOrDefault(topic, NONE).nextClearBit(read.getOrDefault(topic, 0));
-        read.put(topic, next);
-        return next < records.size() ? records.get(next).withoutPosition() : null;
+        return outputs.peek(topic);
     }
 
     @Nullable
     StoredRecord take(String topic) {
-        StoredRecord record = peek(topic);
-        if (record != null) {
-            read.merge(topic, 1, Integer::sum);
-        }
-        return record;
+        return outputs.take(topic);
     }
 
     long unread(String topic) {
-        int from = read.getOrDefault(topic, 0);
-        int end = log.records(new TopicPartition(topic, 0)).size();
-        return end
-                - from
-                - pipedIn.getOrDefault(topic, NONE)
-                        .get(from, Math.max(from, end))
-                        .cardinality();
+        return outputs.count(topic);
     }
 
     @Override
     public void close() {
-        engines.forEach(TaskEngine::close);
+        tasks.close();
         globals.close();
         stores.deleteFiles();
-        config.metrics().drops().takeUnreported(nowMs, true).stream()
+        config.metrics().drops().takeUnreported(tasks.nowMs(), true).stream()
                 .filter(dropped -> dropped.cause() != DroppedRecords.Cause.SAVED_LATE)
                 .forEach(dropped ->
                         LoggerFactory.getLogger(TopologyTestDriver.class).warn("{}", dropped));

@@ -133,16 +133,26 @@ public record ExecutionPlan(
 
     private String remarks(Stage stage, String topic) {
         String reason = stage.inserted.get(topic);
-        boolean isInMemory = !exchange.hasTopics() && topology.isRepartition(topic);
         String cost = tasks.order().mergedTopics().contains(topic)
                 ? " (waits for the slowest writer, and for about two commits)"
                 : "";
-        return (isInMemory ? " (in memory)" : cost)
+        return (isInMemory(topic) ? " (in memory)" : cost)
                 + (reason == null ? "" : "\n            inserted because " + reason);
     }
 
     private static String tasks(int count) {
         return count + (count == 1 ? " task" : " tasks");
+    }
+
+    /** Returns true if the results of one record take several paths, and meet again behind a topic with positions. */
+    public boolean mergesPathsInLog() {
+        return semantics.isByTime()
+                && tasks.order().observesPaths()
+                && tasks.order().mergedTopics().stream().anyMatch(topic -> !isInMemory(topic));
+    }
+
+    private boolean isInMemory(String topic) {
+        return !exchange.hasTopics() && topology.isRepartition(topic);
     }
 
     /** Returns true for a repartition topic whose records reach their reader in any order, unless they stay in memory. */

@@ -38,6 +38,20 @@ public record Semantics(
                 serdes);
     }
 
+    /** Returns the semantics of Kafka Streams: the order of arrival, and repartition topics. */
+    public static Semantics ofKafkaStreams(String applicationId, DefaultSerdes serdes) {
+        return new Semantics(
+                applicationId,
+                false,
+                true,
+                ProcessingGuarantee.EXACTLY_ONCE,
+                false,
+                ExchangeMode.TOPIC,
+                ExchangeMode.TOPIC,
+                false,
+                serdes);
+    }
+
     /** Returns true if a topology runs in the order of time, which watermarks imply. */
     public boolean keepsOrder(ExchangeMode used, ProcessorTopology topology) {
         return topology.hasWatermarks()

@@ -1,5 +1,5 @@
 /**
- * The log in memory on which {@link io.splashdam.streams.TopologyTestDriver} runs the real engine. Owned by the
+ * Runs the real engine on a log in memory, for {@link io.splashdam.streams.TopologyTestDriver}. Owned by the
  * test's thread.
  */
 @NullMarked

@@ -12,11 +12,15 @@ import io.splashdam.streams.engine.runtime.ProcessingFailure;
 import io.splashdam.streams.errors.TopologyException;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.Held;
+import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.kstream.StreamJoined;
 import io.splashdam.streams.test.TestRecord;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +78,30 @@ class TopologyTestDriverTest {
         KStream<String, String> shortOnes = in.filter((key, value) -> value.length() <= 1);
         assertThat(run(longOnes.merge(shortOnes), List.of(pair("a", "1"), pair("b", "22"))))
                 .containsExactly(pair("a", "1"), pair("b", "22"));
+    }
+
+    /** Only a packed exchange keeps this order, so the driver has to use the exchange of the plan. */
+    @Test
+    void aJoinWaitsForDelayedRecordsThatComeBackThroughATopic() {
+        in.delay(Duration.ofSeconds(1), Held.with(STRING, STRING)).to("delayed", Produced.with(STRING, STRING));
+        builder.stream("delayed", Consumed.with(STRING, STRING))
+                .join(
+                        in,
+                        (left, right) -> left + right,
+                        JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofMillis(5)),
+                        StreamJoined.with(STRING, STRING, STRING))
+                .to("out", Produced.with(STRING, STRING));
+        try (TopologyTestDriver driver = new TopologyTestDriver(builder.build())) {
+            TestInputTopic<String, String> input = driver.createInputTopic("in", STRING, STRING);
+            input.pipeInput("k", "a", 0);
+            input.pipeInput("k", "b", 100);
+
+            driver.advanceWallClockTime(Duration.ofSeconds(2));
+
+            assertThat(driver.createOutputTopic("out", STRING, STRING).readValuesToList())
+                    .containsExactly("aa", "bb");
+            assertThat(driver.droppedRecords()).isZero();
+        }
     }
 
     @Test

@@ -9,9 +9,13 @@ import io.splashdam.state.memory.MemoryBackend;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.engine.log.SourceBatch;
-import io.splashdam.streams.engine.plan.DriverPlan;
+import io.splashdam.streams.engine.plan.Catalog;
+import io.splashdam.streams.engine.plan.Draft;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.ExecutionPlan;
+import io.splashdam.streams.engine.plan.Planner;
+import io.splashdam.streams.engine.plan.Semantics;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.runtime.TaskEngine;
 import io.splashdam.streams.engine.task.DefaultSerdes;
@@ -214,9 +218,13 @@ class WatermarkWalkTest {
             MemoryLog log,
             Map<TaskId, StateBackend> kept,
             @org.jspecify.annotations.Nullable Random random) {
-        ProcessorTopology topology = topology(kind).unwrap(ProcessorTopology.class);
-        TaskPlan taskPlan = DriverPlan.of("app", topology, ExchangeMode.LOCAL, true, log::partitionCount)
-                .tasks();
+        Draft draft = Planner.layOut(
+                topology(kind).unwrap(ProcessorTopology.class),
+                Semantics.embedded("app", ExchangeMode.LOCAL, new DefaultSerdes(null, null)),
+                Catalog.ofNewApplication(log::partitionCount));
+        ExecutionPlan plan = Planner.plan(draft, List.of());
+        ProcessorTopology topology = plan.topology();
+        TaskPlan taskPlan = plan.tasks();
         EngineConfig config =
                 new EngineConfig("app", new DefaultSerdes(null, null), OffsetReset.EARLIEST, 1 << 20, 1 << 20);
         TaskEngine engine = new TaskEngine(
