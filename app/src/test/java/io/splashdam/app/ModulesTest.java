@@ -56,7 +56,7 @@ class ModulesTest {
                 .whereLayer("pipeline")
                 .mayOnlyAccessLayers("broker", "state", "streams", "schemas", "shell")
                 .whereLayer("connect")
-                .mayOnlyAccessLayers("broker", "streams", "http", "pipeline")
+                .mayOnlyAccessLayers("broker", "state", "streams", "http", "pipeline")
                 .whereLayer("parquet")
                 .mayOnlyAccessLayers("pipeline", "connect")
                 .whereLayer("app")

@@ -15,6 +15,7 @@ import io.splashdam.pipeline.RetriableFailure;
 import io.splashdam.pipeline.Sink;
 import io.splashdam.pipeline.SinkConnector;
 import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.state.remedy.Remedy;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -258,7 +259,8 @@ final class FileSinkWriter implements Sink {
         byte[] value = record.value();
         if (value == null) {
             throw new BadFormat(
-                    "has no value, which a file cannot represent; to skip deletions, set behavior.on.null.values=ignore");
+                    "has no value, which a file cannot represent; to skip deletions, set behavior.on.null.values=ignore"
+                            + Remedy.inJava("FileSink.skippingNullValues"));
         }
         if (sink.folders() != Folders.NONE && record.timestampMs() == -1) {
             throw new BadFormat("has no timestamp, which its folder requires");

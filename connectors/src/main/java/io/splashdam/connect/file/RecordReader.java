@@ -7,6 +7,7 @@ import io.splashdam.connect.format.TextEncoding;
 import io.splashdam.connect.format.TextLines;
 import io.splashdam.pipeline.SourceOutput;
 import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.state.remedy.Remedy;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -288,7 +289,8 @@ final class RecordReader implements AutoCloseable {
             return format.columns(text.toUtf8(header));
         } catch (BadFormat e) {
             throw new BadHeader(file.path() + " line " + headerLine + ", the header: " + e.getMessage()
-                    + "; check charset and csv.separator");
+                    + "; check charset and csv.separator"
+                    + Remedy.inJava("withCharset, and the separator of CsvLines"));
         }
     }
 

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
 import io.splashdam.pipeline.FieldType;
 import io.splashdam.pipeline.FieldType.Kind;
+import io.splashdam.state.remedy.Remedy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
@@ -46,7 +47,8 @@ record JsonValue(JsonToken token, String text) {
         Map<String, JsonValue> fields = new LinkedHashMap<>();
         try (JsonParser in = JSON.createParser(json)) {
             if (in.nextToken() != JsonToken.START_OBJECT) {
-                throw new BadFormat("is not a JSON object, whose fields could be columns; use format=text");
+                throw new BadFormat("is not a JSON object, whose fields could be columns; use format=text"
+                        + Remedy.inJava("FileSink.as"));
             }
             for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
                 JsonToken token = in.nextToken();

@@ -95,7 +95,8 @@ public record JdbcSink(
 
     @Override
     public String resetAdvice() {
-        return "empty table " + table + "; otherwise old rows remain, and a sink without key.columns refuses to start."
+        return "empty table " + table
+                + "; otherwise old rows remain, and a sink that does not replace rows refuses to start."
                 + " Emptying loses the rows of other writers, and those whose input is not read again";
     }
 

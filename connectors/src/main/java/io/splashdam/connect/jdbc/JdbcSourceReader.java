@@ -4,6 +4,7 @@ import io.splashdam.pipeline.Source;
 import io.splashdam.pipeline.SourceOutput;
 import io.splashdam.pipeline.SourceRecord;
 import io.splashdam.pipeline.row.BadRowException;
+import io.splashdam.state.remedy.Remedy;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -83,7 +84,8 @@ final class JdbcSourceReader implements Source {
             if (count > 0) {
                 log.warn(
                         "{}: {} rows are not read yet, because their {} is later than {}, the time of the database;"
-                                + " if the rows are not from the future, set db.timezone",
+                                + " if the rows are not from the future, set db.timezone"
+                                + Remedy.inJava("JdbcSource.inTimeZone"),
                         source.table(),
                         count,
                         timestamp.column().name(),

@@ -5,6 +5,7 @@ import io.splashdam.pipeline.row.BadRowException;
 import io.splashdam.pipeline.row.JsonRow;
 import io.splashdam.pipeline.row.RecordKey;
 import io.splashdam.pipeline.task.Withdrawal;
+import io.splashdam.state.remedy.Remedy;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -125,12 +126,14 @@ final class SinkTable {
         }
         return sink.addsColumns()
                 ? "the database does not allow this name"
-                : "set auto.evolve=true, add one to the table and start again, or set columns to those that are to be written";
+                : "set auto.evolve=true, add one to the table and start again, or set columns to those that are to be written"
+                        + Remedy.inJava("JdbcSink.addingColumns");
     }
 
     private RowChange deletion(SinkRecord record) throws BadRowException {
         if (layout.keys().isEmpty()) {
-            throw new BadRowException("has no value, and a row can only be deleted if the sink has key.columns");
+            throw new BadRowException("has no value, and a row can only be deleted if the sink has key.columns"
+                    + Remedy.inJava("JdbcSink.replacing"));
         }
         byte[] undone = Withdrawal.undoneValue(record.headers());
         @Nullable

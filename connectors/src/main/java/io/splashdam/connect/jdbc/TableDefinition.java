@@ -10,6 +10,7 @@ import io.splashdam.pipeline.SinkRecord;
 import io.splashdam.pipeline.row.BadRowException;
 import io.splashdam.pipeline.row.JsonRow;
 import io.splashdam.pipeline.row.RecordKey;
+import io.splashdam.state.remedy.Remedy;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -167,8 +168,9 @@ final class TableDefinition {
         execute("CREATE TABLE " + tableName() + " (" + String.join(", ", parts) + ")");
         if (keys.isEmpty()) {
             log.warn(
-                    "Each record becomes a new row of {}; to replace rows, set key.columns and drop the table",
-                    sink.table());
+                    "Each record becomes a new row of {}; to replace rows, set key.columns{} and drop the table",
+                    sink.table(),
+                    Remedy.inJava("JdbcSink.replacing").toString());
         }
     }
 

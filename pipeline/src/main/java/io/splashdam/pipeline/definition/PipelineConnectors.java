@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Reads the definitions of connectors from settings. It opens nothing. */
@@ -36,13 +37,24 @@ public final class PipelineConnectors {
         for (ConnectorDefinition each : added) {
             configured.add(left.containsKey(each + ".type") ? each : takeSettings(each, left));
         }
+        if (!added.isEmpty()) {
+            byConnector(left).forEach((prefix, keys) -> {
+                if (!keys.containsKey("type") && !keys.containsKey(PluginDefinition.CLASS)) {
+                    throw new IllegalArgumentException(prefix
+                            + keys.keySet().iterator().next() + ": expected one of " + added + " with one of "
+                            + new TreeSet<>(ConnectSettings.KEYS) + ", or a new connector with " + prefix + "type");
+                }
+            });
+        }
         return Stream.concat(parse(left).stream(), configured.stream()).toList();
     }
 
     private static ConnectorDefinition takeSettings(ConnectorDefinition connector, Map<String, String> definitions) {
         String prefix = connector + ".";
         Map<String, String> own = new TreeMap<>();
-        PipelineSettings.take(definitions, key -> key.startsWith(prefix))
+        PipelineSettings.take(
+                        definitions,
+                        key -> key.startsWith(prefix) && ConnectSettings.isKey(key.substring(prefix.length())))
                 .forEach((key, value) -> own.put(key.substring(prefix.length()), value));
         try {
             return new ConnectorDefinition(

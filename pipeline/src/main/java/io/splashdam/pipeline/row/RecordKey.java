@@ -3,6 +3,7 @@ package io.splashdam.pipeline.row;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.state.remedy.Remedy;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -105,6 +106,7 @@ public final class RecordKey {
 
     public static BadRowException missing(String column) {
         return new BadRowException("the value has no field " + column + ", which belongs to the key of the row;"
-                + " to take it from the key of the record, set key.columns and pk.mode=record_key");
+                + " to take it from the key of the record, set key.columns and pk.mode=record_key"
+                + Remedy.inJava("replacingByRecordKey"));
     }
 }

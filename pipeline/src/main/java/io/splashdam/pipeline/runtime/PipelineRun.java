@@ -331,7 +331,10 @@ public final class PipelineRun implements AutoCloseable {
             Throwable failure = apps.get(i).failure();
             if (failure != null) {
                 String name = apps.size() == 1 ? "" : parts.applications().get(i) + ": ";
-                throw new PipelineException(reasonOf(failure), name + failure.getMessage(), failure);
+                // The message of an error, such as NoClassDefFoundError, does not say what has happened.
+                boolean needsClass = failure instanceof Error || failure.getMessage() == null;
+                throw new PipelineException(
+                        reasonOf(failure), name + (needsClass ? failure : failure.getMessage()), failure);
             }
         }
         PipelineException failure =

@@ -77,6 +77,12 @@ public record Remedy(String tool, String program, String java) {
         return new Remedy(line, "--set " + line, ".set(" + literal(key) + ", " + literal(value) + ")");
     }
 
+    /** Follows a key of a connector, and names the method that a connector in Java has instead. A program can use both forms. */
+    public static Remedy inJava(String method) {
+        String text = " (in Java: " + method + ")";
+        return new Remedy("", text, text);
+    }
+
     /** Returns a remedy that is the same on both command lines. */
     public static Remedy flagOrJava(String flag, String java) {
         return new Remedy(flag, flag, java);

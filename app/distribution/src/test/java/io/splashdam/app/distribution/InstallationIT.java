@@ -42,7 +42,7 @@ class InstallationIT {
         Process demo = start("demo");
         String out = new String(demo.getInputStream().readAllBytes(), UTF_8);
         assertThat(demo.waitFor()).as(out).isZero();
-        assertThat(out).contains("18 records", "JetBlue Airways");
+        assertThat(out).contains("18 written", "JetBlue Airways");
     }
 
     @Test

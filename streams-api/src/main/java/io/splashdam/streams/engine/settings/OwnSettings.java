@@ -11,6 +11,17 @@ import org.apache.kafka.common.config.ConfigDef.ValidString;
 /** Defines the settings that Kafka Streams does not have. */
 final class OwnSettings extends SettingTable {
     OwnSettings() {
+        in(Scope.TOPOLOGY);
+        define(
+                        "processing.order",
+                        Type.STRING,
+                        Profile.isKafkaStreams() ? "arrival" : "time",
+                        ValidString.in("time", "arrival"))
+                .means(
+                        "With `time`, operators receive their records in [one order](../guides/time.md#the-rule), however the"
+                                + " application is deployed. `arrival` is the order of Kafka Streams, and the default of the jar"
+                                + " that replaces it. `exchange=topic` and `max.task.idle.ms=-1` imply `arrival`, and watermarks imply `time`.");
+
         in(Scope.APPLICATION);
         define("application.discovery", Type.BOOLEAN, !Profile.isKafkaStreams())
                 .means(
@@ -56,15 +67,6 @@ final class OwnSettings extends SettingTable {
                 .means(
                         "The value that this setting has on the brokers. If the progress of many writing tasks does not fit,"
                                 + " it is stored in the topic `ID-writer-progress`.");
-        define(
-                        "processing.order",
-                        Type.STRING,
-                        Profile.isKafkaStreams() ? "arrival" : "time",
-                        ValidString.in("time", "arrival"))
-                .means(
-                        "With `time`, operators receive their records in [one order](../guides/time.md#the-rule), however the"
-                                + " application is deployed. `arrival` is the order of Kafka Streams, and the default of the jar"
-                                + " that replaces it. `exchange=topic` and `max.task.idle.ms=-1` imply `arrival`, and watermarks imply `time`.");
         define("processing.order.max.wait.ms", Type.LONG, -1L, atLeast(-1))
                 .means(
                         "How long a record [waits](../guides/time.md#what-it-costs) for a slower task or an open transaction"

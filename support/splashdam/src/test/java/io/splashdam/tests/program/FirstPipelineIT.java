@@ -71,7 +71,7 @@ class FirstPipelineIT {
         assertThat(failed.out() + failed.err())
                 .hasLineCount(1)
                 .containsOnlyOnce("3x")
-                .contains("Revenue.java:20", remedy);
+                .contains("Revenue.java:21", remedy);
 
         Run skipped = program.run("--set", remedy);
         assertThat(skipped.exitCode()).isZero();
@@ -91,7 +91,7 @@ class FirstPipelineIT {
         assertThat(failed.err())
                 .hasLineCount(3)
                 .containsOnlyOnce("NumberFormatException")
-                .contains("at Revenue$Shop.zip(Revenue.java:11)");
+                .contains("at Revenue$Shop.zip(Revenue.java:12)");
     }
 
     @Test
@@ -198,6 +198,8 @@ class FirstPipelineIT {
         String remedy = "source.orders.errors.tolerance=all";
 
         assertThat(program.run().err()).hasLineCount(1).contains("orders.csv line 6", remedy);
+        assertThat(program.run("--set", "source.order.errors.tolerance=all").err())
+                .contains("expected one of [source.shops, source.orders");
 
         assertThat(program.run("--set", remedy).out()).contains("1 rejected");
         assertThat(program.rows()).isEqualTo(ROWS);
@@ -221,5 +223,15 @@ class FirstPipelineIT {
 
         assertThat(failed.exitCode()).isEqualTo(1);
         assertThat(failed.err()).containsOnlyOnce("outer").containsOnlyOnce("NoClassDefFoundError: a/B");
+    }
+
+    @Test
+    void missingJarIsNamedByItsError() throws Exception {
+        program.compile(source -> source.replace(
+                ".toStream()", ".toStream().peek((key, sum) -> { throw new NoClassDefFoundError(\"a/B\"); })"));
+
+        assertThat(program.run().err())
+                .containsOnlyOnce("NoClassDefFoundError: a/B")
+                .contains("Revenue.java:26");
     }
 }
