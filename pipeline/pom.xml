@@ -35,7 +35,8 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
-        <executions><execution><id>fixtures</id><goals><goal>test-jar</goal></goals></execution></executions>
+        <!-- The connectors test their sinks with the fixture for savepoints. -->
+        <executions><execution><id>fixtures</id><goals><goal>test-jar</goal></goals><configuration><includes><include>**/reset/**</include></includes></configuration></execution></executions>
       </plugin>
     </plugins>
   </build>

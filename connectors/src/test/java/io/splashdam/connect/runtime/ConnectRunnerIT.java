@@ -272,8 +272,8 @@ class ConnectRunnerIT {
             awaitState(runner, "in", ConnectorState.FAILED);
             assertThat(runner.status("in").error())
                     .startsWith(input + " line 2: not JSON, column ")
-                    .endsWith(
-                            "; fix it, or set source.in.errors.tolerance=all and source.in.errors.dead.letter.queue.topic.name");
+                    .endsWith("; fix it, or skip such records with source.in.errors.tolerance=all,"
+                            + " and save them with source.in.errors.dead.letter.queue.topic.name=TOPIC");
             Files.writeString(input, "{\"a\":1}\n{\"a\":2}\n");
             runner.restart("in");
             await().atMost(SOON).until(() -> runner.status("in").records() == 2);

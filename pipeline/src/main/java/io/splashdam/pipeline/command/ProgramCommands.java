@@ -36,6 +36,7 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExamples:%n",
         footer = {
             "  ${COMMAND-NAME}",
+            "  ${COMMAND-NAME} --backfill --close-windows --set num.stream.threads=4",
             "  ${COMMAND-NAME} serve --listen 9092",
             "  ${COMMAND-NAME} serve --bootstrap broker:9092",
             "  ${COMMAND-NAME} reset --execute",

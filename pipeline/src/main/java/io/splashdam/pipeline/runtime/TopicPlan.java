@@ -157,6 +157,10 @@ final class TopicPlan {
         if (!differences.isEmpty()) {
             throw new StartFailure("Existing topics differ from their declarations: " + String.join("; ", differences)
                     + ". Declare the present values, or change the topics with `splashdam topics` and `configs`."
+                    + new Remedy(
+                            "",
+                            " These commands of the archive need a running broker, as with `serve --listen 9092` before the change.",
+                            "")
                     + " After " + Remedy.RESET_PIPELINE
                     + ", the outputs of applications are created again with the declared partitions");
         }

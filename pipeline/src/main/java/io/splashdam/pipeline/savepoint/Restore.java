@@ -249,7 +249,8 @@ final class Restore {
                 report.note(keeps + "the records of " + topic
                         + (isSameTopic(topic)
                                 ? " from the offsets " + output.ends() + " to before " + cluster.ends(topic)
-                                : " since the savepoint"));
+                                : " since the savepoint")
+                        + ". Remove them before the next start; the names of files contain their offsets");
                 continue;
             }
             String kept = correct(topic, output, true, true);

@@ -3,6 +3,7 @@ package io.splashdam.pipeline.task;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.SinkRecord;
 import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.task.Outputs;
 import io.splashdam.streams.engine.task.Outputs.TopicOutput;
@@ -88,8 +89,9 @@ final class DeadLetters {
             List<Header> headers,
             long timestampMs) {
         if (!settings.skipsBadRecords()) {
-            throw new BadRecordException(place + ": " + reason + "; fix it, or set " + keyPrefix
-                    + "errors.tolerance=all and " + keyPrefix + "errors.dead.letter.queue.topic.name");
+            throw new BadRecordException(place + ": " + reason + "; fix it, or skip such records with " + Remedy.SET
+                    + keyPrefix + "errors.tolerance=all, and save them with " + Remedy.SET + keyPrefix
+                    + "errors.dead.letter.queue.topic.name=TOPIC");
         }
         String topic = settings.deadLetterTopic();
         if (topic == null) {

@@ -91,7 +91,7 @@ public final class SourceOffsets {
             return valid;
         }
         log.warn(
-                "Source {} starts from its beginning, because topic {} is not the one that has received its records."
+                "Source {} starts from its beginning, because topic {} is new or has been reset."
                         + " Input that has been moved away, rotated or deleted is not read again",
                 prefix.strip(),
                 target);

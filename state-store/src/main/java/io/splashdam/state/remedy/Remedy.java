@@ -31,6 +31,9 @@ public record Remedy(String tool, String program, String java) {
     public static final Remedy CLOSE_WINDOWS =
             new Remedy("run with --exit-at-end", "run with --close-windows", "call endInput() or runToEnd()");
 
+    /** Precedes {@code key=value}. */
+    public static final Remedy SET = new Remedy("", "--set ", "");
+
     public static final Remedy BACKFILL = new Remedy("run --backfill", "--backfill", "the setting backfill=true");
     public static final Remedy REREAD_SOURCES = flagOrJava("--reread-sources", "ResetOptions.rereadSources()");
 
@@ -101,7 +104,7 @@ public record Remedy(String tool, String program, String java) {
     private static Remedy command(String arguments, String call) {
         return new Remedy(
                 "`splashdam " + arguments + " --execute`",
-                "this program's `" + arguments + " --execute`",
+                "this program's `" + arguments + " --execute` (with the same --bootstrap or --embedded, if any)",
                 "`pipeline." + call + "`");
     }
 

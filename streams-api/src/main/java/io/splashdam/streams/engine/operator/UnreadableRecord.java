@@ -1,11 +1,14 @@
 package io.splashdam.streams.engine.operator;
 
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.serde.Codec;
 import org.apache.kafka.common.errors.SerializationException;
 
 /** Thrown when a serde cannot read the bytes of a record. */
 public final class UnreadableRecord extends RuntimeException {
     private static final long serialVersionUID = 1L;
+    private static final Remedy AFTER_A_CORRECTION =
+            new Remedy("", ". If you correct the file or table of a source instead, see `reset --reread-sources`", "");
 
     private final Exception failure;
 
@@ -14,8 +17,8 @@ public final class UnreadableRecord extends RuntimeException {
                 bytes + " bytes cannot be read by "
                         + (serde instanceof Enum<?> ? serde.getClass().getSimpleName() : serde.name()) + ": "
                         + (failure instanceof SerializationException ? failure.getMessage() : failure)
-                        + "; name the serde of the topic with Consumed, or skip such records with"
-                        + " deserialization.exception.handler=continue",
+                        + "; check the class or serde in Consumed, or skip such records with " + Remedy.SET
+                        + "deserialization.exception.handler=continue" + AFTER_A_CORRECTION,
                 failure);
         this.failure = failure;
     }

@@ -54,6 +54,11 @@ final class FirstPipeline implements AutoCloseable {
         Files.writeString(directory.resolve("orders.csv"), line + "\n", StandardOpenOption.APPEND);
     }
 
+    void correctOrders(String wrong, String right) throws IOException {
+        Path file = directory.resolve("orders.csv");
+        Files.writeString(file, Files.readString(file).replace(wrong, right));
+    }
+
     Run run(String... args) throws IOException, InterruptedException {
         return finish(start(args));
     }

@@ -71,12 +71,25 @@ class FirstPipelineIT {
         assertThat(failed.out() + failed.err())
                 .hasLineCount(1)
                 .containsOnlyOnce("3x")
-                .contains("Revenue.java:21", remedy);
+                .contains("Revenue.java:21", "--set " + remedy);
 
         Run skipped = program.run("--set", remedy);
         assertThat(skipped.exitCode()).isZero();
         assertThat(skipped.err()).contains("WARN", "3x");
         assertThat(program.rows()).isEqualTo(ROWS);
+    }
+
+    @Test
+    void correctedValueIsReadAfterTheNamedReset() throws Exception {
+        program.appendOrder("s1,2026-03-03T08:00:00Z,3x");
+        assertThat(program.run().err()).contains("`reset --reread-sources`");
+        program.correctOrders("3x", "30");
+
+        assertThat(program.run("reset", "--reread-sources", "--execute").exitCode())
+                .isZero();
+        assertThat(program.run().exitCode()).isZero();
+
+        assertThat(program.rows()).containsExactly(ROWS.get(0), ROWS.get(1), "2026-03-03|Oslo|330");
     }
 
     @Test
@@ -197,7 +210,7 @@ class FirstPipelineIT {
         program.appendOrder("s1,too,many,columns");
         String remedy = "source.orders.errors.tolerance=all";
 
-        assertThat(program.run().err()).hasLineCount(1).contains("orders.csv line 6", remedy);
+        assertThat(program.run().err()).hasLineCount(1).contains("orders.csv line 6", "--set " + remedy);
         assertThat(program.run("--set", "source.order.errors.tolerance=all").err())
                 .contains("expected one of [source.shops, source.orders");
 
