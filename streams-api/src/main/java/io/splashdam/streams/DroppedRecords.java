@@ -15,7 +15,7 @@ public record DroppedRecords(String operator, String label, Cause cause, long co
         /** All windows of the record were closed, or it was older than the history or the retention of a store. */
         LATE(
                 "arrived too late",
-                "Load unsorted history with backfill=true. Otherwise use a longer grace period, or save such records with withLateRecords"),
+                "Use a longer grace period or late.records.wait.ms, or save such records with withLateRecords"),
 
         /** The record was in time for its own partition, but a partition that is ahead had closed its windows. */
         LATE_PARTITION_BEHIND(
@@ -25,6 +25,15 @@ public record DroppedRecords(String operator, String label, Cause cause, long co
 
         /** Some of the record's overlapping windows were closed. The others contain it. In a join, some of its partners may have been deleted. */
         LATE_FOR_SOME_WINDOWS("arrived too late for some of their windows", "Use a longer grace period, or watermarks"),
+
+        /**
+         * A table with event times had already passed the timestamp of the record. The record was not dropped, but was joined with a later
+         * row, or may have missed a row that was deleted or has expired.
+         */
+        LATE_FOR_TABLE(
+                "were older than the state of their table",
+                "An unversioned table has only its latest rows. For the row of each event's time, give it a versioned store:"
+                        + " Materialized.as(Stores.persistentVersionedKeyValueStore(name, history))"),
 
         /** The record was late, and {@code withLateRecords} has received it. Only {@link KafkaStreams#savedRecords} has this cause. */
         SAVED_LATE("arrived too late", "They have given no results"),
@@ -81,10 +90,19 @@ public record DroppedRecords(String operator, String label, Cause cause, long co
                 Locale.ROOT,
                 "Operator %s has %s records that %s: %,d so far. The first: %s. %s",
                 label,
-                cause == Cause.SAVED_LATE ? "saved" : cause == Cause.DELETED ? "missed" : "dropped",
+                verb(),
                 cause.reason,
                 count,
                 firstExample,
                 cause.remedy);
+    }
+
+    private String verb() {
+        return switch (cause) {
+            case SAVED_LATE -> "saved";
+            case DELETED -> "missed";
+            case LATE_FOR_TABLE -> "joined";
+            default -> "dropped";
+        };
     }
 }

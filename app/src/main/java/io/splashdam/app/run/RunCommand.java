@@ -103,8 +103,8 @@ public final class RunCommand implements Callable<Integer> {
     @Option(
             names = "--backfill",
             description =
-                    "Like --exit-at-end, but no window closes before the end. Use it for input that is not ordered by"
-                            + " time, such as a snapshot of a database.")
+                    "Like --exit-at-end, but no window closes before the end. Use it while a producer loads unsorted"
+ + " history. Existing input and sources need no backfill.")
     boolean isBackfill;
 
     @Option(
@@ -173,7 +173,7 @@ public final class RunCommand implements Callable<Integer> {
         if (!isEnding) {
             return Runner.Goal.SERVICE;
         }
-        return isKeepingWindows && !isBackfill ? Runner.Goal.END_KEEPING_WINDOWS : Runner.Goal.END;
+        return isKeepingWindows ? Runner.Goal.END_KEEPING_WINDOWS : Runner.Goal.END;
     }
 
     PipelineSettings settings() {
@@ -183,7 +183,7 @@ public final class RunCommand implements Callable<Integer> {
 
         if (isBackfill) {
             options.put("backfill", "true");
-            options.put("backfill.keep.windows", String.valueOf(isKeepingWindows));
+            
         }
         if (!classpath.isEmpty()) {
             options.put("classpath", String.join(File.pathSeparator, classpath));

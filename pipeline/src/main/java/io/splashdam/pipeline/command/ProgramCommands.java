@@ -82,13 +82,7 @@ public final class ProgramCommands {
         }
     }
 
-    /** A run cannot end the input of one application alone, so that application would never write its final results. */
-    private static void expectNoBackfill(PipelineApplication application) {
-        if (Boolean.parseBoolean(String.valueOf(application.config().originals().get("backfill")))) {
-            throw CommandFailure.usage(
-                    "only " + application + " has backfill=true", "add --backfill for the whole pipeline");
-        }
-    }
+    
 
     /** Fails at once if nothing listens at the address. Only a service waits for its cluster. */
     private static void requireCluster(PipelineDefinition definition) {
@@ -140,7 +134,7 @@ public final class ProgramCommands {
         @Option(
                 names = "--backfill",
                 description =
-                        "Close no window before all input has been read. Use it for input that is not ordered by time.")
+                        "Close no window before all input has been read. Use it while a producer loads unsorted history.")
         private boolean isBackfill;
 
         @Mixin
@@ -158,17 +152,12 @@ public final class ProgramCommands {
             boolean opensPort = !Collections.disjoint(keys.keySet(), ServerOptions.KEYS);
             keys.putIfAbsent("console", "off");
             Goal goal = closesWindows ? Goal.END : Goal.END_KEEPING_WINDOWS;
-            if (isBackfill || Boolean.parseBoolean(keys.get("backfill"))) {
-                // A backfill has to end its input. It then closes only the windows that sorted input would have closed.
-                keys.put("backfill", "true");
-                keys.put("backfill.keep.windows", String.valueOf(!closesWindows));
-                goal = Goal.END;
-            }
+            if (isBackfill) {
+ keys.put("backfill", "true");
+ }
 
             PipelineDefinition definition = program.define(keys, true);
-            if (goal != Goal.END) {
-                definition.parts().applications().forEach(ProgramCommands::expectNoBackfill);
-            }
+            
             requireCluster(definition);
             hasRunToEnd = new Runner(definition).run(goal, new ProgramReport(terminal, output.isJson(), opensPort));
             if (!hasRunToEnd) {

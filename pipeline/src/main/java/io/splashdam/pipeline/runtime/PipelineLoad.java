@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.runtime;
 
+import io.splashdam.streams.engine.app.CatchUp;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
@@ -313,7 +314,7 @@ final class PipelineLoad {
         await(
                 app,
                 MAX_STALL_S,
-                () -> catchUp.await(lifecycle(app), Duration.ZERO, false)
+                () -> catchUp.await(lifecycle(app), Duration.ZERO, CatchUp.Goal.PRESENT)
                         ? 0
                         : Math.max(
                                 1,

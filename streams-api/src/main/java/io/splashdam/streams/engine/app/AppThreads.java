@@ -353,10 +353,7 @@ public final class AppThreads {
         return Objects.requireNonNull(topicWatch).knowsAllPartitions();
     }
 
-    /** See {@link TopicWatch#onFirstRecords}. Thread-safe. */
-    void onFirstRecords(SourceBatch batch) {
-        Objects.requireNonNull(topicWatch).onFirstRecords(batch);
-    }
+    
 
     /** See {@link TopicWatch#onMisplaced}. Thread-safe. */
     void onMisplaced(String source) {

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.streams.engine.time.InputWait;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.engine.commit.EndOffsetCheck;
@@ -38,19 +39,30 @@ public record CatchUp(Lifecycle app) {
     /** Each check fetches all offsets of the group. */
     private static final long PARTITIONS_PER_MS = 2;
 
-    /** Implements {@link KafkaStreams#awaitCaughtUp}. */
-    public boolean await(Duration timeout) throws InterruptedException {
-        return await(timeout, false);
+    /** Says what follows the wait. */
+    public enum Goal {
+        /** The input continues. Results that wait for records on their way are awaited too. */
+        PRESENT,
+
+        /** The input has ended for this run, so no record is on its way. */
+        END_KEEPING_WINDOWS,
+
+        /** Windows are closed next, so the found writers have to catch up too. */
+        END
     }
 
-    /** @param isEnding true if windows are closed next, so that the found writers have to catch up first */
-    boolean await(Duration timeout, boolean isEnding) throws InterruptedException {
+    /** Implements {@link KafkaStreams#awaitCaughtUp}. */
+    public boolean await(Duration timeout) throws InterruptedException {
+        return await(timeout, Goal.PRESENT);
+    }
+
+    boolean await(Duration timeout, Goal goal) throws InterruptedException {
         long deadlineNs = Lifecycle.deadlineNs(timeout);
         if (!awaitPlanned(deadlineNs)) {
             return false;
         }
         ProcessorTopology resolved = app.started().checkTopics();
-        while ((!isEnding || awaitFoundWriters(deadlineNs)) && await(resolved, deadlineNs)) {
+        while ((goal != Goal.END || awaitFoundWriters(deadlineNs)) && await(resolved, goal, deadlineNs)) {
             // Any instance may have inserted an exchange meanwhile.
             ProcessorTopology later =
                     resolved.storeNames().isEmpty() ? resolved : app.started().checkTopics();
@@ -62,7 +74,7 @@ public record CatchUp(Lifecycle app) {
         return false;
     }
 
-    private boolean await(ProcessorTopology resolved, long deadlineNs) throws InterruptedException {
+    private boolean await(ProcessorTopology resolved, Goal goal, long deadlineNs) throws InterruptedException {
         EndOffsetCheck inputs = check(topicsOfTasks(resolved));
         if (!awaitCommitted(inputs, deadlineNs)
                 || (mayTakeReplays(resolved) && !(awaitReplays(deadlineNs) && awaitCommitted(inputs, deadlineNs)))) {
@@ -77,7 +89,9 @@ public record CatchUp(Lifecycle app) {
         // 126).
         OrderPlan order = app.started().planned().order();
         boolean isTimed = resolved.hasWatermarks() || order.isTimed();
-        if (isTimed && !(awaitThreads(StreamThread::followWriters, deadlineNs) && awaitCommitted(inputs, deadlineNs))) {
+        Function<StreamThread, CountDownLatch> follow =
+                goal == Goal.PRESENT ? StreamThread::followWriters : StreamThread::endWaits;
+        if (isTimed && !(awaitWaits(goal, deadlineNs) && awaitThreads(follow, deadlineNs) && awaitCommitted(inputs, deadlineNs))) {
             return false;
         }
         EndOffsetCheck previous = null;
@@ -88,8 +102,7 @@ public record CatchUp(Lifecycle app) {
             }
             if (!awaitCommitted(next, deadlineNs)
                     || (isTimed
-                            && !(awaitThreads(StreamThread::followWriters, deadlineNs)
-                                    && awaitCommitted(next, deadlineNs)))
+                            && !(awaitThreads(follow, deadlineNs) && awaitCommitted(next, deadlineNs)))
                     || (round >= hops && System.nanoTime() - deadlineNs > 0)) {
                 return false;
             }
@@ -102,6 +115,17 @@ public record CatchUp(Lifecycle app) {
             }
         }
         return true;
+    }
+
+    /** Lets the wait of the inputs pass if it delays output. An end can skip that, unless it leaves inputs to other instances. */
+    private boolean awaitWaits(Goal goal, long deadlineNs) throws InterruptedException {
+        if (!app.started().planned().order().waitDelaysOutput()) {
+            return true;
+        }
+        if (goal == Goal.END_KEEPING_WINDOWS && !app.started().hasAllTasks()) {
+            Thread.sleep(InputWait.SHORT_MS);
+        }
+        return goal != Goal.PRESENT || awaitThreads(StreamThread::followWaits, deadlineNs);
     }
 
     /** Like the other requests to the log, this one may outlast a short timeout. A caller that repeats it would never get an answer. */
@@ -191,17 +215,21 @@ public record CatchUp(Lifecycle app) {
     /** Returns false once the writer has further input, because a busy writer may always hold some records. */
     private boolean holdsLastRecords(Part writer, EndOffsetCheck inputs) {
         String id = writer.application().id();
-        LogClient log = app.context().logClient();
-        return log.committedMetadata(id, inputs.partitions()).values().stream().anyMatch(CatchUp::isPending)
+        boolean holdsRecords = app.started().planned().order().isBehindHolders(writer);
+ LogClient log = app.context().logClient();
+        return log.committedMetadata(id, inputs.partitions()).values().stream().anyMatch(committed -> isPending(committed, holdsRecords))
                 && inputs.hasSameEnds(new EndOffsetCheck(id, writer.inputsInLog(), log));
     }
 
-    /** A hold with a passed time is one of open windows, which only the writer's own end closes. */
-    private static boolean isPending(String committed) {
+    /**
+     * A hold with a passed time is one of open windows, which only the writer's own end closes.
+     *
+     * @param holdsRecords false if only the inputs of the writer hold time
+     */
+    private static boolean isPending(String committed, boolean holdsRecords) {
         CommitMetadata metadata = CommitMetadata.decode(committed);
         return CallMarks.of(metadata) != null
-                || MergeState.promisedBy(metadata).times().values().stream()
-                        .anyMatch(time -> time.heldMs() != HeldTimes.NOTHING && time.passedMs() < 0);
+                || (holdsRecords && MergeState.promisedBy(metadata).times().values().stream().anyMatch(time -> time.heldMs() != HeldTimes.NOTHING && time.passedMs() < 0));
     }
 
     private boolean awaitPlanned(long deadlineNs) throws InterruptedException {

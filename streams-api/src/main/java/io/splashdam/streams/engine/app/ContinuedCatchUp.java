@@ -17,10 +17,10 @@ public final class ContinuedCatchUp {
     private @Nullable FutureTask<Boolean> pending;
 
     /** Returns false on timeout. The next call must then be for the same application. */
-    public boolean await(Lifecycle app, Duration timeout, boolean isEnding) throws InterruptedException {
+    public boolean await(Lifecycle app, Duration timeout, CatchUp.Goal goal) throws InterruptedException {
         FutureTask<Boolean> wait = pending;
         if (wait == null) {
-            wait = new FutureTask<>(() -> new CatchUp(app).await(timeout.plus(MAX_WAIT), isEnding));
+            wait = new FutureTask<>(() -> new CatchUp(app).await(timeout.plus(MAX_WAIT), goal));
             Thread thread = new Thread(wait, app.context().applicationId() + "-catch-up");
             thread.setDaemon(true);
             thread.start();

@@ -41,7 +41,7 @@ public final class EndOfInput {
     private static final long MIN_RESPONSE_WAIT_NS = 500_000_000;
 
     private final Lifecycle app;
-    private final boolean keepsWindows;
+    
 
     private final List<Step> steps = new ArrayList<>();
 
@@ -76,8 +76,7 @@ public final class EndOfInput {
      */
     public EndOfInput(Lifecycle app, List<SubTopology> parts, Predicate<SinkNode> leadsToWindows) {
         this.app = app;
-        AppSettings settings = app.context().settings();
-        this.keepsWindows = settings.isOn("backfill") && settings.isOn("backfill.keep.windows");
+        
         Upstream upstream = new Upstream(app.started().topology());
         List<String> awaited = upstream.delaysBeforeWindows(leadsToWindows);
         for (SubTopology part : upstream.writersFirst(parts)) {
@@ -89,7 +88,7 @@ public final class EndOfInput {
                     }
                     for (Predicate<TaskId> tasks : inTurns(part.id(), node.name())) {
                         steps.add(new Step(
-                                tasks, node.name(), EndMarks.of(i + 1, keepsWindows), awaited.contains(node.name())));
+                                tasks, node.name(), EndMarks.of(i + 1), awaited.contains(node.name())));
                     }
                 }
             }
@@ -128,7 +127,7 @@ public final class EndOfInput {
                                 app.context().logClient(),
                                 app.context().applicationId(),
                                 app.started().topology().sourceTopics(),
-                                EndMarks.ofAll(keepsWindows))) {
+                                EndMarks.ofAll())) {
                     break;
                 }
                 pause("the active instance has not ended its input. Each instance has to " + Remedy.CLOSE_WINDOWS);
@@ -148,7 +147,7 @@ public final class EndOfInput {
         }
         boolean hasMarked = onThreads(engine -> {
             // No node has an empty name, so this only commits the marks.
-            boolean isMarked = engine.endInput(layout.tasks(), "", EndMarks.ofAll(keepsWindows));
+            boolean isMarked = engine.endInput(layout.tasks(), "", EndMarks.ofAll());
             engine.onInputEnded();
             return isMarked;
         });
@@ -288,7 +287,7 @@ public final class EndOfInput {
     }
 
     private boolean catchUp() throws InterruptedException {
-        return catchingUp.await(app, Duration.ofNanos(leftNs()), true);
+        return catchingUp.await(app, Duration.ofNanos(leftNs()), CatchUp.Goal.END);
     }
 
     private long leftNs() {

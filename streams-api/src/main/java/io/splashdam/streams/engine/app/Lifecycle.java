@@ -303,10 +303,7 @@ public final class Lifecycle {
             return started().knowsAllPartitions();
         }
 
-        @Override
-        public void onFirstRecords(SourceBatch batch) {
-            started().onFirstRecords(batch);
-        }
+        
 
         @Override
         public void onMisplaced(MisplacedKey found) {

@@ -51,8 +51,7 @@ final class TopicWatch implements AutoCloseable {
     /** The time between two checks while a topic is missing, and the shortest time between two requested checks. */
     private static final long SHORT_INTERVAL_MS = 500;
 
-    /** How long the first batches of a producer may take to reach all partitions. */
-    private static final long FIRST_BATCHES_MS = 1_000;
+    
 
     private final Planning planning;
     private final AppSettings config;
@@ -167,52 +166,6 @@ final class TopicWatch implements AutoCloseable {
             return false;
         }
         return growth.isUnchanged() && !isPlacingKeys;
-    }
-
-    /**
-     * Samples an input of windows again, if its keys so far may be from a client such as librdkafka. A partition
-     * whose few keys fit both partitioners would otherwise close the windows of the keys that are moved to it later.
-     */
-    void onFirstRecords(SourceBatch batch) {
-        for (SubTopology part : plan.topology().subTopologies()) {
-            for (SourceNode source : part.sources()) {
-                if (source.route() instanceof KeyRoute.Checked checked
-                        && source.topics().contains(batch.partition().topic())
-                        && (isLoad(batch)
-                                || (logClient.hasGroups() && planning.keys().isUndecided(source.name())))
-                        && part.stores().stream()
-                                .anyMatch(store -> store.shape().kind() != StoreShape.Kind.KEY_VALUE)) {
-                    sampleAgain(source.name(), checked.hash(), batch);
-                }
-            }
-        }
-    }
-
-    /** Returns true if a batch more than doubles its partition. A trickle does so only once. */
-    private static boolean isLoad(SourceBatch batch) {
-        return batch.records().count() > batch.offset(0);
-    }
-
-    /** The lock lets the other stream threads wait for the new plan. */
-    private synchronized void sampleAgain(String source, KeyRoute.Hash hash, SourceBatch batch) {
-        // In a trickle, another instance may have read a misplaced key. Only the next rebalance would show that.
-        if (!planning.keys().needsSample(source, hash, batch)
-                || !(isLoad(batch) || planning.keys().hasGrownBeside(batch.partition()))) {
-            return;
-        }
-        isPlacingKeys = true;
-        try {
-            for (long waitMs : isLoad(batch) ? List.of(0L, FIRST_BATCHES_MS) : List.of(0L)) {
-                if (planning.keys().isUndecided(source) && !closed.await(waitMs, TimeUnit.MILLISECONDS)) {
-                    planning.keys().forgetSample(source);
-                    check();
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } finally {
-            isPlacingKeys = false;
-        }
     }
 
     /** Plans again, so that a misplaced record reaches the task of its key. Throws the exception of the log if that fails. */

@@ -39,7 +39,7 @@ public final class SampledKeys implements KeyFacts {
     private static final int MAX_PARTITIONS = 8;
 
     private static final int RECORDS_PER_END = 500;
-    private static final int ENDS_TIMEOUT_MS = 1_000;
+    
 
     private final ProcessorTopology topology;
     private final EarlierRuns earlier;
@@ -53,10 +53,7 @@ public final class SampledKeys implements KeyFacts {
     private final Map<String, Boolean> sourceTopics = new HashMap<>();
     private final Set<String> reported = new HashSet<>();
 
-    /** For each sampled source, the partitioners other than Java's that fit all keys seen so far. */
-    private final Map<String, Set<ClientHash>> otherClients = new HashMap<>();
-
-    private final Map<TopicPartition, Long> sampledEnds = new HashMap<>();
+    
 
     /** @param hasPartitioner implements {@link #hasPartitioner} */
     public SampledKeys(
@@ -90,51 +87,7 @@ public final class SampledKeys implements KeyFacts {
         unread.values().removeIf(Sample.PLACED::equals);
     }
 
-    /** Returns true if a batch is newer than the last sample, and its source {@link #isUndecided} even with its keys. */
-    public synchronized boolean needsSample(String source, KeyRoute.Hash hash, SourceBatch batch) {
-        var keys = batch.records().keys();
-        int partition = batch.partition().partition();
-        int count = batch.records().count();
-        for (int i = 0; i < count && isUndecided(source); i++) {
-            if (keys.length(i) > 0) {
-                byte[] key = Arrays.copyOfRange(keys.bytes(), keys.at(i), keys.at(i) + keys.length(i));
-                otherClients(source).removeIf(client -> client.partition(key, hash.tasks()) != partition);
-            }
-        }
-        return isUndecided(source) && batch.offset(count - 1) >= sampledEnds.getOrDefault(batch.partition(), 0L);
-    }
-
-    /** Returns true if another partition of the topic is known to have grown since the last sample. */
-    public synchronized boolean hasGrownBeside(TopicPartition partition) {
-        try {
-            Set<TopicPartition> others = sampledEnds.keySet().stream()
-                    .filter(each -> each.topic().equals(partition.topic()) && !each.equals(partition))
-                    .collect(Collectors.toSet());
-            return !others.isEmpty()
-                    && !sampledEnds
-                            .entrySet()
-                            .containsAll(logClient
-                                    .logEndOffsets(others, ENDS_TIMEOUT_MS)
-                                    .entrySet());
-        } catch (LogAccessFailure e) {
-            // The regular check of the topics reports this.
-            return false;
-        }
-    }
-
-    /** Returns true if no sample of a source has had a misplaced key, but its producers may have another partitioner. */
-    public synchronized boolean isUndecided(String source) {
-        return unread.get(source) == Sample.PLACED && !otherClients(source).isEmpty();
-    }
-
-    private Set<ClientHash> otherClients(String source) {
-        return otherClients.computeIfAbsent(source, any -> EnumSet.complementOf(EnumSet.of(ClientHash.JAVA)));
-    }
-
-    /** Makes the next plan sample a source again, unless misplaced keys have been found. */
-    public synchronized void forgetSample(String source) {
-        unread.remove(source, Sample.PLACED);
-    }
+    
 
     @Override
     public int tasks(StoreSpec store) {
@@ -241,14 +194,14 @@ public final class SampledKeys implements KeyFacts {
                 Map<TopicPartition, Long> starts = isUnread ? committed : Map.of();
                 Map<TopicPartition, Long> ends =
                         isUnread ? new StateReader(logClient, earlier.applicationId()).ends(topic) : committed;
-                ends.forEach((partition, end) -> sampledEnds.merge(partition, end, Math::max));
+                
                 ends.entrySet().stream()
                         .filter(end -> end.getKey().topic().equals(topic)
                                 && end.getValue() > starts.getOrDefault(end.getKey(), 0L))
                         .limit(MAX_PARTITIONS)
                         .forEach(end -> read(end.getKey(), starts.getOrDefault(end.getKey(), 0L), end.getValue()));
             }
-            otherClients(source.name()).retainAll(fitting);
+            
             return !isMisplaced ? Sample.PLACED : fitting.isEmpty() ? Sample.CUSTOM : Sample.OTHER_HASH;
         }
 

@@ -41,6 +41,7 @@ public final class ConnectedTasks {
     private Predicate<Lane> isIncluded = lane -> true;
     private boolean isWaiting;
     private boolean needsRound;
+    private boolean awaitsScan;
 
     /** The awaited lanes while only a new record or promise can change anything, so that polls skip the lanes. */
     private @Nullable List<Lane> blockedBy;
@@ -155,7 +156,8 @@ public final class ConnectedTasks {
             lane.queue().task().begin(lane.position(), lane.isTentative());
         }
         if (clock != null) {
-            clock.beforeRecord(lane.queue().clock(), lane.nextTimestampMs(), timeMs);
+ lane.holdTime();
+ clock.beforeRecord(lane.queue().clock(), lane.nextTimestampMs(), timeMs);
         }
         if (hasSteps()) {
             interrupted = lane;
@@ -208,7 +210,9 @@ public final class ConnectedTasks {
     /** Must be called before {@link #next} if records or promises were added, or time has passed. */
     void refresh() {
         overtaken.removeIf(Lane::rejoin);
-        for (RecordQueue queue : queues) {
+ awaitsScan = false;
+ for (RecordQueue queue : queues) {
+ awaitsScan |= queue.clock().awaitsScan();
             blockedBy = queue.takeChange() ? null : blockedBy;
         }
         if (blockedBy != null) {
@@ -252,8 +256,7 @@ public final class ConnectedTasks {
     boolean allowsWorkers() {
         return isExchanging
                 && !hasSeveralInputs
-                && clock == null
-                && queues.stream().noneMatch(RecordQueue::isSplit);
+                && (clock == null || clock.awaitsOnlyInputs()) && queues.stream().noneMatch(RecordQueue::isSplit);
     }
 
     /**
@@ -264,10 +267,10 @@ public final class ConnectedTasks {
         return isInterleaving || (!joining.isEmpty() && joining.contains(queue.task()));
     }
 
-    /** Returns the lane whose record is next. Null if there is none, if steps are left, or if a task holds too many asynchronous calls. */
+    /** Returns the lane whose record is next. Null if there is none, if a scan or steps are left, or if a task holds too many asynchronous calls. */
     @Nullable
     Lane next() {
-        if (blockedBy != null || hasSteps() || isSaturated()) {
+        if (blockedBy != null || awaitsScan || hasSteps() || isSaturated()) {
             return null;
         }
         Lane lane = isWaiting ? merge.next() : merge.first();
@@ -302,7 +305,7 @@ public final class ConnectedTasks {
 
     /** Returns true if a round is needed even if no record waits. */
     boolean wantsRound() {
-        return !overtaken.isEmpty() || queues.stream().anyMatch(RecordQueue::needsFirstRound);
+        return !overtaken.isEmpty();
     }
 
     /** Returns {@link #awaited}, and keeps that result if possible. Must directly follow {@link #refresh}. */

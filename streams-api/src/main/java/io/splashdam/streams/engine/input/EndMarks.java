@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * was notified, in the metadata of each offset of the task. The first record after the end removes it.
  */
 public final class EndMarks {
-    /** The marks of one kind of end span this range. */
+    /** All marks are greater, because version 0.2.0 used the lower ones for an end that kept the windows open. */
     private static final int MAX_OPERATORS = 1_000_000;
 
     static final String ENTRY = CommitMetadata.OF_INPUT + "end";
@@ -38,17 +38,17 @@ public final class EndMarks {
     }
 
     /**
-     * Returns the mark of an operator. An end that keeps windows open has lower marks, so that another end can follow it.
+     * Returns the mark of an operator.
      *
      * @param operator its place in the sub-topology, from 1
      */
-    public static int of(int operator, boolean keepsWindows) {
-        return keepsWindows ? operator : MAX_OPERATORS + operator;
+    public static int of(int operator) {
+ return MAX_OPERATORS + operator;
     }
 
     /** Returns the mark of an elected instance that has notified all operators. Its tasks behind exchanges have no offsets. */
-    public static int ofAll(boolean keepsWindows) {
-        return of(MAX_OPERATORS, keepsWindows);
+    public static int ofAll() {
+        return of(MAX_OPERATORS);
     }
 
     /** Returns true if all offsets of some topics have reached a mark. */

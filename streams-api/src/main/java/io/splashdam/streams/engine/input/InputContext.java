@@ -1,5 +1,8 @@
 package io.splashdam.streams.engine.input;
 
+import java.util.Collection;
+import io.splashdam.streams.engine.time.Arrivals;
+import io.splashdam.streams.engine.time.InputWait;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.log.RecordSource;
@@ -38,16 +41,13 @@ public final class InputContext implements PartitionClock.WallClock {
     private final Set<String> reportedTopics = new HashSet<>();
     private final Map<String, Long> reportedAheadMs = new HashMap<>();
     private final Map<String, Long> warnedAheadMs = new HashMap<>();
-    private final Map<String, ProducerLag> producerLags = new HashMap<>();
-    private final LaterRounds shortestWait;
-    private final LaterRounds longestWait;
-    private final LaterRounds startWait = new LaterRounds(ProducerLag.START_WAIT_MS);
+    private final Map<String, Arrivals> arrivals = new HashMap<>();
     private final InputLags lags;
     private final DropCounts drops;
     private final long maxTaskIdleMs;
     private final long maxAheadMs;
     private final long graceMs;
-    private final long shortestGraceMs;
+    private final boolean limitsWaits;
     private @Nullable RecordSource source;
     private long nowMs;
     private long nextRound = 1;
@@ -55,14 +55,13 @@ public final class InputContext implements PartitionClock.WallClock {
     private long reportedMs = -REPORT_INTERVAL_MS;
 
     /** @param graceMs the longest grace period of the application, and so the disorder that it expects */
-    public InputContext(EngineConfig config, long graceMs, long shortestGraceMs) {
-        this.shortestGraceMs = shortestGraceMs;
-        this.graceMs = config.isBackfill() ? Long.MAX_VALUE : graceMs;
+    public InputContext(EngineConfig config, long graceMs) {
+ this.graceMs = graceMs;
+ this.limitsWaits = config.maxOrderWaitMs() >= 0;
         this.drops = config.metrics().drops();
         this.lags = config.metrics().meter().lags();
         this.maxTaskIdleMs = config.maxTaskIdleMs();
-        this.shortestWait = new LaterRounds(Math.max(ProducerLag.MIN_WAIT_MS, maxTaskIdleMs));
-        this.longestWait = new LaterRounds(Math.max(ProducerLag.MAX_WAIT_MS, maxTaskIdleMs));
+        
         this.maxAheadMs = config.maxTimestampAheadMs();
     }
 
@@ -192,16 +191,22 @@ public final class InputContext implements PartitionClock.WallClock {
 
     /** Returns the number of a round that begins now. */
     long beginRound() {
-        shortestWait.onBegin(nextRound, nowMs);
-        longestWait.onBegin(nextRound, nowMs);
-        startWait.onBegin(nextRound, nowMs);
+        
         return nextRound++;
     }
 
-    /** Returns the same object for all queues that pass the same name. */
-    ProducerLag producerLag(String merged, boolean isInserted) {
-        return producerLags.computeIfAbsent(
-                merged, any -> new ProducerLag(shortestWait, longestWait, startWait, shortestGraceMs, isInserted));
+    /** Returns the same object for all partitions of a topic. */
+    Arrivals arrivals(String topic, InputWait wait) {
+        return arrivals.computeIfAbsent(topic, any -> new Arrivals(wait, nowMs));
+    }
+
+    Collection<Arrivals> arrivals() {
+        return arrivals.values();
+    }
+
+    /** Returns true if records overtake a slow writer after {@code processing.order.max.wait.ms}. */
+    boolean limitsWaits() {
+        return limitsWaits;
     }
 
     /** Returns a copy that stays valid when the source reuses a batch. */

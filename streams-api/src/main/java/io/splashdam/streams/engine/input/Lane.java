@@ -298,9 +298,7 @@ final class Lane implements Merge.Input {
         if (isTentative) {
             lookAhead();
         }
-        if (queue.producerLag != null && !isTentative) {
-            queue.producerLag.onRead(round, position.timeMs(), queue.context().nowMs());
-        }
+        
         if (clock != null) {
             clock.onRecord(round);
         }
@@ -422,7 +420,7 @@ final class Lane implements Merge.Input {
 
     @Override
     public long round() {
-        return queue.producerLag == null ? round : queue.producerLag.neededRound(round, position.timeMs());
+        return round;
     }
 
     @Override
@@ -438,7 +436,7 @@ final class Lane implements Merge.Input {
                 ? Position.FIRST
                 : clock != null
                         ? clock.promiseAt(addedOffset).lowerBound(ofRound)
-                        : !queue.mayLag(ofRound) && queue.hasNoMore(this) ? Position.LAST : Position.FIRST;
+                        :  queue.hasNoMore(this) ? Position.LAST : Position.FIRST;
         // Records without a position that have been skipped must not be overtaken either.
         boolean isBound = rule.isMonotonic() && (!isStray || !queue.isSplit());
         // Like a promise, a writer's position covers only records that were there: old input may reach the writer
@@ -480,6 +478,14 @@ final class Lane implements Merge.Input {
         return nextTimestampMs;
     }
 
+    /** Lets the next record hold time, if the partition does that. Requires {@link #hasNext}. */
+    void holdTime() {
+        ScannedInput scanned = queue.scannedInput();
+        if (scanned != null) {
+            scanned.onRecord(writer, Origin.blockOfRow(nextRow), nextTimestampMs);
+        }
+    }
+
     /** Processes the next record. Requires {@link #hasNext}. */
     void processNext() {
         Part part = Objects.requireNonNull(current);
@@ -494,9 +500,7 @@ final class Lane implements Merge.Input {
         }
         nextRow = part.row(index);
         untouchedRow = nextRow;
-        if (queue.producerLag != null) {
-            queue.producerLag.onProcessed(round, position.timeMs());
-        }
+        
         queue.onProcessed(part.batch().offset(processed), nextTimestampMs);
         if (index == part.to()) {
             remove(part);
@@ -515,7 +519,7 @@ final class Lane implements Merge.Input {
             outliers.onAdvance(offset, position.timeMs() == nextTimestampMs ? -behindMs : 0);
         } else if (outliers.onBehind(behindMs)) {
             // An outlier in a table gives joins wrong rows, which nothing else reports.
-            boolean isSerious = outliers.isLasting() || queue.order().kind() == InputOrder.Kind.TABLE;
+            boolean isSerious = isTable || (outliers.isLasting() && queue.scannedInput() == null);
             queue.context().reportOutlier(queue.partition(), outliers.offset(), logicalTimeMs, behindMs, isSerious);
         }
     }

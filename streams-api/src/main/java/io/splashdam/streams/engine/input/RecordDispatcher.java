@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.input;
 
+import io.splashdam.streams.engine.time.Arrivals;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.Fills;
 import io.splashdam.streams.engine.log.LogClient;
@@ -51,6 +52,9 @@ public final class RecordDispatcher {
     private static final long WORKER_RESULTS_BUDGET_MS = 250;
     private static final int MAX_WORKER_RESULTS = 128 * 1024;
 
+    /** How long a scan waits for its records if the thread has nothing else to do. */
+    private static final long SCAN_POLL_MS = 5;
+
     private final TimeSlice timeSlice;
     private final LocalPartitions exchanges;
     private final TaskMetricsRecorder metrics;
@@ -59,6 +63,7 @@ public final class RecordDispatcher {
     private final WriterProgress writerProgress;
     private final CommittedTimes committedTimes;
     private final InputWaits waits;
+    private final InputScanner scanner;
     private final long maxWaitingBytes;
     private final Map<TopicPartition, RecordQueue> queues = new LinkedHashMap<>();
     private final Map<TopicPartition, Long> nextOffsets = new LinkedHashMap<>();
@@ -72,6 +77,11 @@ public final class RecordDispatcher {
 
     private boolean wasSliceFull;
     private boolean areRoundsHeld;
+    private boolean isPaused;
+
+    /** The number of calls of {@link #advanceClocks}. */
+    private long advances;
+
 
     /** The number of queues that have several lanes. */
     private long splitQueues;
@@ -97,7 +107,8 @@ public final class RecordDispatcher {
             BooleanSupplier areOutputsFull) {
         this.context = context;
         this.writerProgress = new WriterProgress(plan, logClient, context);
-        this.waits = new InputWaits(config, plan.order());
+        this.scanner = new InputScanner(config, logClient, context);
+ this.waits = new InputWaits(config, plan.order());
         this.maxWaitingBytes = config.maxWaitingBytes();
         this.committedTimes = new CommittedTimes(logClient);
         this.timeSlice = timeSlice;
@@ -149,7 +160,8 @@ public final class RecordDispatcher {
                 })
                 .toList();
 
-        splitQueues = queues.values().stream().filter(RecordQueue::isSplit).count();
+        scanner.setQueues(queues.values());
+ splitQueues = queues.values().stream().filter(RecordQueue::isSplit).count();
     }
 
     private long maxSplitBytes() {
@@ -174,8 +186,9 @@ public final class RecordDispatcher {
         }
     }
 
-    /** Stops the workers. From now on, only the records for which they have called functions are processed. */
-    public void stopWorkers(OrderPlan order) {
+    /** Stops the workers and the scans. From now on, only the records for which workers have called functions are processed. */
+ public void stopWorkers(OrderPlan order) {
+ scanner.setQueues(List.of());
         if (workers != null) {
             workers.close();
         }
@@ -247,6 +260,14 @@ public final class RecordDispatcher {
         return full;
     }
 
+    /** Called before each poll. What arrives during a pause is a backlog, like the input at the start. */
+    public void setPaused(boolean isOn) {
+        isPaused = isOn;
+        if (isOn) {
+            scanner.onPaused();
+        }
+    }
+
     /** A thread that starts paused must get no promises yet, because its pipeline is still loading earlier records. */
     public void holdRounds(boolean isHeld) {
         areRoundsHeld = isHeld;
@@ -259,7 +280,7 @@ public final class RecordDispatcher {
         }
         boolean isWaiting = awaited.values().stream()
                 .flatMap(List::stream)
-                .anyMatch(lane -> lane.needsPromises() || lane.queue().mayLag(LaterRounds.NOT_YET));
+                .anyMatch(Lane::needsPromises);
         return isWaiting || groups.stream().anyMatch(group -> group.followsWriters() || group.wantsRound())
                 ? writerProgress.dueInMs(wasSliceFull, isWaiting)
                 : Long.MAX_VALUE;
@@ -273,7 +294,9 @@ public final class RecordDispatcher {
     /** Advances event time as far as it can without records. Returns true if that has forwarded some. */
     public boolean advanceClocks() {
         boolean hasForwarded = false;
-        committedTimes.poll(tasks, context.nowMs());
+        advances++;
+ context.arrivals().forEach(each -> each.onWallClock(context.nowMs()));
+ committedTimes.poll(tasks, context.nowMs());
         writerProgress.finish(queues.values());
         for (ConnectedTasks group : groups) {
             GroupClock clock = group.clock();
@@ -306,11 +329,38 @@ public final class RecordDispatcher {
                         partition, Objects.requireNonNull(queues.get(partition)).position()));
     }
 
+    /** Ends the waits of all inputs until their next records. Returns true if that has ended a hold. */
+    public boolean endWaits() {
+        boolean hasEnded = false;
+        for (Arrivals each : context.arrivals()) {
+            hasEnded |= !isPaused && each.end();
+        }
+        return hasEnded;
+    }
+
+    /** Returns a test that becomes true when the records that have arrived by now no longer delay output. */
+    public BooleanSupplier checkWaits() {
+        List<BooleanSupplier> checks = context.arrivals().stream().map(Arrivals::checkWait).toList();
+        return () -> isPaused || checks.stream().allMatch(BooleanSupplier::getAsBoolean);
+    }
+
     /**
-     * Returns a test that becomes true when the tasks have learned the times that their writers have committed by now.
-     * The next {@link #advanceClocks} applies them.
+     * Returns a test that becomes true when the tasks have learned the times that their writers have committed by now, and have
+     * closed the windows that their present times close.
      */
     public BooleanSupplier checkTime() {
+        BooleanSupplier knowsWriters = checkWriters();
+        // An advance that follows the test may leave steps, so one has to precede it.
+        long[] knownAt = {Long.MAX_VALUE};
+        return () -> {
+            if (knownAt[0] == Long.MAX_VALUE && knowsWriters.getAsBoolean() && (isPaused || scanner.isDone())) {
+                knownAt[0] = advances;
+            }
+            return isPaused ? knownAt[0] <= advances : knownAt[0] < advances && !hasSteps();
+        };
+    }
+
+    private BooleanSupplier checkWriters() {
         long round = context.nextRound();
         Map<RecordQueue, Long> ends = new HashMap<>();
         writerProgress.onActivity();
@@ -322,8 +372,12 @@ public final class RecordDispatcher {
                         && queue.position() >= ends.computeIfAbsent(queue, RecordQueue::roundEndOffset));
     }
 
-    /** Returns true if a record can be processed without waiting. */
+    /** Returns true if a record can be processed or scanned without waiting. */
     public boolean hasNext() {
+        return hasReadyGroup() || scanner.hasWork();
+    }
+
+    private boolean hasReadyGroup() {
         refresh();
         for (ConnectedTasks group : groups) {
             if (group.isReady()) {
@@ -337,6 +391,9 @@ public final class RecordDispatcher {
     public int process(long nowMs) {
         int records = 0;
         writerProgress.finish(queues.values());
+        if (scanner.hasWork()) {
+            scan();
+        }
         timeSlice.begin();
         isSliceOver = false;
         exchangedRecords = 0;
@@ -351,6 +408,16 @@ public final class RecordDispatcher {
             writerProgress.onActivity();
         }
         return records;
+    }
+
+    private void scan() {
+        long timeoutMs = hasReadyGroup() ? 0 : SCAN_POLL_MS;
+        timeSlice.begin();
+        scanner.scan(timeoutMs, timeSlice::isOver);
+        // Otherwise the first records would meet the hold of a scan that has ended, and sorted input would depend on time slices.
+        if (advanceClocks()) {
+            groups.forEach(this::addOffsets);
+        }
     }
 
     private int process(ConnectedTasks group, long nowMs) {

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.input;
 
+import io.splashdam.streams.engine.time.InputHold;
+import io.splashdam.streams.engine.time.InputWait;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.metrics.InputLags;
@@ -53,8 +55,8 @@ public final class RecordQueue {
     private final PartitionClock clock;
     private final List<Lane> strays = new ArrayList<>();
 
-    /** Null unless the records wait for lagging producers. */
-    final @Nullable ProducerLag producerLag;
+    /** Null unless the partition holds time. */
+    private final @Nullable ScannedInput scanned;
 
     /** False if all records go to one lane. */
     private boolean isSplit;
@@ -96,14 +98,10 @@ public final class RecordQueue {
         this.task = task;
         this.order = order;
         this.context = context;
-        // An exchange in memory merges all partitions of the topic.
-        String merged = order.kind() == InputOrder.Kind.PACKED ? partition().toString() : order.topic();
-        boolean awaitsReplays =
-                !order.replayGroup().isEmpty() && order.kind() != InputOrder.Kind.TABLE && context.mayWait();
-        this.producerLag = awaitsProducers()
-                ? context.producerLag(merged, true)
-                : awaitsReplays ? context.producerLag(order.replayGroup(), false) : null;
-        this.clock = new PartitionClock(order, task.id().subtopology(), watermarks, context, this::isEmpty);
+        InputWait wait = order.inputWait();
+        InputHold hold = wait == null ? null : new InputHold(wait, context.arrivals(order.topic(), wait));
+        this.scanned = hold == null ? null : new ScannedInput(order, hold, task.addSource(order.topic()), context);
+        this.clock = new PartitionClock(order, task.id().subtopology(), watermarks, hold, context, this::isEmpty);
         this.lanes = new Lanes(this::newLane, order.kind() == InputOrder.Kind.PACKED);
         this.isSplit = !order.writers().isEmpty();
         for (long writer : order.writers()) {
@@ -112,7 +110,7 @@ public final class RecordQueue {
         }
         if (!isSplit) {
             Lane only = lanes.of(PositionHeader.NO_WRITER);
-            if (order.isOrdered() && (!context.knowsCurrentEnds() || awaitsProducers())) {
+            if (order.isOrdered() && !context.knowsCurrentEnds()) {
                 only.awaitPromises(clock);
             }
         }
@@ -186,24 +184,12 @@ public final class RecordQueue {
         return order.isOrdered();
     }
 
-    private boolean awaitsProducers() {
-        // The only partition of an input cannot lag behind another one.
-        boolean hasOneSender =
-                order.kind() == InputOrder.Kind.PACKED && order.writers().size() == 1;
-        return order.awaitsProducers() && !hasOneSender && context.mayWait();
-    }
+    @Nullable
+ ScannedInput scannedInput() {
+ return scanned;
+ }
 
-    /** Returns true if the size of the input has to be read, so that a replay can be told from a backlog. */
-    boolean needsFirstRound() {
-        return producerLag != null && producerLag.lastRound() == 0;
-    }
-
-    /** Returns true if producers may still send what precedes the records of a round. */
-    boolean mayLag(long round) {
-        return producerLag != null && producerLag.mayWait() && round > producerLag.lastRound();
-    }
-
-    boolean isSplit() {
+ boolean isSplit() {
         return isSplit;
     }
 
@@ -242,12 +228,16 @@ public final class RecordQueue {
         if (unpositioned != null) {
             unpositioned.outliers().resume(committed);
         }
-        context.lags().advance(partition(), offset, InputLags.UNKNOWN_TIME);
+        if (scanned != null) {
+ scanned.hold().startAt(offset, isResumed ? committed : CommitMetadata.NONE);
+ }
+ context.lags().advance(partition(), offset, InputLags.UNKNOWN_TIME);
     }
 
     public CommitMetadata commitMetadata(long offset) {
         CommitMetadata metadata = clock.addEntries(task.commitMetadata(clock.partitionTimeMs()));
-        metadata = endMark > 0 ? metadata.with(EndMarks.ENTRY, endMark) : metadata;
+        metadata = scanned == null ? metadata : scanned.hold().addEntries(metadata, offset);
+ metadata = endMark > 0 ? metadata.with(EndMarks.ENTRY, endMark) : metadata;
         metadata = unpositioned == null ? metadata : unpositioned.outliers().addEntry(metadata);
         metadata = task.isTentative() ? metadata.with(MergeState.TENTATIVE, 1) : metadata;
         long baseRow = Origin.offsetOfRow(offset, 0);
@@ -324,7 +314,10 @@ public final class RecordQueue {
         } else {
             lanes.addTo(lanes.of(PositionHeader.NO_WRITER), context.copy(batch, round));
         }
-        hasMoved |= batch.records().count() == 0;
+        if (scanned != null) {
+ scanned.onRead(batch);
+ }
+ hasMoved |= batch.records().count() == 0;
         emptySinceMs = batch.records().count() > 0 ? NOT_EMPTY : emptySinceMs;
     }
 
@@ -334,7 +327,10 @@ public final class RecordQueue {
 
     /** Passes the promises of a round to the lanes. */
     void onRound(long round, long endOffset, Map<Long, Promise> byWriter) {
-        roundEndOffset = endOffset;
+        if (scanned != null) {
+ scanned.onRound(byWriter.values());
+ }
+ roundEndOffset = endOffset;
         hasChanged = true;
         if (position() >= knownOffset) {
             knownOffset = endOffset;
@@ -467,6 +463,9 @@ public final class RecordQueue {
         InputProgress taken = progress;
         progress = new InputProgress();
         taken.advance(position());
+ if (scanned != null) {
+ scanned.hold().onPosition(position());
+ }
 
         endMark = isOfEarlierEnd && taken.count() > 0 ? 0 : endMark;
         context.lags().advance(partition(), position(), first.nextLogTimestampMs(taken.maxTimestampMs()));

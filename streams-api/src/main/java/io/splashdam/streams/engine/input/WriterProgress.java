@@ -89,16 +89,12 @@ final class WriterProgress {
     /** A topic of the log, and the sub-topology that merges its writers. */
     private record Merged(String topic, Part reader, List<Part> writers) {}
 
-    /**
-     * @param promises by topic and writer
-     * @param records the sum of the end offsets of each topic
-     */
+    /** @param promises by topic and writer */
     private record Result(
             long round,
             int commitsHash,
             Map<TopicPartition, Long> ends,
-            Map<String, Map<Long, Promise>> promises,
-            Map<String, Long> records) {}
+            Map<String, Map<Long, Promise>> promises) {}
 
     WriterProgress(TaskPlan plan, LogClient logClient, InputContext context) {
         this.plan = plan;
@@ -142,7 +138,7 @@ final class WriterProgress {
     void begin(Collection<RecordQueue> queues) {
         List<RecordQueue> asking = queues.stream()
                 .filter(queue ->
-                        queue.producerLag != null || queue.lanes().stream().anyMatch(Lane::needsPromises))
+                         queue.lanes().stream().anyMatch(Lane::needsPromises))
                 .toList();
         Set<TopicPartition> own = asking.stream().map(RecordQueue::partition).collect(Collectors.toSet());
         Set<Merged> merged = asking.stream()
@@ -169,7 +165,7 @@ final class WriterProgress {
         endedMs = context.nowMs();
         try {
             Result result = done.join();
-            Map<ProducerLag, Map<String, Long>> produced = new HashMap<>();
+            
             for (RecordQueue queue : queues) {
                 Long end = result.ends.get(queue.partition());
                 if (end != null) {
@@ -177,13 +173,10 @@ final class WriterProgress {
                             result.round,
                             end,
                             result.promises.getOrDefault(queue.partition().topic(), Map.of()));
-                    if (queue.producerLag != null) {
-                        addProduced(queue, result, produced.computeIfAbsent(queue.producerLag, any -> new HashMap<>()));
-                    }
+                    
                 }
             }
-            produced.forEach((lag, sizes) ->
-                    lag.onRound(result.round, sizes.values().stream().reduce(0L, Long::sum), endedMs));
+            
             finishedRound = result.round;
             changedMs = result.commitsHash == lastCommitsHash ? changedMs : endedMs;
             lastCommitsHash = result.commitsHash;
@@ -196,22 +189,12 @@ final class WriterProgress {
         }
     }
 
-    /** Adds the sizes of the inputs before a queue that producers outside of the pipeline write. */
-    private void addProduced(RecordQueue queue, Result result, Map<String, Long> sizes) {
-        if (queue.order().writers().isEmpty()) {
-            sizes.merge(queue.topic(), queue.roundEndOffset(), Long::sum);
-        }
-        plan.order().awaitedWriters(queue.topic()).stream()
-                .flatMap(writer -> plan.order().graph().upstream(writer).stream())
-                .flatMap(part -> part.inputs().stream())
-                .filter(topic -> plan.order().graph().writers(topic).isEmpty())
-                .forEach(topic -> sizes.put(topic, result.records.getOrDefault(topic, 0L)));
-    }
+    
 
     private Result read(long round, Set<TopicPartition> own, Set<Merged> merged, long nowMs) {
         if (!fills.areFinished(logClient)) {
             // The offsets of a writer do not show that it still has the rows of a table to send.
-            return new Result(round, 0, Map.of(), Map.of(), Map.of());
+            return new Result(round, 0, Map.of(), Map.of());
         }
         Map<String, Set<String>> topics = upstream.topics(merged.stream().flatMap(each -> each.writers.stream()));
         Map<Input, Committed> commits = new HashMap<>();
@@ -255,9 +238,8 @@ final class WriterProgress {
         // A queue of a task that has arrived since then has other writers.
         Map<TopicPartition, Long> ownEnds = new HashMap<>();
         own.forEach(partition -> ownEnds.put(partition, ends.getOrDefault(partition, 0L)));
-        Map<String, Long> records = new HashMap<>();
-        ends.forEach((partition, end) -> records.merge(partition.topic(), end, Long::sum));
-        return new Result(round, read.hashCode(), ownEnds, promises, records);
+        
+        return new Result(round, read.hashCode(), ownEnds, promises);
     }
 
     /** Ignores the unread input of a found writer that does not advance, also for tasks that wait for it indirectly. */

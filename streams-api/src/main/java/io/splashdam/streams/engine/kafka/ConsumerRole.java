@@ -4,7 +4,7 @@ package io.splashdam.streams.engine.kafka;
 enum ConsumerRole {
     /** Reads the source topics of tasks. */
     MAIN("main.consumer."),
-    /** Reads changelogs. */
+    /** Reads changelogs, and the timestamps of a backlog. */
     RESTORE("restore.consumer."),
     /** Reads the topics of global stores. */
     GLOBAL("global.consumer.");

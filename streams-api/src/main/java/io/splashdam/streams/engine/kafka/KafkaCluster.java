@@ -209,6 +209,11 @@ public final class KafkaCluster implements LogClient {
     }
 
     @Override
+    public RecordSource scanSource(ProcessingGuarantee guarantee) {
+        return new KafkaSource(this, settings, ConsumerRole.RESTORE, guarantee, InstantSource.system());
+    }
+
+    @Override
     public RecordSource globalSource(ProcessingGuarantee guarantee) {
         return new KafkaSource(this, settings, ConsumerRole.GLOBAL, guarantee, InstantSource.system());
     }

@@ -130,6 +130,11 @@ public interface LogClient extends LogConnection {
         return source(guarantee);
     }
 
+    /** Returns a new source like {@link #source}, for reading the timestamps of records that tasks read later. */
+    default RecordSource scanSource(ProcessingGuarantee guarantee) {
+        return source(guarantee);
+    }
+
     /**
      * Returns a new transaction.
      *

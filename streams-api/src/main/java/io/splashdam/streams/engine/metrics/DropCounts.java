@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.metrics;
 
+import java.util.Set;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.DroppedRecords;
 import io.splashdam.streams.DroppedRecords.Cause;
@@ -23,7 +24,9 @@ import java.util.function.Supplier;
 public final class DropCounts {
     private static final long REPORT_INTERVAL_MS = 10_000;
 
-    private final List<Entry> entries = new CopyOnWriteArrayList<>();
+    private static final Set<Cause> LOSSES = Set.of(Cause.LATE, Cause.LATE_PARTITION_BEHIND, Cause.LATE_FOR_TABLE);
+
+ private final List<Entry> entries = new CopyOnWriteArrayList<>();
     private final Map<String, Lateness> lateness = new ConcurrentHashMap<>();
 
     /** The ends of the ranges that {@link #addDeleted} has counted. */
@@ -82,25 +85,27 @@ public final class DropCounts {
         return lateness.computeIfAbsent(operator, any -> new Lateness());
     }
 
-    /** Describes the records that an operator has dropped as late, if they exceed a share of those that it has received. */
+    /** Describes the records that were late for an operator, if they exceed a share of those that it has received. */
     public Optional<String> lateLoss(String operator, long received, double maxPercent) {
         List<DroppedRecords> late = all().stream()
-                .filter(each -> each.operator().equals(operator))
-                .filter(each -> each.cause() == Cause.LATE || each.cause() == Cause.LATE_PARTITION_BEHIND)
+                .filter(each -> each.operator().equals(operator) && LOSSES.contains(each.cause()))
                 .toList();
         long count = late.stream().mapToLong(DroppedRecords::count).sum();
         double percent = Math.min(100, 100.0 * count / Math.max(1, received));
         if (percent <= maxPercent) {
             return Optional.empty();
         }
+        String share = String.format(Locale.ROOT, "%.1f %%; late.records.max.percent=%s", percent, maxPercent);
+        if (late.get(0).cause() == Cause.LATE_FOR_TABLE) {
+            return Optional.of(late.get(0) + " (" + share + ")");
+        }
         return Optional.of(String.format(
                 Locale.ROOT,
-                "Operator %s has dropped %,d of %,d records as late (%.1f %%; late.records.max.percent=%s). %s",
+                "Operator %s has dropped %,d of %,d records as late (%s). %s",
                 late.get(0).label(),
                 count,
                 received,
-                percent,
-                maxPercent,
+                share,
                 lateness(operator).advice()));
     }
 

@@ -56,6 +56,11 @@ public final class Drops {
                 () -> ", which is older than the history of the versioned table. Give its store a longer history");
     }
 
+    /** Counts a record that is joined with a table which has changed since its timestamp. The record is not dropped. */
+    public void addBehindTable(Row in, long changedMs) {
+        report(Cause.LATE_FOR_TABLE, in.origin(), in.timestampMs(), () -> ", after a change of the table at " + DropCounts.time(changedMs));
+    }
+
     /** Counts a record that lacks the key or the value that the operator requires. */
     public void addIncomplete(Row in) {
         add(!in.key().isNull() && in.value().isNull() ? Cause.NULL_VALUE : Cause.NULL_KEY, in);
@@ -95,10 +100,13 @@ public final class Drops {
     }
 
     private static String position(@Nullable Origin origin, long timestampMs) {
-        TopicPartition read = origin == null ? null : origin.read();
-        String place = origin == null || read == null
+        return origin == null ? position(null, 0, timestampMs) : position(origin.read(), origin.readOffset(), timestampMs);
+    }
+
+    static String position(@Nullable TopicPartition read, long offset, long timestampMs) {
+        String place = read == null
                 ? "a record without an offset"
-                : "topic " + read.topic() + ", partition " + read.partition() + ", offset " + origin.readOffset();
+                : "topic " + read.topic() + ", partition " + read.partition() + ", offset " + offset;
         return timestampMs < 0 ? place : place + ", timestamp " + DropCounts.time(timestampMs);
     }
 }

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator;
 
+import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.metrics.DropCounts;
@@ -40,6 +41,7 @@ public final class LateRecords {
     public static final String CLOSED_UP_TO = "splashdam.late.closed.up.to";
 
     private final Drops drops;
+    private final EventClock clock;
     private final boolean usesWatermarks;
     private final boolean isOrderOfTime;
     private final PartitionTimes partitionTimes = new PartitionTimes();
@@ -52,11 +54,18 @@ public final class LateRecords {
     private boolean isMissed;
     private boolean hasReceived;
 
+    // The record with the greatest timestamp that the operator has received.
+    private long latestMs = Long.MIN_VALUE;
+    private @Nullable TopicPartition latestPartition;
+    private long latestOffset;
+
+
     /** The windows up to this time were closed before the first record, usually by an earlier run. */
     private long closedAtStartMs = Long.MIN_VALUE;
 
     private LateRecords(OperatorContext context, boolean isForwarded, long graceMs) {
         this.drops = context.drops();
+ this.clock = context.clock();
         this.usesWatermarks = context.progress().usesWatermarks();
         this.isOrderOfTime = context.isOrderOfTime();
         this.output = context.output();
@@ -107,6 +116,11 @@ public final class LateRecords {
         if (read != null) {
             partitionTimes.add(read, in.timestampMs());
         }
+        if (in.timestampMs() > latestMs && origin != null && clock.admits(in.timestampMs())) {
+            latestMs = in.timestampMs();
+            latestPartition = origin.read();
+            latestOffset = origin.readOffset();
+        }
         if (isMissed && !isTaken && isForwarded) {
             List<Header> headers = new ArrayList<>(in.headers());
             headers.add(header(WINDOW_START, startMs));
@@ -136,6 +150,7 @@ public final class LateRecords {
         if (endMs <= closedAtStartMs) {
             return window + time + ". Its windows were already closed at the start. " + Lateness.afterAnEnd();
         }
+        time += describeLatest(streamTimeMs);
         if (ahead != null) {
             return window + time + ", closed by partition " + ahead.partition() + " of " + ahead.topic();
         }
@@ -146,8 +161,14 @@ public final class LateRecords {
         String order = isOrderOfTime && origin.isOfBlock()
                 ? ""
                 : ". It has passed a repartition topic, which keeps the order of time only with exchange=packed and processing.order=time";
-        // The partition from which the record came before the repartitioning is unknown.
-        return window + time + order + ". If a producer lags, use Consumed.withWatermarks";
+        return window + time + order;
+    }
+
+    /** Names the record that has advanced the time, unless it was one of an earlier run, or of the other side of a join. */
+    private String describeLatest(long streamTimeMs) {
+        return latestPartition == null || latestMs < streamTimeMs
+                ? ""
+                : ", advanced by the record at " + Drops.position(latestPartition, latestOffset, latestMs);
     }
 
     private static Header header(String name, long timeMs) {

@@ -1,11 +1,12 @@
 package io.splashdam.streams.engine.operator;
 
+import io.splashdam.streams.engine.time.PostponedSteps;
 import org.jspecify.annotations.Nullable;
 
 /** Processes the records of one node of a topology. Owned by the task's thread. */
 public interface Operator {
-    /** About this many records are forwarded at {@link #nextClosingMs}. Smaller steps would open too many cursors. */
-    int CLOSING_STEP_RECORDS = 2_000;
+    /** About this many records are forwarded at {@link #nextClosingMs}. */
+    int CLOSING_STEP_RECORDS = PostponedSteps.CLOSING_RECORDS;
 
     /** Processes a record, and forwards each result as soon as it exists. */
     void process(Row in);
@@ -52,7 +53,7 @@ public interface Operator {
 
     /**
      * Returns a watermark at which {@link #onWatermark} forwards the oldest of the held records, or {@code Long.MAX_VALUE}
-     * if few are left. It is greater than all watermarks so far. A backfill uses it to close its windows in steps.
+     * if few are left. It is greater than all watermarks so far. Windows that a hold has kept open close in these steps.
      */
     default long nextClosingMs() {
         return Long.MAX_VALUE;

@@ -125,6 +125,9 @@ public interface OperatorContext {
     /** Returns false if the application has asked for the results of Kafka Streams with {@code processing.order=arrival}. */
     boolean isOrderOfTime();
 
+    /** Returns true for a join with an unversioned table that has event times, if it has to report records that are older than their rows. */
+    boolean reportsOlderRecords();
+
     /** Returns true if a later operator can observe the order and the number of this node's results. */
     boolean areResultsObserved();
 

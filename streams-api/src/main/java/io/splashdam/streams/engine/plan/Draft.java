@@ -60,7 +60,7 @@ public final class Draft {
     public Optional<OrderPlan.Application> asMember(ExchangeMode exchange) {
         return semantics.keepsOrder(exchange, topology)
                 ? Optional.of(
-                        new OrderPlan.Application(semantics.applicationId(), topology, exchange == ExchangeMode.LOCAL))
+                        new OrderPlan.Application(semantics.applicationId(), topology, exchange == ExchangeMode.LOCAL, semantics.inputWaitMs()))
                 : Optional.empty();
     }
 

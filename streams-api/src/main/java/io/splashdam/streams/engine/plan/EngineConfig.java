@@ -116,19 +116,7 @@ public record EngineConfig(
         return number("timestamp.ahead.max.ms", DEFAULT_MAX_AHEAD_MS);
     }
 
-    /** Returns {@code backfill}: only the end of the input closes windows. */
-    public boolean isBackfill() {
-        return isOn("backfill");
-    }
-
-    /** Returns true if the end of a backfill leaves the latest windows open. */
-    public boolean keepsWindows() {
-        return isBackfill() && isOn("backfill.keep.windows");
-    }
-
-    private boolean isOn(String key) {
-        return Boolean.parseBoolean(String.valueOf(serdes.appConfigs().get(key)).trim());
-    }
+    
 
     /** Returns {@code exchange.buffer.bytes}: the memory of a thread for records that wait for other writers. 0 if it is not set. */
     public long maxWaitingBytes() {

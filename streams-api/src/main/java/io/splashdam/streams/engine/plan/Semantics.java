@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.plan;
 
+import io.splashdam.streams.engine.time.InputWait;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.task.TaskOrder;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param isByTime true for {@code processing.order=time}
  * @param waitsForPartitions false for {@code max.task.idle.ms=-1}
+ * @param inputWaitMs {@code late.records.wait.ms}, or {@link InputWait#UNLIMITED} in a backfill
  * @param exchange the setting; null if the planner chooses
  * @param defaultExchange what suits the log and the clients
  * @param hasOwnPartitioner true if the producer has a partitioner of the application
@@ -19,19 +21,18 @@ public record Semantics(
         boolean isByTime,
         boolean waitsForPartitions,
         ProcessingGuarantee guarantee,
-        boolean isBackfill,
+        long inputWaitMs,
         @Nullable ExchangeMode exchange,
         ExchangeMode defaultExchange,
         boolean hasOwnPartitioner,
         DefaultSerdes serdes) {
-    /** Returns the semantics of an embedded application with the order that its serdes' settings name. */
+    /** Returns the semantics of an embedded application with the order that its serdes' settings name. Its inputs hold no time. */
     public static Semantics embedded(String applicationId, @Nullable ExchangeMode exchange, DefaultSerdes serdes) {
         return new Semantics(
                 applicationId,
                 TaskOrder.isByTime(serdes.appConfigs()),
                 true,
-                ProcessingGuarantee.EXACTLY_ONCE,
-                false,
+                ProcessingGuarantee.EXACTLY_ONCE, 0,
                 exchange,
                 ExchangeMode.LOCAL,
                 false,
@@ -44,12 +45,16 @@ public record Semantics(
                 applicationId,
                 false,
                 true,
-                ProcessingGuarantee.EXACTLY_ONCE,
-                false,
+                ProcessingGuarantee.EXACTLY_ONCE, 0,
                 ExchangeMode.TOPIC,
                 ExchangeMode.TOPIC,
                 false,
                 serdes);
+    }
+
+    /** Returns a copy with another {@link #inputWaitMs}. */
+    public Semantics withInputWait(long waitMs) {
+        return new Semantics(applicationId, isByTime, waitsForPartitions, guarantee, waitMs, exchange, defaultExchange, hasOwnPartitioner, serdes);
     }
 
     /** Returns true if a topology runs in the order of time, which watermarks imply. */

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.plan;
 
+import io.splashdam.streams.engine.time.InputWait;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.OperatorKind;
@@ -34,9 +35,10 @@ final class Validation {
 
     private static void checkSettings(ExecutionPlan plan) {
         Semantics semantics = plan.semantics();
-        if (semantics.isBackfill() && !semantics.isByTime()) {
+        if (semantics.inputWaitMs() == InputWait.UNLIMITED && !semantics.keepsOrder(plan.exchange(), plan.topology())) {
             throw new StartFailure("backfill=true requires processing.order=time, but application "
-                    + semantics.applicationId() + " has arrival; change one of these settings");
+                    + semantics.applicationId() + " has arrival, which exchange=topic and max.task.idle.ms=-1 imply too;"
+                    + " change one of these settings");
         }
     }
 

@@ -21,8 +21,7 @@ import org.slf4j.LoggerFactory;
  * <p>Owned by the stream thread. It is replaced together with its engine.
  */
 final class PollLoop {
-    /** Limits the samples of a partition whose few keys never show the partitioner of their producer. */
-    private static final int FIRST_RECORDS = 100;
+    
 
     static final long MAX_WAIT_MS = 100;
 
@@ -38,7 +37,7 @@ final class PollLoop {
     private final InstantSource clock;
     private final ThreadMetrics metrics;
     private final BooleanSupplier knowsAllPartitions;
-    private final Consumer<SourceBatch> onFirstRecords;
+    
 
     /** True if records have been read that may be later than those of a new partition. */
     private boolean isAwaitingPlan;
@@ -54,9 +53,7 @@ final class PollLoop {
             CommitSchedule schedule,
             InstantSource clock,
             ThreadMetrics metrics,
-            BooleanSupplier knowsAllPartitions,
-            Consumer<SourceBatch> onFirstRecords) {
-        this.onFirstRecords = onFirstRecords;
+            BooleanSupplier knowsAllPartitions) {
         this.knowsAllPartitions = knowsAllPartitions;
         this.tasks = tasks;
         this.engine = tasks.engine();
@@ -73,6 +70,7 @@ final class PollLoop {
         isPaused = isPausing.getAsBoolean();
         isHeld &= isPaused;
         dispatcher.holdRounds(isHeld);
+ dispatcher.setPaused(isPaused);
         metrics.begin();
         punctuate();
         boolean hasRead = poll();
@@ -107,11 +105,7 @@ final class PollLoop {
         int records = 0;
         for (; batch != null; batch = source.hasFetched() ? source.poll(0) : null) {
             records += batch.records().count();
-            // A load may follow a few trial records.
-            if (batch.records().count() > 0
-                    && batch.offset(0) < Math.max(FIRST_RECORDS, batch.records().count())) {
-                onFirstRecords.accept(batch);
-            }
+            
             engine.add(batch);
         }
         metrics.polled(records);

@@ -100,8 +100,7 @@ public final class StreamThread {
             return true;
         }
 
-        /** Called before the first batches of a partition, and before a batch that more than doubles it. May wait, and replace the plan. */
-        default void onFirstRecords(SourceBatch batch) {}
+        
 
         /** Called when a source has read a key of another task. The next engine must have a plan that accepts the record. */
         default void onMisplaced(MisplacedKey found) {
@@ -297,7 +296,7 @@ public final class StreamThread {
         CommitSchedule schedule = new CommitSchedule(commitIntervalMs, idleCommitIntervalMs, clock.millis());
         requests.onNewEngine();
         PollLoop pollLoop =
-                new PollLoop(tasks, schedule, clock, metrics, listener::knowsAllPartitions, listener::onFirstRecords);
+                new PollLoop(tasks, schedule, clock, metrics, listener::knowsAllPartitions);
         while (!isClosing && !((tasks.isOutdated() || engine.isOutdated()) && tasks.canCommit())) {
             startReadyTasks();
             countTasks();
@@ -402,6 +401,16 @@ public final class StreamThread {
      */
     public CountDownLatch followWriters() {
         return await(current -> current.dispatcher().checkTime());
+    }
+
+    /** Returns a latch that opens when the records that have arrived by now no longer delay output. May be called by any thread. */
+    public CountDownLatch followWaits() {
+        return await(current -> current.dispatcher().checkWaits());
+    }
+
+    /** Ends the waits of the inputs, and then returns a latch like {@link #followWriters}. May be called by any thread. */
+    public CountDownLatch endWaits() {
+        return await(TaskEngine::endWaits);
     }
 
     /** Returns such a latch for the dead letters that have been replayed until now. */

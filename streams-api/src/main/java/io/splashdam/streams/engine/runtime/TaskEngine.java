@@ -367,7 +367,7 @@ public final class TaskEngine implements AutoCloseable {
         return tasks.stream().anyMatch(registry::has);
     }
 
-    /** Returns true if the last call of {@code endInput} has closed only the oldest windows of a backfill, and has to be repeated. */
+    /** Returns true if the last call of {@code endInput} has closed only the oldest windows, and has to be repeated. */
     boolean isEndUnfinished() {
         return taskExecutor.isEndUnfinished();
     }
@@ -439,6 +439,15 @@ public final class TaskEngine implements AutoCloseable {
     /** Returns the dispatcher, which also decides what the thread has to read. */
     RecordDispatcher dispatcher() {
         return registry.dispatcher();
+    }
+
+    /** Ends the waits of the inputs, because the input has ended. Returns {@link RecordDispatcher#checkTime}. */
+    BooleanSupplier endWaits() {
+        if (dispatcher().endWaits()) {
+            // The times of the operators are committed with the offsets.
+            taskExecutor.renewOffsets();
+        }
+        return dispatcher().checkTime();
     }
 
     /** See {@link Replays#check}. */

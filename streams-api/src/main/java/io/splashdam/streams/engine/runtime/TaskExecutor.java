@@ -238,13 +238,13 @@ final class TaskExecutor {
             task.begin(end, task.isTentative());
             renewOffsets();
         }
-        if (!task.clock().isStopped(node)) {
-            return !config.keepsWindows() && task.endInput(node);
+        if (!task.clock().isHeldBack(node)) {
+            return task.endInput(node);
         }
         // The times of the operators are committed with the offsets.
         renewOffsets();
-        isEndUnfinished = !task.closeOldWindows(node, config.keepsWindows());
-        if (!isEndUnfinished && !config.keepsWindows()) {
+        isEndUnfinished = !task.closeOldWindows(node);
+        if (!isEndUnfinished) {
             task.endInput(node);
         }
         return true;

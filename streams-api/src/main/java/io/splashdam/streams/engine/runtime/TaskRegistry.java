@@ -95,13 +95,7 @@ final class TaskRegistry {
                 .mapToLong(store -> topology.storeSerdes(store).graceMs())
                 .max()
                 .orElse(0);
-        long shortestGraceMs = topology.storeNames().stream()
-                .map(topology::storeSerdes)
-                .filter(store -> !store.windows().isEmpty())
-                .mapToLong(store -> Math.max(0, store.graceMs()))
-                .min()
-                .orElse(0);
-        this.context = new InputContext(config, graceMs, shortestGraceMs);
+        this.context = new InputContext(config, graceMs);
         this.dispatcher = new RecordDispatcher(
                 taskPlan,
                 config,
@@ -159,8 +153,7 @@ final class TaskRegistry {
                 new TaskOrder(
                         order(),
                         waiting(part),
-                        order().isOrdered(part.id()) ? context::isFuture : any -> false,
-                        config.isBackfill()));
+                        order().isOrdered(part.id()) ? context::isFuture : any -> false));
         Task task = new TaskBuilder(topology, part, partition, environment).build(opened);
         tasks.put(task.id(), task);
         metrics.add(task, part, this::logTopic);
@@ -216,8 +209,7 @@ final class TaskRegistry {
                     taskPlan.order().isOrdered(part.id()),
                     taskPlan.awaitedWriters(topic),
                     taskPlan.claimant(topic, partition),
-                    order().awaitsProducers(topic),
-                    order().replayGroup(part.id(), source, partition),
+                    order().inputWait(part.id(), source, topic),
                     source.timestampExtractor() != null,
                     order().applicationNumber(),
                     order().level(part.id()),
@@ -228,7 +220,7 @@ final class TaskRegistry {
         }
     }
 
-    /** Gives tasks a clock if their time depends on watermarks or on held records. */
+    /** Gives tasks a clock if their time depends on watermarks or on holds. */
     void setClock(ConnectedTasks group, Map<Task, SubTopology> parts) {
         if (parts.values().stream().anyMatch(part -> order().isTimed(part.id()))) {
             GroupClock clock = new GroupClock(
@@ -280,7 +272,7 @@ final class TaskRegistry {
         task.addTopic(known.topic(), topic);
         TopicPartition added = new TopicPartition(topic, known.partition());
         var order =
-                new InputOrder(topic, added, InputOrder.Kind.STREAM, false, List.of(), 0, false, "", false, 0, 0, -1);
+                new InputOrder(topic, added, InputOrder.Kind.STREAM, false, List.of(), 0, null, false, 0, 0, -1);
         queues.put(added, new RecordQueue(task, order, context, null));
     }
 

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.settings;
 
+import io.splashdam.streams.engine.time.InputWait;
 import io.splashdam.streams.KafkaClientSupplier;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.log.HostBroker;
@@ -258,7 +259,7 @@ public final class AppSettings {
                 text("processing.order").equals("time"),
                 number("max.task.idle.ms") >= 0,
                 guarantee(),
-                isOn("backfill"),
+                isOn("backfill") ? InputWait.UNLIMITED : number("late.records.wait.ms"),
                 exchange().filter(set -> set.hasTopics() || !isSplit).orElse(chosen),
                 isSplit ? ExchangeMode.PACKED : defaultExchange(logClient),
                 logClient.hasOwnPartitioner(),

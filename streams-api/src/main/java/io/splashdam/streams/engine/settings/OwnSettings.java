@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.settings;
 
+import io.splashdam.streams.engine.time.InputWait;
 import static org.apache.kafka.common.config.ConfigDef.Range.atLeast;
 
 import io.splashdam.streams.engine.plan.EngineConfig;
@@ -29,9 +30,7 @@ final class OwnSettings extends SettingTable {
                                 + " some output records. It is off in the jar that replaces Kafka Streams.");
         define("backfill", Type.BOOLEAN, false)
                 .means(
-                        "Only the end of the input closes windows, so that [input in any order](../guides/late-records.md#backfill) gives exact results.");
-        define("backfill.keep.windows", Type.BOOLEAN, false)
-                .means("The end of a backfill closes only the windows that an ordinary run would have closed.");
+                        "Only the end of the input closes windows. Use it while a producer [loads a snapshot](../guides/late-records.md#backfill).");
         define("commit.idle.interval.ms", Type.LONG, -1L, atLeast(-1))
                 .means("The time between commits when all input has been read. With -1 it is a given"
                         + " `commit.interval.ms`. Otherwise an application that runs exactly once has 0 on a single embedded node and 10"
@@ -55,6 +54,10 @@ final class OwnSettings extends SettingTable {
                 .means(
                         "If an operator drops a greater share of its records as [late](../guides/late-records.md), the console shows a finding,"
                                 + " and `run --exit-at-end` fails.");
+        define("late.records.wait.ms", Type.LONG, InputWait.AUTOMATIC, atLeast(-1))
+                .means("How long windows [wait for records](../guides/time.md#when-a-window-closes) that are still on their way."
+                        + " With -1, it is 2 seconds if time triggers output, such as final results, and otherwise 2 minutes."
+                        + " With 0, only the grace period decides, also in a backlog. The test driver has 0.");
         define("ordered.topics", Type.LIST, "")
                 .means(
                         "Output topics that keep the [exact order](../guides/chains.md#declared-writers) for separately started applications."

@@ -116,7 +116,7 @@ final class SinkBuilder {
         } else if (order.namesWriters(topic)) {
             var writer = order.part(part.id());
             List<EventClock> clocks = part.sinks().stream()
-                    .filter(each -> each.topic().equals(topic) && order.isTimed(part.id()))
+                    .filter(each -> each.topic().equals(topic) && order.isBehindHolders(part.id()))
                     .map(each -> context.taskProgress.clock().of(each.name()))
                     .toList();
             operator.nameWriter(new WriterHeader(writer.writer(partition), order.claims(writer, topic), clocks));

@@ -50,7 +50,7 @@ public final class Task implements TimedTask, AutoCloseable {
     private final TaskMeter meter;
     private final Runnable onClosed;
     private final TaskClock clock;
-    private final TaskClock.Receiver receiver = this::onWatermark;
+    private final TaskClock.Receiver receiver = new TimeReceiver();
     private final TaskOrder order;
     private final TaskFill fill;
     private final boolean isSequenced;
@@ -84,7 +84,7 @@ public final class Task implements TimedTask, AutoCloseable {
         this.position = position;
         this.sources = sources;
         this.sourceLike = sourceLike;
-        this.operators = new TaskOperators(operators, meter, clock);
+        this.operators = new TaskOperators(operators, meter);
         operators.forEach((name, operator) -> {
             int stage = stageOf.getOrDefault(name, 0);
             while (stages.size() <= stage) {
@@ -260,13 +260,26 @@ public final class Task implements TimedTask, AutoCloseable {
         return clock.advance(logicalTimeMs, receiver);
     }
 
-    private boolean onWatermark(String node, long watermarkMs) {
-        if (!usesWatermarks()) {
-            return operators.call(node, operator -> operator.catchUp(watermarkMs));
+    private final class TimeReceiver implements TaskClock.Receiver {
+        @Override
+        public boolean onWatermark(String node, long watermarkMs) {
+            if (!usesWatermarks()) {
+                return operators.call(node, operator -> operator.catchUp(watermarkMs));
+            }
+            taskProgress.setStreamTime(node, watermarkMs);
+            boolean hasForwarded = operators.call(node, operator -> operator.onWatermark(watermarkMs));
+            return punctuations.runByStreamTime(node, watermarkMs) || hasForwarded;
         }
-        taskProgress.setStreamTime(node, watermarkMs);
-        boolean hasForwarded = operators.call(node, operator -> operator.onWatermark(watermarkMs));
-        return punctuations.runByStreamTime(node, watermarkMs) || hasForwarded;
+
+        @Override
+        public long nextClosingMs(String node) {
+            return operators.nextClosingMs(node);
+        }
+
+        @Override
+        public long records() {
+            return meter.records();
+        }
     }
 
     @Override
@@ -294,14 +307,13 @@ public final class Task implements TimedTask, AutoCloseable {
     }
 
     /**
-     * Closes the oldest windows of an operator whose clock a backfill has stopped. Returns false if there are more, so that
-     * one commit does not get the results of the whole backfill.
+     * Closes the oldest windows of an operator whose time is still held back at the end of the input. Returns false if there
+     * are more, so that one commit does not get all results.
      *
-     * @param keepsWindows true to end at the time that an ordinary run would have reached
      * @throws OperatorFailure if the user's code throws an exception
      */
-    public boolean closeOldWindows(String node, boolean keepsWindows) {
-        return operators.closeOldWindows(node, keepsWindows);
+    public boolean closeOldWindows(String node) {
+        return operators.closeOldWindows(node);
     }
 
     /**

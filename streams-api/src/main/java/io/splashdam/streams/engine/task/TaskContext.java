@@ -325,6 +325,11 @@ final class TaskContext {
         }
 
         @Override
+        public boolean reportsOlderRecords() {
+            return order.reportsOlderRecords(part.id(), node.name());
+        }
+
+        @Override
         public boolean areResultsObserved() {
             return part.childrenOf(node.name()).stream().anyMatch(child -> order.needsOrder(part, child.name()));
         }

@@ -207,10 +207,46 @@ public final class TaskInput {
             int end = Math.min(batch.count(), index + READ_AHEAD_RECORDS);
             output.readAhead(new NextKeys(batch, index, end, format.key(), extractor == null));
         }
-        raw.reuse(
-                batch.timestampMs(index),
-                PositionHeader.remove(batch.headers(index)),
-                origin.moveTo(partition, read, readOffset));
+        wrap(batch, index, origin.moveTo(partition, read, readOffset));
+        failure = null;
+        Row row;
+        try {
+            row = isEager || rewritesKeys ? prepareMeasured() : prepare();
+        } catch (Exception e) {
+            failure = e;
+            next = raw;
+            return Math.max(0, partitionTimeMs);
+        }
+        if (next != row) {
+            next = row;
+        }
+        return row == null ? TaskProgress.NONE : row.timestampMs();
+    }
+
+    /**
+     * Returns the timestamp that the extractor gives a record, or {@link TaskProgress#NONE}. A failure is reported only when the
+     * record is processed, which another input has to do.
+     *
+     * @param previousMs the partition time, which the extractor receives
+     */
+    public long extractTimestamp(RecordBatch batch, int index, TopicPartition partition, long offset, long previousMs) {
+        partitionTimeMs = previousMs;
+        wrap(batch, index, origin.moveTo(partition, partition, offset));
+        try {
+            Row row = prepare();
+            return row == null ? TaskProgress.NONE : row.timestampMs();
+        } catch (Exception e) {
+            if (SerdeOutage.in(e) != null) {
+                reject(e);
+            }
+            return TaskProgress.NONE;
+        } finally {
+            partitionTimeMs = TaskProgress.NONE;
+        }
+    }
+
+    private void wrap(RecordBatch batch, int index, Origin ofRecord) {
+        raw.reuse(batch.timestampMs(index), PositionHeader.remove(batch.headers(index)), ofRecord);
         if (sourceHeader != null) {
             carried = sourceHeader.take(raw, origin) ? origin.partition() : null;
             format = formats == null ? format : formats.apply(origin.topic());
@@ -225,19 +261,6 @@ public final class TaskInput {
             }
             raw.setHeaders(RecordIds.without(raw.headers()));
         }
-        failure = null;
-        Row row;
-        try {
-            row = isEager || rewritesKeys ? prepareMeasured() : prepare();
-        } catch (Exception e) {
-            failure = e;
-            next = raw;
-            return Math.max(0, partitionTimeMs);
-        }
-        if (next != row) {
-            next = row;
-        }
-        return row == null ? TaskProgress.NONE : row.timestampMs();
     }
 
     /** Serdes and timestamp extractors are functions of the application. */

@@ -17,17 +17,17 @@ import org.jspecify.annotations.Nullable;
  * them directly. Owned by the thread that runs the task.
  */
 final class TaskOperators {
-    /** The end of a backfill commits when the operators of a task have received this many records. */
+    /** The end of the input commits when the operators of a task have received this many records. */
     private static final int MAX_CLOSING_RECORDS = 20_000;
 
     private final Map<String, Operator> operators;
     private final TaskMeter meter;
-    private final TaskClock clock;
+    
 
-    TaskOperators(Map<String, Operator> operators, TaskMeter meter, TaskClock clock) {
+    TaskOperators(Map<String, Operator> operators, TaskMeter meter) {
         this.operators = operators;
         this.meter = meter;
-        this.clock = clock;
+        
     }
 
     /** Calls an operator between records. Those without state have nothing to do then, and may be running on a worker. */
@@ -45,24 +45,24 @@ final class TaskOperators {
         }
     }
 
+    /** See {@link Operator#nextClosingMs}. */
+    long nextClosingMs(String node) {
+        Operator operator = operators.get(node);
+        return operator == null ? Long.MAX_VALUE : operator.nextClosingMs();
+    }
+
     /** Implements {@link Task#closeOldWindows}. */
-    boolean closeOldWindows(String node, boolean keepsWindows) {
-        long endMs = keepsWindows ? clock.of(node).dueMs() : Long.MAX_VALUE;
-        long limit = meter.records() + MAX_CLOSING_RECORDS;
-        return call(node, operator -> {
-            for (long nextMs = operator.nextClosingMs();
-                    nextMs >= 0 && nextMs < endMs;
-                    nextMs = operator.nextClosingMs()) {
-                if (meter.records() >= limit) {
-                    return false;
-                }
-                operator.onWatermark(nextMs);
+    boolean closeOldWindows(String node) {
+        long maxRecords = meter.records() + MAX_CLOSING_RECORDS;
+        for (long lastMs = -1; meter.records() < maxRecords; ) {
+            long nextMs = nextClosingMs(node);
+            if (nextMs <= lastMs || nextMs == Long.MAX_VALUE) {
+                return true;
             }
-            if (keepsWindows && endMs >= 0) {
-                operator.onWatermark(endMs);
-            }
-            return true;
-        });
+            call(node, operator -> operator.onWatermark(nextMs));
+            lastMs = nextMs;
+        }
+        return false;
     }
 
     Stream<ReplayTarget> replayTargets() {

@@ -12,9 +12,8 @@ import java.util.function.LongPredicate;
  *
  * @param waiting is shared by all tasks that exchange records in memory
  * @param isFuture returns true for a timestamp that must not advance the time
- * @param isBackfill true if only the end of the input closes windows
  */
-public record TaskOrder(OrderPlan plan, WaitingRecords waiting, LongPredicate isFuture, boolean isBackfill) {
+public record TaskOrder(OrderPlan plan, WaitingRecords waiting, LongPredicate isFuture) {
     public Sequencer sequencer() {
         return waiting.sequencer();
     }
@@ -29,6 +28,6 @@ public record TaskOrder(OrderPlan plan, WaitingRecords waiting, LongPredicate is
 
     /** Returns the order of a task that takes its records as they come. */
     public static TaskOrder none() {
-        return new TaskOrder(OrderPlan.ARRIVAL, new WaitingRecords(false), any -> false, false);
+        return new TaskOrder(OrderPlan.ARRIVAL, new WaitingRecords(false), any -> false);
     }
 }

@@ -65,7 +65,7 @@ public final class EventClock {
 
     private BooleanSupplier isHolding = () -> ownHold.getAsLong() != HeldTimes.NOTHING;
 
-    /** The oldest timestamp that is held before the node. */
+    /** The oldest timestamp that is held before the node, if its time {@linkplain InputHoldPlan#waits waits} for that. */
     long heldBeforeMs = HeldTimes.NOTHING;
 
     /** The oldest timestamp that is held before the node or in it. */
@@ -77,10 +77,7 @@ public final class EventClock {
     /** The last watermark that the operator has received. */
     long timeMs = WatermarkInput.NONE;
 
-    private boolean isStopped;
-
-    /** The greatest timestamp that has not advanced the time, because the clock is stopped. */
-    private long latestMs = WatermarkInput.NONE;
+    
 
     /** The greatest timestamp that has not advanced stream time, because records were held before the node. */
     long postponedMs = WatermarkInput.NONE;
@@ -91,19 +88,9 @@ public final class EventClock {
         this.isFuture = isFuture;
     }
 
-    /** Lets neither records nor watermarks advance the time. */
-    public void stop(OperatorTimes kept) {
-        isStopped = true;
-        kept.keep(node + " stopped", () -> latestMs, timeMs -> latestMs = Math.max(latestMs, timeMs));
-    }
-
-    public boolean isStopped() {
-        return isStopped;
-    }
-
-    /** Returns the time that a stopped clock would have if it ran. */
-    public long dueMs() {
-        return Math.min(usesWatermarks ? watermarkMs : Math.max(latestMs, postponedMs), limitMs());
+    /** Returns true if holds keep the time of the node behind its records or its watermark. */
+    public boolean isHeldBack() {
+        return (usesWatermarks ? watermarkMs : postponedMs) > timeMs;
     }
 
     /** Returns true if records are held before the node. */
@@ -116,15 +103,9 @@ public final class EventClock {
         return heldBeforeMs + leadMs;
     }
 
-    /** Returns true if a timestamp may advance the time, unless records are held. A stopped clock only notes it. */
+    /** Returns true if a timestamp may advance the time, unless records are held. */
     public boolean admits(long timestampMs) {
-        if (isFuture.test(timestampMs)) {
-            return false;
-        }
-        if (isStopped) {
-            latestMs = Math.max(latestMs, timestampMs);
-        }
-        return !isStopped;
+        return !isFuture.test(timestampMs);
     }
 
     /** Returns the time to which a timestamp may advance the node, or -1. The rest follows when the holds end. */

@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * Advances the clocks of tasks that take their records in one order, and that have watermarks or held records before them:
+ * Advances the clocks of tasks that take their records in one order, and that have watermarks or holds before them:
  * before records that have a new logical time, and in each round of the thread.
  *
  * <p>Pure. Owned by the stream thread. Methods that advance throw the failures of operators.
@@ -31,6 +31,7 @@ public final class GroupClock {
 
     private final List<TimedTask> upstreamFirst;
     private final List<PartitionClock> inputs;
+    private final List<PartitionClock> written;
     private final boolean mayWait;
     private final boolean positionsReleases;
     private final boolean usesWatermarks;
@@ -38,6 +39,9 @@ public final class GroupClock {
 
     /** True if records carry the watermark to other tasks, or wait with it for calls. */
     private final boolean isSequenced;
+
+    /** True if only inputs hold time. Their holds may advance between two time slices, and exchanges may collect batches. */
+    private final boolean awaitsOnlyInputs;
 
     private final Runnable drainExchanges;
     private final List<CombinedWatermark> beforeExchanges = new ArrayList<>();
@@ -71,13 +75,15 @@ public final class GroupClock {
         this.mayWait = mayWait;
         this.upstreamFirst = List.copyOf(tasks.keySet());
         this.inputs = inputs;
+ this.written = inputs.stream().filter(PartitionClock::hasWriters).toList();
+ this.awaitsOnlyInputs = tasks.values().stream().noneMatch(part -> plan.isBehindHolders(part.id()));
         this.drainExchanges = drainExchanges;
         inputs.forEach(input -> input.setReaderTime(this::latestTimestampMs));
         tasks.forEach((task, part) -> {
             task.clock().holders().forEach(holders::add);
             task.afterCalls(() -> advance(WatermarkInput.NONE));
             part.sinks().stream()
-                    .filter(sink -> plan.namesWriters(sink.topic()))
+                    .filter(sink -> awaitsOnlyInputs ? plan.hasPositions(sink.topic()) : plan.namesWriters(sink.topic()))
                     .forEach(sink -> outputs.add(new Output(
                             WriterTime.key(logTopic.apply(sink.topic())),
                             task,
@@ -149,6 +155,15 @@ public final class GroupClock {
 
     /** Called before a record is processed, with its timestamp and its logical time. */
     public void beforeRecord(PartitionClock input, long timestampMs, long ofRecordMs) {
+        if (input.hasNewInputHold() || (awaitsOnlyInputs && hasNewHoldOfWriters())) {
+            // The records in exchanges are covered only by the hold that applies now.
+            drainExchanges.run();
+            advance(logicalTimeMs);
+        }
+        if (awaitsOnlyInputs) {
+            logicalTimeMs = ofRecordMs;
+            return;
+        }
         if (isPostponed && timestampMs < logicalTimeMs - leastBoundMs) {
             // The record may be late, and its report has to name the exact watermark.
             advance(logicalTimeMs);
@@ -164,15 +179,22 @@ public final class GroupClock {
         }
     }
 
+    private boolean hasNewHoldOfWriters() {
+        for (int i = 0; i < written.size(); i++) {
+            if (written.get(i).hasNewHold()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** With stream time, an outdated hold only postpones results, unless an earlier one has begun (ADR 142). */
     private boolean maySkipAdvance() {
         boolean maySkip = !usesWatermarks
                 && upstreamFirst.size() > 1
                 && ++skippedAdvances < MAX_SKIPPED_ADVANCES
                 && upstreamFirst.get(0).isSettled();
-        for (int i = 0; maySkip && i < inputs.size(); i++) {
-            maySkip = !inputs.get(i).hasNewHold();
-        }
+        maySkip = maySkip && !hasNewHoldOfWriters();
         for (int i = 0; maySkip && i < holders.size(); i++) {
             maySkip = !holders.get(i).takeEarlierHold();
         }
@@ -245,6 +267,11 @@ public final class GroupClock {
         return hasForwarded;
     }
 
+    /** Returns true if only inputs hold time, so that stateless tasks need no clock. */
+    public boolean awaitsOnlyInputs() {
+ return awaitsOnlyInputs;
+ }
+
     /** Returns true if later tasks need a commit to learn the time of these. */
     public boolean hasUncommitted(long nowMs) {
         if (inputs.isEmpty() || !knowsTimes()) {
@@ -287,11 +314,11 @@ public final class GroupClock {
     }
 
     /**
-     * A task keeps its committed times until it knows its writers, because later tasks would otherwise stop their time. The
+     * A task keeps its committed times until it knows its holds, because later tasks would otherwise stop their time. The
      * first record of this run makes these times invalid, because it may be held.
      */
     private boolean knowsTimes() {
-        return logicalTimeMs != Long.MIN_VALUE || inputs.stream().allMatch(PartitionClock::knowsWriters);
+        return logicalTimeMs != Long.MIN_VALUE || inputs.stream().allMatch(PartitionClock::knowsHolds);
     }
 
     private Map<Long, WriterTime> times() {

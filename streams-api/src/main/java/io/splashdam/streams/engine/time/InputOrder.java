@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.time;
 
+import org.jspecify.annotations.Nullable;
 import io.splashdam.broker.cluster.TopicPartition;
 import java.util.List;
 import java.util.function.LongPredicate;
@@ -11,8 +12,7 @@ import java.util.function.LongPredicate;
  * @param isOrdered false if the task takes its records by their timestamps, as in Kafka Streams
  * @param writers the tasks whose records are merged; empty if the partition is read like a source
  * @param claimant the writer that owns the records without a {@link WriterHeader}, or {@link PositionHeader#NO_WRITER}
- * @param awaitsProducers see {@link OrderPlan#awaitsProducers}
- * @param replayGroup see {@link OrderPlan#replayGroup}
+ * @param inputWait null unless the partition holds time
  * @param application see {@link OrderPlan#applicationNumber}
  * @param level see {@link OrderPlan#level}
  */
@@ -23,8 +23,7 @@ public record InputOrder(
         boolean isOrdered,
         List<Long> writers,
         long claimant,
-        boolean awaitsProducers,
-        String replayGroup,
+        @Nullable InputWait inputWait,
         boolean extractsTimestamps,
         int application,
         int level,

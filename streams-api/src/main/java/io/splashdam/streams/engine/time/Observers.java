@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.time;
 
+import java.util.Objects;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.time.OrderPlan.Application;
@@ -29,7 +30,7 @@ final class Observers {
     private final Set<Node> beforeWindows;
     private final Set<Node> beforeUnknownReaders;
 
-    private record Node(Part part, String name) {
+    record Node(Part part, String name) {
         String label() {
             return part.application().topology().nodeLabel(name);
         }
@@ -83,6 +84,14 @@ final class Observers {
                         .anyMatch(each -> is(each, OperatorKind.DELAY) || releasesByEventTime(each));
     }
 
+    Stream<Node> nodes() {
+        return nodes.keySet().stream();
+    }
+
+    TopologyNode node(Node node) {
+        return Objects.requireNonNull(nodes.get(node));
+    }
+
     private boolean is(Node node, Predicate<OperatorSpec> test) {
         return nodes.get(node) instanceof ProcessorNode processor && test.test(processor.operator());
     }
@@ -121,6 +130,11 @@ final class Observers {
     boolean releasesToWindows(Part part, String node) {
         return (isBeforeWindows(part, node) || beforeUnknownReaders.contains(new Node(part, node)))
                 && releasesByEventTime(new Node(part, node));
+    }
+
+    /** Returns true if stream time waits for the records that a node holds (ADR 142). */
+    boolean holdsStreamTime(Part part, TopologyNode node) {
+        return OperatorKind.DELAY.is(node) ? needsOrder(part, node.name()) : releasesToWindows(part, node.name());
     }
 
     /** Returns true if windows are known to follow a node. Only then may an {@link IdleOperator} change its results. */
@@ -228,6 +242,25 @@ final class Observers {
         return stores(node).anyMatch(store -> store.shape().kind() == StoreShape.Kind.VERSIONED);
     }
 
+    /**
+     * Returns true for a join whose records have not waited anywhere, and whose unversioned table has the event times of a source.
+     * A row that is newer than its record then shows that the input is out of order.
+     */
+    boolean joinsEventTimes(Part part, String name) {
+        Node join = new Node(part, name);
+        List<Node> tables = writersOfStores(join).filter(each -> !each.equals(join)).toList();
+        return !tables.isEmpty()
+                && !hasVersions(join)
+                && tables.stream().allMatch(table -> is(table, OperatorKind.TABLE_SOURCE) && hasEventTimes(table))
+                && Reachable.from(before(join).toList(), this::before).stream()
+                        .noneMatch(each -> is(each, OperatorKind.DELAY) || releasesByEventTime(each));
+    }
+
+    private boolean hasEventTimes(Node node) {
+        return withSameTimestamps(node).stream()
+                .anyMatch(each -> nodes.get(each) instanceof SourceNode source && source.timestampExtractor() != null);
+    }
+
     /** Describes the joins with a table whose records are released at a moment that the input does not determine. */
     List<String> joinsOutOfOrder(Part part) {
         return part.subTopology().nodes().stream()
@@ -249,10 +282,15 @@ final class Observers {
     private boolean leavesOrder(Node node) {
         return nodes.get(node) instanceof ProcessorNode processor
                 && (processor.operator().kind() == OperatorKind.DELAY
-                        || (releasesByEventTime(node) && graph.watermarkBoundMs(node.part) >= 0));
+                        || (releasesByEventTime(node) && dependsOnArrival(node.part)));
     }
 
-    private boolean releasesByEventTime(Node node) {
+    /** Returns true if the moment at which time advances depends on when records arrive. */
+    private boolean dependsOnArrival(Part part) {
+        return graph.watermarkBoundMs(part) >= 0 || part.application().waitMs() != 0;
+    }
+
+    boolean releasesByEventTime(Node node) {
         return stores(node)
                 .anyMatch(store -> node.part
                                 .application()
@@ -262,7 +300,7 @@ final class Observers {
                         == StoreSerdes.Release.BY_EVENT_TIME);
     }
 
-    private Stream<StoreSpec> stores(Node node) {
+    Stream<StoreSpec> stores(Node node) {
         return node.part.subTopology().stores().stream()
                 .filter(store -> nodes.get(node) instanceof ProcessorNode processor
                         && processor.stores().contains(store.name()));
@@ -366,7 +404,7 @@ final class Observers {
     }
 
     /** Returns the parents of a node, or the sinks that write the topics of a source. */
-    private Stream<Node> before(Node node) {
+    Stream<Node> before(Node node) {
         if (nodes.get(node) instanceof SourceNode source) {
             return source.topics().stream()
                     .map(node.part.application()::logTopic)

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.time;
 
+import org.jspecify.annotations.Nullable;
 import io.splashdam.state.StoreShape;
 import io.splashdam.streams.engine.time.PipelineGraph.Part;
 import io.splashdam.streams.engine.topology.KeyRoute;
@@ -36,12 +37,14 @@ public final class OrderPlan {
     private final Observers observers;
     private final OrderedTopics topics;
     private final HoldGraph holds;
+    private final InputHoldPlan inputHolds;
     private final int applicationNumber;
     private final Map<Integer, Part> parts = new HashMap<>();
     private final Map<Integer, CallStages> stages = new HashMap<>();
     private final Set<Integer> ordered = new HashSet<>();
     private final Set<Integer> sequenced = new HashSet<>();
     private final Set<Integer> timed = new HashSet<>();
+    private final Set<Integer> behindHolders = new HashSet<>();
     private final Set<String> withPositions = new HashSet<>();
     private final Set<String> deliveredAtOnce = new HashSet<>();
     private final Set<String> queued = new HashSet<>();
@@ -53,6 +56,7 @@ public final class OrderPlan {
      * An application of the pipeline. Its sources have the topics of their patterns, and the default extractor.
      *
      * @param isLocal true if it has {@code exchange=local}
+     * @param waitMs see {@link InputWait}; with 0, its inputs hold no time
      * @param lineage see {@link Lineage}
      * @param taskCounts by sub-topology; empty if they follow from the topology
      * @param marked the outputs of a summary that have a {@link WriterHeader} instead of positions
@@ -61,13 +65,16 @@ public final class OrderPlan {
     public record Application(
             String id,
             ProcessorTopology topology,
-            boolean isLocal,
-            long lineage,
+            boolean isLocal, long waitMs, long lineage,
             Map<Integer, Integer> taskCounts,
             Set<String> marked,
             Set<String> claimed) {
         public Application(String id, ProcessorTopology topology, boolean isLocal) {
-            this(id, topology, isLocal, Lineage.hash(topology, isLocal), Map.of(), Set.of(), Set.of());
+            this(id, topology, isLocal, 0);
+        }
+
+        public Application(String id, ProcessorTopology topology, boolean isLocal, long waitMs) {
+            this(id, topology, isLocal, waitMs, Lineage.hash(topology, isLocal), Map.of(), Set.of(), Set.of());
         }
 
         /** Returns true if the application is started separately, so that its operators are unknown. */
@@ -104,6 +111,7 @@ public final class OrderPlan {
         this.graph = new PipelineGraph(
                 Stream.concat(pipeline.stream(), chain.writers().stream()).toList());
         this.observers = new Observers(graph, chain);
+        this.inputHolds = new InputHoldPlan(graph, observers);
         this.applicationNumber = applicationId.hashCode() & 0xff_ffff;
         graph.parts().stream()
                 .filter(part -> part.application().id().equals(applicationId))
@@ -164,15 +172,14 @@ public final class OrderPlan {
                 || written.getOrDefault(false, Set.of()).stream().anyMatch(withPositions::contains);
         withPositions.removeAll(exchanges);
         boolean isTimed = together.stream().anyMatch(this::commitsTimes) && !orderedNodes.isEmpty();
+        boolean isBehindHolders = together.stream().anyMatch(this::isBehindHolders) && isTimed;
         // A single exchange keeps the order in batches too, which read their keys ahead.
         // However, the rest of a batch cannot wait for postponed deletions.
         planDepths(
                 topology,
                 all,
                 exchanges,
-                !isSequenced
-                        && !isTimed
-                        && exchanges.size() <= 1
+                !isSequenced && !isBehindHolders && exchanges.size() <= 1
                         && all.stream().noneMatch(SubTopology::hasExpiry));
         for (SubTopology part : all) {
             stages.put(part.id(), calls);
@@ -185,6 +192,9 @@ public final class OrderPlan {
             if (isTimed) {
                 timed.add(part.id());
             }
+            if (isBehindHolders) {
+ behindHolders.add(part.id());
+ }
         }
     }
 
@@ -215,6 +225,11 @@ public final class OrderPlan {
 
     /** Returns true if a part of any application commits a {@link WriterTime} for each topic that it writes with positions. */
     public boolean commitsTimes(Part part) {
+        return isBehindHolders(part) || inputHolds.reaches(part);
+    }
+
+    /** Returns true if a part of any application has watermarks or held records before it, and not only the holds of inputs. */
+    public boolean isBehindHolders(Part part) {
         // A separately started application need not know all applications before it.
         return part.application().isSummary()
                 ? limitsTime(part)
@@ -231,16 +246,10 @@ public final class OrderPlan {
     /** Returns true if a part has watermarks, or a node whose records later operators wait for. */
     private boolean limitsTime(Part part) {
         return part.subTopology().sources().stream().anyMatch(source -> source.watermarks() != null)
-                || part.subTopology().nodes().stream().anyMatch(node -> holdsStreamTime(part, node));
+                || part.subTopology().nodes().stream().anyMatch(node -> observers.holdsStreamTime(part, node));
     }
 
-    /** Returns true if stream time waits for the records that a node holds (ADR 142). */
-    boolean holdsStreamTime(Part part, TopologyNode node) {
-        return node instanceof ProcessorNode processor
-                && (processor.operator().kind() == OperatorKind.DELAY
-                        ? observers.needsOrder(part, node.name())
-                        : observers.releasesToWindows(part, node.name()));
-    }
+    
 
     /** Returns true if a node advances to its postponed stream time as soon as the holds before it end (ADR 123). */
     public boolean catchesUp(int subTopology, TopologyNode node) {
@@ -254,7 +263,11 @@ public final class OrderPlan {
         return holds;
     }
 
-    Observers observers() {
+    InputHoldPlan inputHolds() {
+ return inputHolds;
+ }
+
+ Observers observers() {
         return observers;
     }
 
@@ -298,38 +311,27 @@ public final class OrderPlan {
                                 .anyMatch(store -> store.shape().kind() == StoreShape.Kind.VERSIONED));
     }
 
-    /** Returns true if windows merge the partitions of this topic only because of an inserted exchange (ADR 151). */
-    public boolean awaitsProducers(String topic) {
-        return parts.values().stream()
-                .anyMatch(part -> part.subTopology().sources().stream()
-                        .anyMatch(source -> source.route() instanceof KeyRoute.Received
-                                && (part.application().isLocal() ? source.asDeclared() : source)
-                                        .topics()
-                                        .contains(topic)
-                                && source.asDeclared().watermarks() == null
-                                && observers.isBeforeWindows(part, source.name())));
+    /** Returns how the partitions of a topic hold time for a source, or null if they do not. */
+    public @Nullable InputWait inputWait(int subTopology, SourceNode source, String topic) {
+        return isTimed(subTopology) && !part(subTopology).application().topology().isRepartition(topic)
+                ? inputHolds.of(part(subTopology), source, awaitedWriters(topic))
+                : null;
     }
 
-    /** Names the tasks that merge a partition with others before windows without watermarks, or returns "" (ADR 170). */
-    public String replayGroup(int subTopology, SourceNode source, int partition) {
+    /** Returns true if the holds of inputs can reach the windows of a sub-topology. */
+    public boolean hasInputHolds(int subTopology) {
+        return isTimed(subTopology) && inputHolds.reaches(part(subTopology));
+    }
+
+    /** Returns true if a join has to report the records that are older than its table, because no window finds them late. */
+    public boolean reportsOlderRecords(int subTopology, String join) {
         Part part = parts.get(subTopology);
-        if (part == null || !observers.isBeforeWindows(part, source.name()) || graph.watermarkBoundMs(part) >= 0) {
-            return "";
-        }
-        if (part.application().isLocal() && graph.connected(part).stream().anyMatch(this::repartitionsForWindows)) {
-            return graph.connected(part).stream()
-                    .map(each -> each.subTopology().id())
-                    .sorted()
-                    .toList()
-                    .toString();
-        }
-        return merges(part) ? subTopology + " " + partition : "";
+        return part != null && part.application().waitMs() != 0 && observers.joinsEventTimes(part, join);
     }
 
-    private boolean repartitionsForWindows(Part part) {
-        return part.subTopology().sinks().stream()
-                .anyMatch(sink -> part.application().topology().isRepartition(sink.topic())
-                        && observers.isBeforeWindows(part, sink.name()));
+    /** Returns true if the wait of an input of the pipeline delays output, such as final results. */
+    public boolean waitDelaysOutput() {
+        return inputHolds.delaysOutput();
     }
 
     private boolean merges(Part part) {
@@ -375,14 +377,19 @@ public final class OrderPlan {
                         .anyMatch(node -> observers.releasesToWindows(part, node.name())));
     }
 
-    /** Returns true if any task has watermarks or held records before it. */
+    /** Returns true if any task has watermarks, held records or an input that holds time before it. */
     public boolean isTimed() {
         return !timed.isEmpty();
     }
 
-    /** Returns true if the time of these tasks depends on watermarks or on held records. */
+    /** Returns true if the time of these tasks depends on watermarks or on holds. */
     public boolean isTimed(int subTopology) {
         return timed.contains(subTopology);
+    }
+
+    /** Returns true if that time depends on more than the holds of inputs. It may then change with each record. */
+    public boolean isBehindHolders(int subTopology) {
+        return behindHolders.contains(subTopology);
     }
 
     /** See {@link PipelineGraph#watermarkBoundMs}. */

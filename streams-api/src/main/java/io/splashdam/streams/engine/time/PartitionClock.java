@@ -13,8 +13,8 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The time of one partition that a task reads: its greatest timestamp, its watermark, and what its writers hold. These
- * times are committed with the offset.
+ * The time of one partition that a task reads: its greatest timestamp, its watermark, and what it and its writers hold.
+ * These times are committed with the offset.
  *
  * <p>Pure. Owned by the stream thread.
  */
@@ -37,8 +37,12 @@ public final class PartitionClock {
     /** Null unless the partition is one of a source with watermarks. */
     private final @Nullable PartitionWatermark watermark;
 
+    /** Null unless the partition is an input before windows. */
+    private final @Nullable InputHold inputHold;
+
     private long partitionTimeMs = NONE;
     private long appliedHeldMs = NONE;
+    private long appliedInputHeldMs = NONE;
     private long committedHeldMs = HeldTimes.NOTHING;
 
     /** The times of the task's outputs that the offset is committed with; see {@link GroupClock}. */
@@ -62,14 +66,14 @@ public final class PartitionClock {
 
     /**
      * @param watermarks null if the source has none
+     * @param inputHold null if the partition holds no time
      * @param isEmpty returns true if all records that have been read are processed
      */
     public PartitionClock(
             InputOrder order,
             int subTopology,
-            @Nullable Watermarks watermarks,
-            WallClock wallClock,
-            BooleanSupplier isEmpty) {
+            @Nullable Watermarks watermarks, @Nullable InputHold inputHold, WallClock wallClock, BooleanSupplier isEmpty) {
+ this.inputHold = inputHold;
         this.order = order;
         this.subTopology = subTopology;
         this.wallClock = wallClock;
@@ -94,7 +98,10 @@ public final class PartitionClock {
             task.addHold(source, this::heldMs, this::knowsWriters);
             task.addPassed(source, passed::reachedMs);
         }
-        if (plan.passesWatermarks(order.topic())) {
+        if (inputHold != null) {
+ task.addHold(source, this::inputHeldMs, () -> !awaitsScan());
+ }
+ if (plan.passesWatermarks(order.topic())) {
             task.addInput(writers);
         }
     }
@@ -106,15 +113,32 @@ public final class PartitionClock {
                 : writers.heldMs();
     }
 
-    /** Returns false if the hold that the task knows is still valid, although it may have advanced. */
+    private long inputHeldMs() {
+        appliedInputHeldMs = Objects.requireNonNull(inputHold).heldMs();
+        return appliedInputHeldMs;
+    }
+
+    /** Returns false if the hold of the writers that the task knows is still valid, although it may have advanced. */
     boolean hasNewHold() {
         if (!hasWriters()) {
             return false;
         }
         long heldMs = writers.heldMs();
-        return order.extractsTimestamps()
-                || (heldMs != appliedHeldMs
-                        && (heldMs < appliedHeldMs || appliedHeldMs == NONE || heldMs == HeldTimes.NOTHING));
+        return isNew(heldMs, appliedHeldMs) || (order.extractsTimestamps() && heldMs != HeldTimes.NOTHING);
+    }
+
+    /** Does the same for the hold of the partition itself. */
+    boolean hasNewInputHold() {
+        return inputHold != null && isNew(inputHold.heldMs(), appliedInputHeldMs);
+    }
+
+    private static boolean isNew(long heldMs, long appliedMs) {
+        return heldMs != appliedMs && (heldMs < appliedMs || appliedMs == NONE || heldMs == HeldTimes.NOTHING);
+    }
+
+    /** Returns true if no record may be processed, because the partition has yet to be scanned. */
+    public boolean awaitsScan() {
+        return inputHold != null && inputHold.neededScan() == InputHold.Scan.FIRST;
     }
 
     /** Continues from the metadata of the committed offset. */
@@ -243,12 +267,17 @@ public final class PartitionClock {
         return Objects.requireNonNull(watermark);
     }
 
-    private boolean hasWriters() {
+    boolean hasWriters() {
         return !order.writers().isEmpty();
     }
 
+    /** Returns true if all holds before the task are known. */
+    boolean knowsHolds() {
+        return knowsWriters() && !awaitsScan();
+    }
+
     /** Returns true if a record or a promise of each task that writes the partition has arrived since the start. */
-    boolean knowsWriters() {
+    private boolean knowsWriters() {
         return !hasWriters() || writers.areKnown();
     }
 

@@ -15,6 +15,9 @@ public final class PostponedSteps {
     /** The entry in the metadata of an offset while steps are left. Its value counts the results of the last record. */
     public static final String ENTRY = CommitMetadata.OF_INPUT + "steps";
 
+    /** A step that closes windows forwards about this many records. Smaller steps would open too many cursors. */
+    public static final int CLOSING_RECORDS = 2_000;
+
     private final List<Runnable> resumable = new ArrayList<>();
     private Deque<Runnable> queue = new ArrayDeque<>();
 

@@ -43,7 +43,7 @@ public final class TableUpdates {
     private boolean mayDelay(SinkNode sink) {
         return !plan.needsOrder(part.subTopology(), sink.name())
                 && !plan.hasPositions(sink.topic())
-                && !plan.isTimed(part.subTopology().id())
+                && !plan.isBehindHolders(part.subTopology().id())
                 && !part.application().topology().isRepartition(sink.topic())
                 && part.subTopology().sinks().stream().allMatch(other -> other.topicExtractor() == null)
                 && part.sinksOf(sink.topic()).count() == 1;

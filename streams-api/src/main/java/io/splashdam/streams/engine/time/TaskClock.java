@@ -38,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Pure. Owned by the task's thread.
  */
 public final class TaskClock {
+    /** Time advances in steps if it has been held back by more than this. Finding a step takes too long for each record. */
+    private static final long MIN_STEPPED_MS = 60_000;
+
     private final Map<String, EventClock> clocks = new HashMap<>();
 
     /** The clocks of the nodes that use each store. */
@@ -52,6 +55,10 @@ public final class TaskClock {
     private final Sequencer sequencer;
     private final boolean usesWatermarks;
     private final long boundMs;
+
+    /** True if the hold of an input can end after a long time, and so release more results than a commit can take. */
+    private final boolean closesInSteps;
+
     private long watermarkMs = WatermarkInput.NONE;
 
     /** The watermark that has reached each {@linkplain CallStages stage}. It waits for calls like a record. */
@@ -59,9 +66,16 @@ public final class TaskClock {
 
     private long earliestMs = WatermarkInput.NONE;
 
-    /** Advances the time of an operator. Returns true if that has forwarded records. */
+    /** Advances the times of operators. */
     public interface Receiver {
+        /** Returns true if that has forwarded records. */
         boolean onWatermark(String node, long watermarkMs);
+
+        /** See {@link io.splashdam.streams.engine.operator.Operator#nextClosingMs}. */
+        long nextClosingMs(String node);
+
+        /** Returns the number of records that the operators have received so far. */
+        long records();
     }
 
     /**
@@ -71,6 +85,8 @@ public final class TaskClock {
      * @param passesTime true if later windows advance with the time of this node
      * @param passed null unless the node {@linkplain OrderPlan#catchesUp catches up}. A passed time waits for calls
      * @param hasTime true if the node has a store or timers
+     * @param waits true if the time of the node waits for holds
+     * @param passesHolds true if later nodes get the holds that reach the node
      */
     private record Step(
             EventClock clock,
@@ -80,7 +96,7 @@ public final class TaskClock {
             boolean isAwaited,
             boolean passesTime,
             @Nullable DelayedHold passed,
-            boolean hasTime) {}
+            boolean hasTime, boolean waits, boolean passesHolds) {}
 
     /** A watermark or a hold that a commit stores together with waiting records. */
     public record PassedTime(String name, LongSupplier read, LongConsumer resume) {}
@@ -125,12 +141,11 @@ public final class TaskClock {
         this.sequencer = sequencer;
         this.boundMs = plan.watermarkBoundMs(part.id());
         this.usesWatermarks = boundMs >= 0;
+        this.closesInSteps = plan.hasInputHolds(part.id());
         part.nodes().forEach(node -> clocks.put(node.name(), new EventClock(node.name(), usesWatermarks, isFuture)));
         if (!plan.isTimed(part.id())) {
             return;
         }
-        // Nothing is known about holds before the first advance.
-        clocks.values().forEach(clock -> clock.heldBeforeMs = clock.heldMs = WatermarkInput.NONE);
         connect(part, plan);
         Set<EventClock> ordered = new LinkedHashSet<>();
         part.nodes().forEach(node -> addWithInputs(of(node.name()), ordered));
@@ -139,7 +154,7 @@ public final class TaskClock {
         Map<Integer, Stage> byNumber = new TreeMap<>();
         for (EventClock clock : ordered) {
             ProcessorNode node = nodes.get(clock.node) instanceof ProcessorNode processor ? processor : null;
-            boolean isAwaited = node != null && (usesWatermarks || plan.holdsStreamTime(plan.part(part.id()), node));
+            boolean isAwaited = node != null && (usesWatermarks || plan.observers().holdsStreamTime(plan.part(part.id()), node));
             boolean catchesUp = node != null && plan.catchesUp(part.id(), node);
             boolean passesTime = plan.observers().releasesToWindows(plan.part(part.id()), clock.node);
             if (passesTime && !usesWatermarks && plan.observers().isBeforeWindows(plan.part(part.id()), clock.node)) {
@@ -161,6 +176,11 @@ public final class TaskClock {
             }
             Stage stage = byNumber.computeIfAbsent(
                     plan.stages(part.id()).of(clock.node), number -> new Stage(sequencer.barrier(0, number), number));
+            boolean waits = plan.inputHolds().waits(plan.part(part.id()), clock.node);
+            boolean passesHolds = plan.inputHolds().passes(plan.part(part.id()), clock.node);
+            // Nothing is known about holds before the first advance.
+            clock.heldBeforeMs = waits ? WatermarkInput.NONE : HeldTimes.NOTHING;
+            clock.heldMs = passesHolds ? WatermarkInput.NONE : HeldTimes.NOTHING;
             upstreamFirst.add(new Step(
                     clock,
                     stage,
@@ -168,8 +188,7 @@ public final class TaskClock {
                     (isAwaited || catchesUp) && isObserved ? sequencer.new DelayedHold() : null,
                     isAwaited,
                     passesTime,
-                    catchesUp ? sequencer.new DelayedHold() : null,
-                    hasTime));
+                    catchesUp ? sequencer.new DelayedHold() : null, hasTime, waits, passesHolds));
         }
         stages.addAll(byNumber.values());
     }
@@ -282,9 +301,9 @@ public final class TaskClock {
         return clocks.containsKey(node) && of(node).isHolding();
     }
 
-    /** Returns true if the task has the node, and its clock is stopped. */
-    public boolean isStopped(String node) {
-        return clocks.containsKey(node) && of(node).isStopped();
+    /** Returns true if the task has the node, and the holds of inputs may have kept many of its windows open. */
+    public boolean isHeldBack(String node) {
+        return closesInSteps && clocks.containsKey(node) && of(node).isHeldBack();
     }
 
     /** Returns true if the watermark may release records that a later node waits for. */
@@ -399,15 +418,16 @@ public final class TaskClock {
         for (int i = 0; i < clock.inputs.size(); i++) {
             heldMs = Math.min(heldMs, clock.inputs.get(i).heldMs);
         }
-        clock.heldBeforeMs = heldMs;
+        clock.heldBeforeMs = step.waits ? heldMs : HeldTimes.NOTHING;
         receivePassed(step);
+        boolean wasHeldBack = closesInSteps && clock.isHeldBack();
         boolean hasForwarded = false;
         clock.watermarkMs = step.stage.watermarkMs;
         long timeMs = Math.min(step.passed != null ? clock.postponedMs : clock.watermarkMs, clock.limitMs());
-        if (step.hasTime && timeMs > clock.timeMs && !clock.isStopped()) {
-            clock.timeMs = timeMs;
-            sequencer.beginAdvance(step.stage.number);
-            hasForwarded = receiver.onWatermark(clock.node, timeMs);
+        if (step.hasTime && timeMs > clock.timeMs) {
+            hasForwarded = wasHeldBack && timeMs - clock.timeMs > MIN_STEPPED_MS
+                    ? setTimeInSteps(step, timeMs, receiver)
+                    : setTime(step, timeMs, receiver);
             if (step.passed != null) {
                 caughtUp.add(clock);
             }
@@ -424,7 +444,30 @@ public final class TaskClock {
             // The end of an earlier hold may have made this node release records that now wait for calls.
             heldMs = Math.min(heldMs, step.own.update(step.hasTime ? Math.min(heldMs, ownMs) : ownMs));
         }
-        clock.heldMs = heldMs;
+        clock.heldMs = step.passesHolds ? heldMs : HeldTimes.NOTHING;
+        return hasForwarded;
+    }
+
+    private boolean setTime(Step step, long timeMs, Receiver receiver) {
+        step.clock.timeMs = timeMs;
+        sequencer.beginAdvance(step.stage.number);
+        return receiver.onWatermark(step.clock.node, timeMs);
+    }
+
+    /** Closes the oldest windows of a node. If more are left, a postponed step makes the thread advance again before its next record. */
+    private boolean setTimeInSteps(Step step, long dueMs, Receiver receiver) {
+        EventClock clock = step.clock;
+        PostponedSteps postponed = sequencer.postponedSteps();
+        long maxRecords = receiver.records() + PostponedSteps.CLOSING_RECORDS;
+        boolean hasForwarded = false;
+        while (clock.timeMs < dueMs && postponed.isEmpty()) {
+            if (receiver.records() < maxRecords) {
+                long nextMs = receiver.nextClosingMs(clock.node);
+                hasForwarded |= setTime(step, nextMs > clock.timeMs ? Math.min(nextMs, dueMs) : dueMs, receiver);
+            } else {
+                postponed.add(() -> {});
+            }
+        }
         return hasForwarded;
     }
 

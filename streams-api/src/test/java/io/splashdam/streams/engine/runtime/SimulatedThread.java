@@ -117,7 +117,7 @@ public final class SimulatedThread {
         long intervalMs = application.commitIntervalMs();
         CommitSchedule schedule =
                 new CommitSchedule(intervalMs, intervalMs / 4, ports.clock().millis());
-        this.pollLoop = new PollLoop(new Tasks(), schedule, ports.clock(), ThreadMetrics.NONE, () -> true, batch -> {});
+        this.pollLoop = new PollLoop(new Tasks(), schedule, ports.clock(), ThreadMetrics.NONE, () -> true);
         engine.punctuate(ports.clock().millis());
     }
 

@@ -192,7 +192,7 @@ public final class StreamStreamJoin implements Operator {
 
     @Override
     public long nextClosingMs() {
-        if (waiting == null || !plan.isLeft()) {
+ if (waiting == null) {
             return Long.MAX_VALUE;
         }
         try (WaitingRecords.Cursor cursor = waiting.cursor(time.scanFromMs())) {

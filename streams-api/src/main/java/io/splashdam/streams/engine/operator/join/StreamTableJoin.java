@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.operator.join;
 
+import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.operator.table.LastDeletion;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
@@ -32,6 +34,9 @@ public final class StreamTableJoin implements Operator {
     /** Empty if the table has no versions, or if late records are joined with null as in Kafka Streams. */
     private final List<TableHistory> histories;
 
+    /** One for each store of the table. Empty unless records are reported that are older than the state of the table. */
+    private final List<LastDeletion> deletions;
+
     private final boolean isLeft;
     private final Joiner joiner;
 
@@ -56,6 +61,9 @@ public final class StreamTableJoin implements Operator {
                 keyOf == null ? table.stores().stream().map(context::store).toList() : List.of();
         this.early = new EarlyRecords(stores, drops);
         this.histories = keyOf == null ? TableHistory.of(context, table) : List.of();
+        this.deletions = keyOf == null && context.reportsOlderRecords()
+                ? table.stores().stream().map(store -> LastDeletion.of(context, store)).toList()
+                : List.of();
         this.keyOf = keyOf;
         this.isLeft = isLeft;
         this.joiner = joiner;
@@ -92,11 +100,11 @@ public final class StreamTableJoin implements Operator {
             drops.addExpiredWindow(in);
             return;
         }
-        Object other = key.isNull()
-                ? null
-                : table.find(key, TableView.Version.AS_OF, in.timestampMs())
-                        .value()
-                        .get();
+        TableView.Found row = key.isNull() ? TableView.Found.NOTHING : table.find(key, TableView.Version.AS_OF, in.timestampMs());
+        Object other = row.value().get();
+        if (!deletions.isEmpty() && !key.isNull()) {
+            reportIfOlder(in, row);
+        }
         if (other == null && !key.isNull() && isBeforeHistory(in.timestampMs())) {
             drops.addBeforeHistory(in);
         } else if (other != null || isLeft) {
@@ -104,6 +112,16 @@ public final class StreamTableJoin implements Operator {
                     joiner.apply(in.key().get(), key.get(), in.value().get(), other)));
         } else {
             early.onMiss(in);
+        }
+    }
+
+    private void reportIfOlder(Row in, TableView.Found row) {
+        long changedMs = row.timestampMs();
+        for (int i = 0; i < deletions.size() && row.timestampMs() == TaskProgress.NONE; i++) {
+            changedMs = Math.max(changedMs, deletions.get(i).timeMs());
+        }
+        if (changedMs > in.timestampMs()) {
+            drops.addBehindTable(in, changedMs);
         }
     }
 

@@ -55,7 +55,8 @@ public final class TableState {
 
     private final @Nullable TableHistory history;
 
-    private final Codec<?> keySerde;
+    private final LastDeletion lastDeletion;
+ private final Codec<?> keySerde;
     private final StoreValues values;
     private final Output output;
     private final Drops drops;
@@ -78,7 +79,8 @@ public final class TableState {
         this.versions =
                 this.store.spec().shape().kind() == StoreShape.Kind.VERSIONED ? new VersionedStore(this.store) : null;
         this.history = versions == null ? null : TableHistory.of(context, this.store);
-        this.keySerde = context.keyCodec(store.name(), store.keySerde());
+        this.lastDeletion = LastDeletion.of(context, store.name());
+ this.keySerde = context.keyCodec(store.name(), store.keySerde());
         this.values = new StoreValues(this.store, context.valueCodec(store.name(), store.valueSerde()));
         this.output = context.output();
         this.drops = context.drops();
@@ -194,6 +196,7 @@ public final class TableState {
             validToMs = putVersion(versions, slot, next, timestampMs);
         } else if (next.isNull()) {
             store.delete(slot);
+ lastDeletion.onDeleted(timestampMs);
         } else if (next.hasBytes(values.codec())) {
             values.put(slot, next.bytes(), next.at(), next.length(), timestampMs);
         } else {
@@ -231,7 +234,8 @@ public final class TableState {
         long expiryMs = rows.expiresAtMs(timestampMs(slot, 0));
         Field old = oldValue(slot, null);
         store.delete(slot);
-        cached.onExpiry(slot);
+        lastDeletion.onDeleted(expiryMs);
+ cached.onExpiry(slot);
         if (!isCaching) {
             output.forward(new Row(copyOfKey(slot), Field.NULL, old, expiryMs, List.of(), null, false));
         }

@@ -1,0 +1,109 @@
+package io.splashdam.streams.engine.input;
+
+import io.splashdam.streams.engine.log.SourceBatch;
+import io.splashdam.streams.engine.operator.RecordBatch;
+import io.splashdam.streams.engine.task.TaskInput;
+import io.splashdam.streams.engine.time.InputHold;
+import io.splashdam.streams.engine.time.InputOrder;
+import io.splashdam.streams.engine.time.Position;
+import io.splashdam.streams.engine.time.PositionHeader;
+import io.splashdam.streams.engine.time.Promise;
+import io.splashdam.streams.engine.time.TimedPosition;
+import java.util.Collection;
+import io.splashdam.broker.cluster.TopicPartition;
+
+/**
+ * Connects the {@link InputHold} of a partition with its queue and with the {@link InputScanner}.
+ *
+ * <p>Owned by the stream thread.
+ */
+final class ScannedInput {
+    /** A task that has read this much without reaching the end of its partition has a backlog. It is the size of one fetch. */
+    private static final long BACKLOG_BYTES = 1 << 20;
+
+    private final InputOrder order;
+    private final InputHold hold;
+    private final TaskInput reader;
+    private final InputContext context;
+    private final TimedPosition ignored = new TimedPosition(new Position());
+    private long bytesSinceEnd;
+
+    /** The round whose input the writers have to process before the first scan, or 0 if they have done so. */
+    private long awaitedRound;
+
+    /** @param reader extracts the timestamps, and is used for nothing else */
+    ScannedInput(InputOrder order, InputHold hold, TaskInput reader, InputContext context) {
+        this.order = order;
+        this.hold = hold;
+        this.reader = reader;
+        this.context = context;
+        awaitWriters();
+    }
+
+    TopicPartition partition() {
+        return order.partition();
+    }
+
+    InputHold hold() {
+        return hold;
+    }
+
+    void onPaused() {
+        hold.onPaused();
+        awaitWriters();
+    }
+
+    /** The backlog of a writer belongs to the existing input too. Its timestamps are unknown until it has been written. */
+    private void awaitWriters() {
+        awaitedRound = hold.rule().awaitsWriters() && !context.limitsWaits() ? context.nextRound() : 0;
+    }
+
+    /** Called with the promises of all writers. */
+    void onRound(Collection<Promise> promises) {
+        if (!promises.isEmpty() && promises.stream().allMatch(promise -> promise.completedRound() >= awaitedRound)) {
+            awaitedRound = 0;
+        }
+    }
+
+    /** Returns true if the partition needs a scan, and that scan can begin. */
+    boolean isDue() {
+        return hold.neededScan() != InputHold.Scan.NONE && awaitedRound == 0;
+    }
+
+    /** Called for each batch that has been read for the task. */
+    void onRead(SourceBatch batch) {
+        bytesSinceEnd = context.isReadToEnd(partition(), false) ? 0 : bytesSinceEnd + batch.bytes();
+        if (bytesSinceEnd > BACKLOG_BYTES) {
+            hold.onBacklog(batch.nextOffset());
+        }
+    }
+
+    /** Called before a record is processed. */
+    void onRecord(long writer, long offset, long timestampMs) {
+        if (advancesTime(timestampMs) && (hold.rule().hasProducers() || order.hasLogicalTime(writer))) {
+            hold.onRecord(offset, timestampMs);
+        }
+    }
+
+    /** Passes the timestamps of a batch to the hold. */
+    void scan(SourceBatch batch) {
+        RecordBatch records = batch.records();
+        for (int index = 0; index < records.count(); index++) {
+            long writer = order.writers().isEmpty()
+                    ? PositionHeader.NO_WRITER
+                    : PositionHeader.read(records.headers(index), partition().partition(), ignored);
+            long offset = batch.offset(index);
+            long timestampMs = order.extractsTimestamps()
+                    ? reader.extractTimestamp(records, index, partition(), offset, hold.scannedTimeMs(writer))
+                    : records.timestampMs(index);
+            if (advancesTime(timestampMs)) {
+                hold.onScanned(writer, offset, timestampMs);
+            }
+        }
+        hold.onScannedTo(batch.nextOffset());
+    }
+
+    private boolean advancesTime(long timestampMs) {
+        return timestampMs >= 0 && !context.isFuture(timestampMs);
+    }
+}

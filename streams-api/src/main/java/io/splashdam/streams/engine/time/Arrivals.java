@@ -1,0 +1,191 @@
+package io.splashdam.streams.engine.time;
+
+import static io.splashdam.streams.engine.time.HeldTimes.NOTHING;
+import static io.splashdam.streams.engine.time.WatermarkInput.NONE;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Guesses which records are still on their way to a topic (ADR 175). It holds the oldest timestamp that has arrived within the
+ * wait, and at most the wall clock minus the wait.
+ *
+ * <pre>
+ *   wall clock    12:00:10  12:00:11  12:00:12  12:00:14      the wait is 2 s
+ *   arrives       12:00:10  12:00:01
+ *   held          12:00:08  12:00:01  12:00:01  nothing
+ * </pre>
+ *
+ * <p>A record does not count if the time of the topic had passed it two minutes ago. Otherwise a producer with a wrong clock would
+ * keep all windows open.
+ *
+ * <p>Pure. Owned by the stream thread, whose partitions of the topic share one instance. Otherwise a lagging producer would hold
+ * time only in the partitions that it has written last.
+ */
+public final class Arrivals {
+    /** Records are counted in so many steps of the wait, so that the hold changes rarely. */
+    private static final int STEPS = 16;
+
+    /** Of a longer gap between two polls, only this much counts. The records of the gap have not been read yet. */
+    private static final long MAX_GAP_MS = 250;
+
+    private final InputWait wait;
+    private final long stepMs;
+
+    /** The oldest timestamp of each step within the wait. */
+    private final Deque<Sample> oldest = new ArrayDeque<>();
+
+    /** The times that the topic has reached in the last two minutes. */
+    private final Deque<Sample> reached = new ArrayDeque<>();
+
+    private long nowMs;
+
+    /** The time for which the thread has been reading. Unlike the wall clock, it has no jumps. */
+    private long elapsedMs;
+
+    private long stepBeganMs;
+    private long oldestOfStepMs = NOTHING;
+    private long newestMs = NONE;
+    private long reachedMs = NONE;
+
+    /** Records up to this timestamp hold nothing. */
+    private long passedMs = NONE;
+
+    private long heldMs = NOTHING;
+    private boolean hasEnded;
+
+    private record Sample(long timeMs, long atElapsedMs) {}
+
+    public Arrivals(InputWait wait, long nowMs) {
+        this.wait = wait;
+        this.stepMs = Math.max(1, Math.min(wait.waitMs(), InputWait.LONG_MS) / STEPS);
+        this.nowMs = nowMs;
+        update();
+    }
+
+    /** Continues from what an earlier run has committed for a partition. Its hold lasts for another wait. */
+    void resume(long partitionTimeMs, long committedOldestMs) {
+        newestMs = Math.max(newestMs, partitionTimeMs);
+        oldestOfStepMs = Math.min(oldestOfStepMs, committedOldestMs);
+        if (reached.isEmpty()) {
+            passedMs = Math.max(passedMs, Math.min(partitionTimeMs, committedOldestMs - 1));
+        }
+        update();
+    }
+
+    /**
+     * Called before a record is processed.
+     *
+     * @param isArrival false if the record was in the log when a {@linkplain InputHold first scan} read it
+     */
+    void onRecord(long timestampMs, boolean isArrival) {
+        boolean hasChanged = hasEnded;
+        hasEnded = false;
+        if (timestampMs > newestMs) {
+            hasChanged |= newestMs <= limitMs() && timestampMs > limitMs();
+            newestMs = timestampMs;
+        }
+        if (isArrival && timestampMs < oldestOfStepMs && timestampMs > passedMs) {
+            oldestOfStepMs = timestampMs;
+            hasChanged |= timestampMs < heldMs;
+        }
+        if (hasChanged) {
+            update();
+        }
+    }
+
+    /** Lets the wait pass. Called between two polls, unless the thread is paused. */
+    public void onWallClock(long wallClockMs) {
+        elapsedMs += Math.max(0, Math.min(MAX_GAP_MS, wallClockMs - nowMs));
+        nowMs = wallClockMs;
+        if (elapsedMs - stepBeganMs >= stepMs) {
+            endStep();
+        }
+        while (!oldest.isEmpty() && elapsedMs - oldest.getFirst().atElapsedMs >= wait.waitMs()) {
+            oldest.removeFirst();
+        }
+        long memoryMs = Math.max(InputWait.LONG_MS, wait.waitMs());
+        while (!reached.isEmpty() && elapsedMs - reached.getFirst().atElapsedMs >= memoryMs) {
+            passedMs = Math.max(passedMs, reached.removeFirst().timeMs);
+        }
+        update();
+    }
+
+    private void endStep() {
+        stepBeganMs = elapsedMs;
+        if (oldestOfStepMs != NOTHING && !isUnlimited()) {
+            oldest.add(new Sample(oldestOfStepMs, elapsedMs));
+        }
+        oldestOfStepMs = NOTHING;
+        if (Math.min(newestMs, heldMs) > reachedMs) {
+            reachedMs = Math.min(newestMs, heldMs);
+            reached.add(new Sample(reachedMs, elapsedMs));
+        }
+    }
+
+    /**
+     * Ends the wait until the next record, because the input has ended. A timestamp in the future still waits for the clock.
+     *
+     * @return true if time was held
+     */
+    public boolean end() {
+        boolean wasHolding = heldMs != NOTHING;
+        hasEnded = true;
+        oldest.clear();
+        oldestOfStepMs = NOTHING;
+ update();
+ return wasHolding;
+ }
+
+ private void update() {
+        long limitMs = limitMs();
+        if (isUnlimited() && !hasEnded) {
+            heldMs = NONE;
+        } else if (newestMs > limitMs) {
+            heldMs = Math.min(oldestMs(), Math.max(NONE, limitMs - Math.floorMod(limitMs, stepMs)));
+        } else {
+            heldMs = oldestMs();
+        }
+    }
+
+    /** Returns the time that the wall clock allows. */
+    private long limitMs() {
+        return hasEnded ? nowMs : nowMs - wait.waitMs();
+    }
+
+    private boolean isUnlimited() {
+        return wait.waitMs() == InputWait.UNLIMITED;
+    }
+
+    /** Returns the oldest timestamp that has arrived within the wait, or {@link HeldTimes#NOTHING}. */
+    long oldestMs() {
+        long oldestMs = oldestOfStepMs;
+        for (Sample sample : oldest) {
+            oldestMs = Math.min(oldestMs, sample.timeMs);
+        }
+        return oldestMs;
+    }
+
+    /** Returns the time that windows must not pass, or {@link HeldTimes#NOTHING}. */
+    long heldMs() {
+        return heldMs;
+    }
+
+    long elapsedMs() {
+        return elapsedMs;
+    }
+
+    boolean hasEnded() {
+        return hasEnded;
+    }
+
+    /** Returns a test that becomes true when the records that have arrived by now no longer delay output. */
+    public BooleanSupplier checkWait() {
+        if (!wait.delaysOutput() || isUnlimited()) {
+            return () -> true;
+        }
+        long sinceMs = elapsedMs + stepMs + MAX_GAP_MS;
+        return () -> heldMs == NOTHING || elapsedMs - sinceMs >= wait.waitMs();
+    }
+}

@@ -1,0 +1,205 @@
+package io.splashdam.streams.engine.time;
+
+import static io.splashdam.streams.engine.time.HeldTimes.NOTHING;
+import static io.splashdam.streams.engine.time.WatermarkInput.NONE;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Holds time for the records of an input partition that have not been processed, so that they cannot become late (ADR 175).
+ *
+ * <pre>
+ *   processed │ in the log, scanned                          │ on their way
+ *             │ a record behind its partition holds its time │ {@link Arrivals} guess their time
+ * </pre>
+ *
+ * <p>Pure. Owned by the stream thread.
+ */
+public final class InputHold {
+    private static final int MAX_RANGES = 256;
+
+    /** The metadata of an offset is small. */
+    private static final int MAX_COMMITTED_RANGES = 8;
+
+    // The entries in the metadata. Offsets are relative to the committed one.
+    private static final String ARRIVED = CommitMetadata.OF_INPUT + "arrived";
+    private static final String SCANNED = CommitMetadata.OF_INPUT + "scanned";
+    private static final String SCANNED_TIME = CommitMetadata.OF_INPUT + "newest";
+    private static final String RANGE_OFFSET = CommitMetadata.OF_INPUT + "o";
+    private static final String RANGE_TIME = CommitMetadata.OF_INPUT + "t";
+
+    private final InputWait wait;
+    private final Arrivals arrivals;
+    private final UnreadTimes unread = new UnreadTimes(MAX_RANGES);
+
+    private Scan scan = Scan.FIRST;
+
+    /** The offset of the first record that has not been processed. */
+    private long position;
+
+    /** The records before this offset have been scanned. */
+    private long scannedOffset;
+
+    /** The records from this offset on were not in the log at the end of the first scan. */
+    private long firstArrivalOffset;
+
+    /** The greatest scanned timestamp of each writer. Each writer has an order of its own. */
+    private final Map<Long, long[]> scannedMs = new HashMap<>();
+
+    /** The time from which the scan of a writer continues. */
+    private long scanFromMs = NONE;
+
+    /** What the scan holds, whether it is running or has ended. */
+    private long scanHeldMs = NONE;
+
+    private long newestMs = NONE;
+
+    /** The {@link Arrivals#elapsedMs} until which the partition holds {@link #newestMs}. */
+    private long activeUntilMs;
+
+    /** Says which scan the partition needs. */
+    public enum Scan {
+        /** The task has started or resumed. Its records wait for this scan, so that sorted input needs no hold. */
+        FIRST,
+
+        /** The task has fallen behind. Only time waits for this scan. */
+        FURTHER,
+
+        NONE
+    }
+
+    public InputHold(InputWait wait, Arrivals arrivals) {
+        this.wait = wait;
+        this.arrivals = arrivals;
+    }
+
+    /**
+     * Sets the offset of the first record.
+     *
+     * @param committed the metadata of that offset
+     */
+    public void startAt(long offset, CommitMetadata committed) {
+        Map<String, Long> entries = committed.emittedMs();
+        position = offset;
+        scannedOffset = offset + entries.getOrDefault(SCANNED, 0L);
+        scanFromMs = entries.getOrDefault(SCANNED_TIME, NONE);
+        newestMs = committed.partitionTimeMs();
+        for (int i = 0; entries.containsKey(RANGE_OFFSET + i); i++) {
+            unread.add(offset + entries.getOrDefault(RANGE_OFFSET + i, 0L), entries.getOrDefault(RANGE_TIME + i, NONE));
+        }
+        arrivals.resume(newestMs, entries.getOrDefault(ARRIVED, NOTHING));
+    }
+
+    /** Adds what {@link #startAt} needs to the metadata of an offset. */
+    public CommitMetadata addEntries(CommitMetadata metadata, long offset) {
+        Map<String, Long> entries = new TreeMap<>(metadata.emittedMs());
+        if (arrivals.oldestMs() != NOTHING) {
+            entries.put(ARRIVED, arrivals.oldestMs());
+        }
+        if (scannedOffset > offset) {
+            entries.put(SCANNED, scannedOffset - offset);
+            entries.put(
+                    SCANNED_TIME,
+                    scannedMs.values().stream().mapToLong(timeMs -> timeMs[0]).reduce(scanFromMs, Math::max));
+            List<UnreadTimes.Range> ranges = unread.coarsened(MAX_COMMITTED_RANGES);
+            for (int i = 0; i < ranges.size(); i++) {
+                entries.put(RANGE_OFFSET + i, ranges.get(i).lastOffset() - offset);
+                entries.put(RANGE_TIME + i, ranges.get(i).oldestMs());
+            }
+        }
+        return metadata.withEntries(entries);
+    }
+
+    public InputWait rule() {
+        return wait;
+    }
+
+    public Scan neededScan() {
+        return scan;
+    }
+
+    /** Called while the thread is paused. Records that arrive meanwhile are a backlog. */
+    public void onPaused() {
+        scan = Scan.FIRST;
+        scanHeldMs = NONE;
+    }
+
+    /** Called if much more is unread than has been fetched, from an offset on. */
+    public void onBacklog(long offset) {
+        if (scan == Scan.NONE && offset >= scannedOffset && wait.hasProducers()) {
+            scan = Scan.FURTHER;
+            scanHeldMs = Math.min(heldMs(), newestMs);
+        }
+    }
+
+    /** Returns the offset at which a scan continues. */
+    public long scanOffset() {
+        return Math.max(position, scannedOffset);
+    }
+
+    /** Returns the greatest timestamp that a writer has before {@link #scanOffset}, as far as it is known, or -1. */
+    public long scannedTimeMs(long writer) {
+        return timeOf(writer)[0];
+    }
+
+    private long[] timeOf(long writer) {
+        return scannedMs.computeIfAbsent(writer, any -> new long[] {Math.max(scanFromMs, newestMs)});
+    }
+
+    /** Called for each scanned record whose timestamp can advance time. */
+    public void onScanned(long writer, long offset, long timestampMs) {
+        long[] latestMs = timeOf(writer);
+        if (timestampMs > latestMs[0]) {
+            latestMs[0] = timestampMs;
+        } else if (latestMs[0] - timestampMs > wait.graceMs()) {
+            unread.add(offset, timestampMs);
+        }
+    }
+
+    /** Called when all records before an offset have been scanned. */
+    public void onScannedTo(long offset) {
+        scannedOffset = offset;
+    }
+
+    public void onScanEnded() {
+        if (scan == Scan.FIRST) {
+            firstArrivalOffset = scannedOffset;
+        }
+        scan = Scan.NONE;
+        onPosition(position);
+    }
+
+    /** Called before a record of a producer is processed, if its timestamp can advance time. */
+    public void onRecord(long offset, long timestampMs) {
+        boolean isArrival = offset >= firstArrivalOffset;
+        arrivals.onRecord(timestampMs, isArrival);
+        newestMs = Math.max(newestMs, timestampMs);
+        if (isArrival && wait.isExchanged()) {
+            // Without the inserted exchange, the windows of this partition would wait for it.
+            activeUntilMs = arrivals.elapsedMs() + InputWait.LONG_MS;
+        }
+    }
+
+    /** Called when all records before an offset have been processed, and their results have left the exchanges in memory. */
+    public void onPosition(long offset) {
+        position = offset;
+        unread.removeBefore(offset);
+        if (scan == Scan.NONE) {
+            scanHeldMs = unread.oldestMs();
+        }
+        if (scan == Scan.NONE && offset >= scannedOffset) {
+            scannedMs.clear();
+            scanFromMs = NONE;
+        }
+    }
+
+    /** Returns the time that windows must not pass, or {@link HeldTimes#NOTHING}. */
+    long heldMs() {
+        long heldMs = Math.min(scanHeldMs, arrivals.heldMs());
+        boolean isActive = arrivals.elapsedMs() < activeUntilMs && !arrivals.hasEnded();
+        return isActive ? Math.min(heldMs, newestMs) : heldMs;
+    }
+}
