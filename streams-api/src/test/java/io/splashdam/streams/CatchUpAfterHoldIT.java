@@ -41,7 +41,7 @@ class CatchUpAfterHoldIT {
     @ParameterizedTest
     @CsvSource({"EMBEDDED, orders", "EMBEDDED, payments", "MEMBER, orders"})
     void windowGetsTheUnmatchedRecordsThatADelayHasKeptInAJoin(Mode mode, String delayedTopic) throws Exception {
-        try (Rig rig = new Rig(temp, Map.of("group.initial.rebalance.delay.ms", "0"))) {
+        try (Rig rig = new Rig(temp, Map.of("group.initial.rebalance.delay.ms", "0")).withoutWait()) {
             List.of("orders", "payments").forEach(topic -> rig.client.createTopic(topic, 4, Map.of()));
             for (int i = 0; i < 200; i++) {
                 rig.lines.writeByKey("orders", "k" + i, "" + i, 5L * i);
@@ -79,7 +79,7 @@ class CatchUpAfterHoldIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void windowsCloseWhenAHoldEndsAlthoughNoRecordFollows(boolean isRestarted) throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             List.of(100, 200, 300).forEach(timeMs -> rig.lines.writeByKey("in", "k", "" + timeMs, timeMs));
             Consumer<StreamsBuilder> topology = builder -> {
                 KStream<String, String> released = builder.<String, String>stream("in")
@@ -102,7 +102,7 @@ class CatchUpAfterHoldIT {
 
     @Test
     void windowThatSuppressHasForwardedAfterAHoldIsClosed() throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             List.of(100, 150, 300).forEach(timeMs -> rig.lines.writeByKey("in", "k", "x", timeMs));
             KafkaStreams app = rig.start(
                     Mode.EMBEDDED,
@@ -127,7 +127,7 @@ class CatchUpAfterHoldIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void sessionThatWasForwardedAfterAHoldIsNotExtended(boolean isCogroup) throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             rig.create("other");
             List.of("100", "119").forEach(time -> rig.lines.writeByKey("in", "k", time, Long.parseLong(time)));
             KafkaStreams app = rig.start(Mode.EMBEDDED, builder -> {
@@ -161,7 +161,7 @@ class CatchUpAfterHoldIT {
 
     @Test
     void laggingInputOfACogroupDoesNotReplaceASessionThatIsKeptForAJoin() throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             rig.create("joined");
             List.of("100", "1000000").forEach(time -> rig.lines.writeByKey("in", "k", time, Long.parseLong(time)));
             rig.lines.writeByKey("in", "k", "late", 100);
@@ -188,7 +188,7 @@ class CatchUpAfterHoldIT {
 
     @Test
     void closedSessionIsNotExtendedWhileItsStoreKeepsItForAJoin() throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             rig.create("joined");
             List.of("100", "119", "109").forEach(time -> rig.lines.writeByKey("in", "k", time, Long.parseLong(time)));
 
@@ -231,7 +231,7 @@ class CatchUpAfterHoldIT {
 
     private void assertWindowsAfterRestart(List<Integer> timestamps, UnaryOperator<KStream<String, String>> delay)
             throws Exception {
-        try (Rig rig = new Rig(temp, Map.of("group.initial.rebalance.delay.ms", "0"))) {
+        try (Rig rig = new Rig(temp, Map.of("group.initial.rebalance.delay.ms", "0")).withoutWait()) {
             rig.create("refunds", "customers");
             Consumer<StreamsBuilder> topology = builder -> writeFinalWindows(delay.apply(builder.<String, String>stream(
                                     "refunds")

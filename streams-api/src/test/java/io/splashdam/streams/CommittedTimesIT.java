@@ -37,7 +37,7 @@ class CommittedTimesIT {
     @BeforeEach
     void open(@TempDir Path temp) {
         // With this delay, all threads get a task in the first assignment.
-        rig = new Rig(temp, Map.of("group.initial.rebalance.delay.ms", "500"));
+        rig = new Rig(temp, Map.of("group.initial.rebalance.delay.ms", "500")).withoutWait();
         rig.create("payments", "released");
         List.of(100, 200, 300).forEach(timeMs -> rig.lines.writeByKey("in", "k", "" + timeMs, timeMs));
     }

@@ -37,7 +37,7 @@ class ExpiredOnTheHeapIT {
 
     private List<String> run(String name, int cacheBytes, int runs) throws Exception {
         Random random = new Random(1);
-        try (Rig rig = new Rig(temp.resolve(name))) {
+        try (Rig rig = new Rig(temp.resolve(name)).withoutWait()) {
             for (int i = 1; i <= RECORDS; i++) {
                 // Many records arrive at about the time at which their partners expire.
                 long timestampMs = 1_000 + i - random.nextInt(60);

@@ -53,7 +53,7 @@ class ExpiredPartnerIT {
         "session, onClose"
     })
     void finalResultOfAQuietInputIsJoined(String windows, String release) throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             Consumer<StreamsBuilder> topology = builder -> {
                 KTable<Windowed<String>, String> orders = reduce(builder, "in", windows, release.equals("onClose"));
                 orders = switch (release) {
@@ -86,7 +86,7 @@ class ExpiredPartnerIT {
 
     @Test
     void updateWithinALongerGracePeriodIsJoined() throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             Consumer<StreamsBuilder> topology = builder -> {
                 Consumed<String, String> consumed =
                         Consumed.with(Serdes.String(), Serdes.String()).withWatermarks(Watermarks.ascending());
@@ -117,7 +117,7 @@ class ExpiredPartnerIT {
 
     @Test
     void delayedSessionIsJoinedWithItsOwnTableAfterRestarts() throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             Consumer<StreamsBuilder> topology = builder -> {
                 KTable<Windowed<String>, String> sessions = reduce(builder, "in", "session", false);
                 sessions.toStream()
@@ -141,7 +141,7 @@ class ExpiredPartnerIT {
     @ParameterizedTest
     @CsvSource({"EMBEDDED, rocksDB", "EMBEDDED, in_memory", "STANDALONE, in_memory", "MEMBER, rocksDB"})
     void heldWindowOutlastsAWeekOfTheOtherInput(Mode mode, String store) throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             Consumer<StreamsBuilder> topology = builder -> finalResults(builder, "in")
                     .join(finalResults(builder, "payments"), (order, payment) -> order + " " + payment)
                     .toStream((window, joined) -> window.key())
@@ -177,7 +177,7 @@ class ExpiredPartnerIT {
     @ParameterizedTest
     @CsvSource({"time, 23, true", "sliding, 23, true", "session, 23, true", "time, 25, false", "session, 25, false"})
     void inputMayLagByADay(String windows, int hours, boolean isJoined) throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             Consumer<StreamsBuilder> topology = builder -> reduce(builder, "in", windows, false)
                     .leftJoin(reduce(builder, "payments", windows, false), (order, payment) -> order + " " + payment)
                     .toStream((window, joined) -> window.key())
@@ -199,7 +199,7 @@ class ExpiredPartnerIT {
     @ParameterizedTest
     @CsvSource({"time, false", "time, true", "session, false", "session, true"})
     void lookupAfterTheRetentionIsLate(String windows, boolean restarts) throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             boolean isTime = windows.equals("time");
             Serde<Windowed<String>> keys = isTime
                     ? WindowedSerdes.timeWindowedSerdeFrom(String.class, MINUTE.toMillis())
@@ -240,7 +240,7 @@ class ExpiredPartnerIT {
 
     @Test
     void newJoinReportsTheWindowsThatWereDeletedBefore() throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             rig.create("payments");
             rig.lines.writeByKey("payments", "k", "deleted", 70_000);
             rig.lines.writeByKey("payments", "k", "retained", 600_000);
@@ -270,7 +270,7 @@ class ExpiredPartnerIT {
 
     @Test
     void deletionIsJoinedWithAnExpiredWindow() throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             rig.create("payments");
             rig.lines.writeByKey("payments", "k", "payment", 70_000);
             rig.lines.writeByKey("in", "k", "order", 70_001);
@@ -296,7 +296,7 @@ class ExpiredPartnerIT {
 
     @Test
     void releasedWindowKeepsItsPartnerDuringACall() throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             CompletableFuture<String> call = new CompletableFuture<>();
             Consumer<StreamsBuilder> topology = builder -> finalResults(builder, "in")
                     .toStream()
@@ -324,7 +324,7 @@ class ExpiredPartnerIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void foreignKeyJoinKeepsWindowsThatHaveExpired(boolean isCopied) throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             rig.create("prices");
             rig.lines.writeByKey("prices", "tea", "3", 0);
             rig.lines.writeByKey("in", "k", "tea", 70_000);

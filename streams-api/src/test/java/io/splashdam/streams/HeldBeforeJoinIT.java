@@ -82,7 +82,7 @@ class HeldBeforeJoinIT {
 
     @Test
     void historyOfATableWaitsForADelayedRecord() throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             rig.create("prices");
             rig.lines.writeByKey("prices", "k", "@1", 100);
             rig.lines.writeByKey("in", "k", "order", 110);
@@ -98,7 +98,7 @@ class HeldBeforeJoinIT {
     @ParameterizedTest
     @ValueSource(strings = {"leftJoin", "suppress", "final results", "grace period"})
     void historyOfATableWaitsForARecordThatTimeReleases(String holder) throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             rig.create("prices", "others");
             rig.lines.writeByKey("prices", "k", "@1", 100);
             rig.lines.writeByKey("in", "k", "order", 110);
@@ -118,7 +118,7 @@ class HeldBeforeJoinIT {
     @CsvSource({"grace period, true, true", "leftJoin, true, false", "delay, true, true", "delay, false, true"})
     void windowsDoNotWaitForARecordThatCannotReachThem(String holder, boolean isVersioned, boolean isJoinedAgain)
             throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             rig.create("prices", "others", "busy");
             rig.lines.writeByKey("prices", "k", "@1", 100);
             rig.lines.writeByKey("in", "k", "held", 101);
@@ -142,7 +142,7 @@ class HeldBeforeJoinIT {
 
     @Test
     void holdDoesNotRunInACircleThroughTwoTables() throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             rig.create("prices", "taxes", "others");
             rig.lines.writeByKey("prices", "k", "@1", 100);
             rig.lines.writeByKey("taxes", "k", "%2", 100);
@@ -173,7 +173,7 @@ class HeldBeforeJoinIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void holdDoesNotReachOtherReadersOfATable(boolean hasTtl) throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             rig.create("prices", "taxes", "others", "busy");
             rig.lines.writeByKey("taxes", "k", "%2", 100);
             rig.lines.writeByKey("in", "k", "held", 101);
@@ -191,7 +191,7 @@ class HeldBeforeJoinIT {
 
     @Test
     void rowDoesNotExpireForADelayedRecordWhenAnotherReaderIsAhead() throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             rig.create("prices", "busy");
             rig.lines.writeByKey("prices", "k", "@1", 100);
             rig.lines.writeByKey("in", "k", "held", 101);
@@ -214,7 +214,7 @@ class HeldBeforeJoinIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void joinOfStreamsBetweenTwoLookupsWaitsForADelayedPartner(boolean hasTtl) throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             rig.create("prices", "others");
             rig.lines.writeByKey("prices", "k", "@1", 90);
             rig.lines.writeByKey("in", "k", "+order", 99);
@@ -242,7 +242,7 @@ class HeldBeforeJoinIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void recordWithoutAValueDoesNotOvertakeTheOtherSideOfAJoin(boolean isLeftDelayed) throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             rig.create("others");
             rig.lines.writeByKey("others", "k", "x", 3);
             rig.lines.writeByKey("in", "k", "x", 5);
@@ -277,7 +277,7 @@ class HeldBeforeJoinIT {
     @ParameterizedTest
     @ValueSource(strings = {"lookup", "a", "z"})
     void watermarkDoesNotExpireTheRowOfADelayedRecord(String variant) throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             rig.create("prices");
             rig.lines.writeByKey("prices", "k", "@1", 100);
             rig.lines.writeByKey("in", "k", "held", 105);
@@ -309,7 +309,7 @@ class HeldBeforeJoinIT {
 
     @Test
     void joinWaitsForARecordThatIsHeldInALoop() throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             rig.create("again");
             rig.lines.writeByKey("again", "k", "+again", 99);
             rig.lines.writeByKey("in", "k", "first", 100);
@@ -331,7 +331,7 @@ class HeldBeforeJoinIT {
 
     @Test
     void gracePeriodWaitsForAHeldChangeOfTheTable() throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             rig.create("prices");
             for (int i = 0; i < 20; i++) {
                 rig.lines.writeByKey("prices", "k" + i, "@1", 90);

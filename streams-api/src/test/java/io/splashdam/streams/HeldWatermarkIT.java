@@ -68,7 +68,7 @@ class HeldWatermarkIT {
 
     @BeforeEach
     void open(@TempDir Path temp) {
-        rig = new Rig(temp);
+        rig = new Rig(temp).withoutWait();
         rig.create("other");
     }
 

@@ -53,7 +53,7 @@ class KeptOrRefusedOrderIT {
     private final Rig rig;
 
     KeptOrRefusedOrderIT(@TempDir Path temp) {
-        rig = new Rig(temp);
+        rig = new Rig(temp).withoutWait();
         rig.create("rows", "own");
     }
 

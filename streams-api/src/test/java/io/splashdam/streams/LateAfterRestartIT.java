@@ -77,7 +77,7 @@ class LateAfterRestartIT {
                 .toStream((key, count) -> key.key())
                 .mapValues((key, count) -> key)
                 .to("out");
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             rig.create("other");
             rig.lines.writeByKey("in", "early", "v", 1_000);
             rig.lines.writeByKey("other", "later", "v", 9_000);
@@ -101,7 +101,7 @@ class LateAfterRestartIT {
 
     @Test
     void moreTimesThanAnOffsetHasRoomForDoNotStopTheApplication() throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             for (int i = 0; i < 1_000; i++) {
                 rig.lines.writeByKey("in", "k" + i, "v", i);
             }
@@ -165,7 +165,7 @@ class LateAfterRestartIT {
     }
 
     private List<String> run(Mode mode, Consumer<StreamsBuilder> topology, List<List<String>> runs) throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             for (List<String> values : runs) {
                 values.forEach(
                         value -> rig.lines.writeByKey("in", "k", value, Long.parseLong(value.split(" ", -1)[1])));

@@ -75,7 +75,7 @@ class LateJoinIT {
         StreamsBuilder forDriver = new StreamsBuilder();
         join(forDriver, saves);
         Serde<String> text = Serdes.String();
-        try (Rig rig = new Rig(temp);
+        try (Rig rig = new Rig(temp).withoutWait();
                 var driver = new TopologyTestDriver(forDriver.build(), text, text, 0)) {
             rig.create("rides", "payments", "late");
             KafkaStreams app = rig.start(Mode.EMBEDDED, builder -> join(builder, saves));
@@ -140,7 +140,7 @@ class LateJoinIT {
         "MEMBER, repartition"
     })
     void secondJoinWaitsForTheRecordsThatTheFirstOneHolds(Mode mode, String path) throws Exception {
-        try (Rig rig = new Rig(temp, Map.of("group.initial.rebalance.delay.ms", "0"))) {
+        try (Rig rig = new Rig(temp, Map.of("group.initial.rebalance.delay.ms", "0")).withoutWait()) {
             List.of("rides", "payments", "ratings", "paid")
                     .forEach(topic -> rig.client.createTopic(topic, 3, Map.of()));
             List<String> expected = new ArrayList<>();
@@ -178,7 +178,7 @@ class LateJoinIT {
         StreamsBuilder forDriver = new StreamsBuilder();
         chain(forDriver, path);
         Serde<String> text = Serdes.String();
-        try (Rig rig = new Rig(temp);
+        try (Rig rig = new Rig(temp).withoutWait();
                 var driver = new TopologyTestDriver(forDriver.build(), text, text, 0)) {
             List.of("rides", "payments", "ratings").forEach(topic -> rig.client.createTopic(topic, 3, Map.of()));
             List<String> expected = new ArrayList<>();
@@ -217,7 +217,7 @@ class LateJoinIT {
     @ParameterizedTest
     @CsvSource({"EMBEDDED, false", "EMBEDDED, true", "STANDALONE, true"})
     void rowInTheFutureDoesNotEndTheHistoryOfATable(Mode mode, boolean isStateLost) throws Exception {
-        try (Rig rig = new Rig(temp, Map.of("log.message.timestamp.after.max.ms", "" + Long.MAX_VALUE))) {
+        try (Rig rig = new Rig(temp, Map.of("log.message.timestamp.after.max.ms", "" + Long.MAX_VALUE)).withoutWait()) {
             rig.create("prices");
             long nextYearMs = System.currentTimeMillis() + Duration.ofDays(365).toMillis();
             rig.lines.writeByKey("prices", "a", "@1", 100);
@@ -244,7 +244,7 @@ class LateJoinIT {
 
     @Test
     void recordBeforeTheHistoryOfATableIsLateInsteadOfUnmatched() throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             rig.create("prices");
             rig.lines.writeByKey("prices", "k", "@5", 0);
             rig.lines.writeByKey("prices", "k", "@6", 90);
@@ -277,7 +277,7 @@ class LateJoinIT {
     @ParameterizedTest
     @CsvSource({"EMBEDDED, false", "EMBEDDED, true", "STANDALONE, false"})
     void recordInItsGracePeriodIsJoinedBeforeTheHistoryEnds(Mode mode, boolean hasWatermarks) throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             rig.create("prices");
             rig.lines.writeByKey("prices", "k", "@1", 100);
             rig.lines.writeByKey("in", "k", "first", 110);
@@ -338,7 +338,7 @@ class LateJoinIT {
 
     @Test
     void recordThatTheTableReleasesPassesTheWrapperOfTheJoin() throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             rig.create("prices");
             rig.lines.writeByKey("prices", "k", "@1", 100);
             rig.lines.writeByKey("in", "k", "order", 110);
@@ -356,7 +356,7 @@ class LateJoinIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void recordBeforeTheHistoryHasNoGracePeriod(boolean isRestarted) throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             rig.create("prices");
             rig.lines.writeByKey("prices", "k", "@1", 100);
             rig.lines.writeByKey("prices", "k", "@2", 900);

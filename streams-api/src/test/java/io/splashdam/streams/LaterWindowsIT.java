@@ -424,7 +424,7 @@ class LaterWindowsIT {
     }
 
     private Rig rig() {
-        Rig rig = new Rig(temp, Map.of("group.initial.rebalance.delay.ms", "0"));
+        Rig rig = new Rig(temp, Map.of("group.initial.rebalance.delay.ms", "0")).withoutWait();
         List.of("orders", "payments", "own").forEach(topic -> rig.client.createTopic(topic, 3, Map.of()));
         return rig;
     }

@@ -71,7 +71,8 @@ class MergedUpdatesIT {
     @ParameterizedTest
     @EnumSource(names = {"EMBEDDED", "MEMBER"})
     void windowsThatAWatermarkExpiresBeforeTheCommitKeepTheirLastUpdates(Mode mode) {
-        List.of(1, 2, 3, 1_000_001, 1_000_002, 4, 2_000_001).forEach(timeMs -> write("x", timeMs));
+        rig.withoutWait();
+ List.of(1, 2, 3, 1_000_001, 1_000_002, 4, 2_000_001).forEach(timeMs -> write("x", timeMs));
 
         runInOneCommit(
                 mode,

@@ -34,7 +34,7 @@ class OldEventsIT {
     @ParameterizedTest
     @EnumSource(names = {"EMBEDDED", "STANDALONE"})
     void theChangelogKeepsOpenWindowsAndLosesExpiredOnes(Rig.Mode mode) throws InterruptedException {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             rig.client.createTopic("events", 1, Map.of("retention.ms", "-1"));
             for (int day = 0; day < 10; day++) {
                 rig.lines.writeByKey("events", "key", "", FIRST_MS + day * DAY_MS);
@@ -56,7 +56,7 @@ class OldEventsIT {
 
     @Test
     void windowsThatAreAheadOfTheirEventsExpireNothing() throws InterruptedException {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             rig.client.createTopic("events", 1, Map.of("retention.ms", "-1"));
             try (KafkaStreams app =
                     rig.start(Rig.Mode.EMBEDDED, this::scheduleInAWeek, "repartition.purge.interval.ms", 0)) {

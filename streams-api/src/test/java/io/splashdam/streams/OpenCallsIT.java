@@ -56,7 +56,7 @@ class OpenCallsIT {
 
     @BeforeEach
     void open(@TempDir Path temp) {
-        rig = new Rig(temp);
+        rig = new Rig(temp).withoutWait();
     }
 
     @AfterEach

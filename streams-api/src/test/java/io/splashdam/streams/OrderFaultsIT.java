@@ -40,7 +40,7 @@ class OrderFaultsIT {
     private final List<String> seen = new CopyOnWriteArrayList<>();
 
     OrderFaultsIT(@TempDir Path temp) {
-        rig = new Rig(temp, Map.of("group.initial.rebalance.delay.ms", "0"));
+        rig = new Rig(temp, Map.of("group.initial.rebalance.delay.ms", "0")).withoutWait();
         rig.create("mid");
     }
 

@@ -65,7 +65,7 @@ class PlugInsKeepTheOrderIT {
 
     @BeforeEach
     void open() throws Exception {
-        rig = new Rig(temp);
+        rig = new Rig(temp).withoutWait();
         rig.grow("in", PARTITIONS);
         rig.grow("out", PARTITIONS);
         write(0, RECORDS);

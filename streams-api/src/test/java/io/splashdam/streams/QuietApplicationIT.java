@@ -44,7 +44,7 @@ class QuietApplicationIT {
     Path temp;
 
     private Rig open(Map<String, String> ofBroker) {
-        return new Rig(temp, Splashdam.open(temp.resolve("data"), ofBroker));
+        return new Rig(temp, Splashdam.open(temp.resolve("data"), ofBroker)).withoutWait();
     }
 
     private static void count(StreamsBuilder builder) {
@@ -103,7 +103,7 @@ class QuietApplicationIT {
     @Tag("soak")
     void windowBehindAnOwnTopicOutlastsTheRetentionOfAQuietOffset(Mode mode) throws Exception {
         try (Rig rig =
-                new Rig(temp, Map.of("offsets.retention.minutes", "1", "offsets.retention.check.interval.ms", "20"))) {
+                new Rig(temp, Map.of("offsets.retention.minutes", "1", "offsets.retention.check.interval.ms", "20")).withoutWait()) {
             rig.client.createTopic("events", 2, Map.of());
             rig.client.createTopic("own", 2, Map.of());
             rig.lines.writeByKey("events", "d", "event", 1);
@@ -308,7 +308,7 @@ class QuietApplicationIT {
     @ParameterizedTest
     @EnumSource(names = {"EMBEDDED", "MEMBER"})
     void lostOffsetIsRefusedUntilItIsSet(Mode mode) throws Exception {
-        try (Rig rig = new Rig(temp);
+        try (Rig rig = new Rig(temp).withoutWait();
                 Admin admin = Admin.create(Map.of("bootstrap.servers", rig.bootstrap()))) {
             rig.client.createTopic("events", 2, Map.of());
             write(rig, "a", 10);
@@ -370,7 +370,7 @@ class QuietApplicationIT {
 
     @Test
     void runningApplicationRenewsTheOffsetOfAQuietPartition() throws Exception {
-        try (Rig rig = new Rig(temp);
+        try (Rig rig = new Rig(temp).withoutWait();
                 Admin admin = Admin.create(Map.of("bootstrap.servers", rig.bootstrap()))) {
             rig.lines.writeKeys("in", 10);
             Rig.catchUp(rig.start(Mode.STANDALONE, Rig::copy));
@@ -388,7 +388,7 @@ class QuietApplicationIT {
 
     @Test
     void patternDoesNotMatchTheRecordedPartitionsOfOthers() throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             rig.create("intake-connect-offsets");
             rig.lines.writeKeys("in", 10);
             try (KafkaStreams other = rig.start(Mode.EMBEDDED, Rig::copy, "application.id", "invoices")) {
@@ -405,7 +405,7 @@ class QuietApplicationIT {
 
     @Test
     void storesOfATaskThatHasMovedAreDeleted() throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             rig.client.createTopic("events", 2, Map.of());
             write(rig, "a", 10);
             write(rig, "d", 10);
@@ -444,7 +444,7 @@ class QuietApplicationIT {
 
     @Test
     void shortRunsPurgeTheirRepartitionTopics() throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             rig.lines.writeKeys("in", 10);
             for (int run = 0; run < 2; run++) {
                 try (KafkaStreams app = rig.start(
@@ -465,7 +465,7 @@ class QuietApplicationIT {
     @Test
     @Tag("soak")
     void quietApplicationClosesDuringAnOutage() throws Exception {
-        try (Rig rig = new Rig(temp)) {
+        try (Rig rig = new Rig(temp).withoutWait()) {
             rig.lines.writeKeys("in", 10);
             KafkaStreams app = rig.start(Mode.MEMBER, Rig::copy);
             Rig.catchUp(app);
@@ -484,7 +484,7 @@ class QuietApplicationIT {
 
     @Test
     void applicationWithoutStoresNeedsNoPermissionForInternalTopics() throws Exception {
-        try (Rig rig = new Rig(temp, SecurityFixtures.brokerSettings())) {
+        try (Rig rig = new Rig(temp, SecurityFixtures.brokerSettings()).withoutWait()) {
             SecurityFixtures.addUser(Broker.of(rig.splashdam), "alice");
             SecurityFixtures.addAcls(
                     Broker.of(rig.splashdam),

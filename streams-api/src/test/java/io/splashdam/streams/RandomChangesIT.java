@@ -155,7 +155,7 @@ class RandomChangesIT {
     private void check(int seeds) throws Exception {
         long first = Long.getLong("random.first", 0);
         for (long from = first; from < first + seeds; from += SEEDS_PER_BROKER) {
-            try (Rig opened = new Rig(temp)) {
+            try (Rig opened = new Rig(temp).withoutWait()) {
                 rig = opened;
                 for (long seed = from; seed < Math.min(first + seeds, from + SEEDS_PER_BROKER); seed++) {
                     check(Change.random(seed));

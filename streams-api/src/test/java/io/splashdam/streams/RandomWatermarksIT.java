@@ -62,8 +62,8 @@ class RandomWatermarksIT {
 
     private void compare(int count) throws Exception {
         for (long seed = SEED; seed < SEED + count; seed++) {
-            try (Rig reference = new Rig(temp.resolve("reference-" + seed));
-                    Rig rig = new Rig(temp.resolve("run-" + seed))) {
+            try (Rig reference = new Rig(temp.resolve("reference-" + seed)).withoutWait();
+                    Rig rig = new Rig(temp.resolve("run-" + seed)).withoutWait()) {
                 run(rig, seed, expected(reference, seed));
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError(

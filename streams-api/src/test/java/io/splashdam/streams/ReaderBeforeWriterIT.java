@@ -50,7 +50,7 @@ class ReaderBeforeWriterIT {
 
     @BeforeEach
     void open(@TempDir Path temp) {
-        rig = new Rig(temp);
+        rig = new Rig(temp).withoutWait();
         rig.create("between", "released");
         List.of(200, 300).forEach(timeMs -> rig.lines.writeByKey("released", "k", "" + timeMs, timeMs));
     }

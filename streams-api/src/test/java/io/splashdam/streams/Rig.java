@@ -34,6 +34,7 @@ final class Rig implements AutoCloseable {
     private final Path temp;
     private final List<KafkaStreams> started = new ArrayList<>();
     private String bootstrap;
+ private boolean holdsInputs = true;
 
     /** The ways in which an application uses the broker. */
     enum Mode {
@@ -58,6 +59,12 @@ final class Rig implements AutoCloseable {
         this.lines = new Lines(client);
         this.temp = temp;
         Stream.of("in", "out").forEach(topic -> client.createTopicIfAbsent(topic, 1, Map.of()));
+    }
+
+    /** Sets {@code late.records.wait.ms=0}, for tests that need late records, or whose faults the holds of inputs would hide. */
+    Rig withoutWait() {
+        holdsInputs = false;
+        return this;
     }
 
     void create(String... topics) {
@@ -88,7 +95,10 @@ final class Rig implements AutoCloseable {
         settings.put("commit.interval.ms", 10);
         settings.put("fetch.max.wait.ms", 20);
         settings.put("retry.backoff.ms", 10);
-        for (int i = 0; i < more.length; i += 2) {
+        if (!holdsInputs) {
+ settings.put("late.records.wait.ms", 0);
+ }
+ for (int i = 0; i < more.length; i += 2) {
             settings.put(more[i], more[i + 1]);
         }
         return settings;

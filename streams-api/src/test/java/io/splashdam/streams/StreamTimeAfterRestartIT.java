@@ -25,7 +25,7 @@ class StreamTimeAfterRestartIT {
 
     @BeforeEach
     void open(@TempDir Path temp) {
-        rig = new Rig(temp);
+        rig = new Rig(temp).withoutWait();
     }
 
     @AfterEach

@@ -49,7 +49,7 @@ class SuppressedTotalsIT {
 
     @BeforeEach
     void open(@TempDir Path temp) {
-        rig = new Rig(temp);
+        rig = new Rig(temp).withoutWait();
     }
 
     @AfterEach

@@ -67,7 +67,8 @@ class WatermarkAppIT {
     private KafkaStreams app(ExchangeMode exchange) {
         StreamsConfig config = StreamsConfig.of("windows")
                 .with("state.dir", temp.resolve("state"))
-                .with("commit.interval.ms", 20)
+                .with("late.records.wait.ms", 0)
+.with("commit.interval.ms", 20)
                 .with("exchange.buffer.bytes", "1mb")
                 .with("exchange", exchange.name());
         return new KafkaStreams(closedCounts(), config, Embedded.on(splashdam));

@@ -79,8 +79,8 @@ public record StatePlan(
                 .anyMatch(change ->
                         change.outcome() == StateChange.Outcome.CHANGED && !exchange.equals(Optional.of(change)))) {
             remedies.add(
-                    "To let a changed store start empty, give it a new name, and confirm that with state.changes.accept."
-                            + " Its results then lack the earlier records, also in open windows.");
+                    "To let a changed store start empty, give it a new name. The next start says how to confirm that."
+                            + " The results then lack the earlier records, also in open windows.");
         }
         effects(afterwards, left).forEach(remedies::add);
         if (left.stream().anyMatch(change -> change.outcome() == StateChange.Outcome.GIVEN_UP)) {

@@ -156,7 +156,7 @@ public final class ConnectedTasks {
             lane.queue().task().begin(lane.position(), lane.isTentative());
         }
         if (clock != null) {
- lane.holdTime();
+ 
  clock.beforeRecord(lane.queue().clock(), lane.nextTimestampMs(), timeMs);
         }
         if (hasSteps()) {
@@ -210,6 +210,8 @@ public final class ConnectedTasks {
     /** Must be called before {@link #next} if records or promises were added, or time has passed. */
     void refresh() {
         overtaken.removeIf(Lane::rejoin);
+ // A lane may have had no position during the scan.
+ blockedBy = awaitsScan ? null : blockedBy;
  awaitsScan = false;
  for (RecordQueue queue : queues) {
  awaitsScan |= queue.clock().awaitsScan();

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.input;
 
+import io.splashdam.streams.engine.time.InputHold;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.TaskProgress;
@@ -41,7 +42,10 @@ final class Lane implements Merge.Input {
     private final boolean isTable;
     private final boolean mayHaveLoadedRows;
 
-    private final Deque<Part> parts = new ArrayDeque<>();
+    /** Null unless the partition holds time. */
+ private final @Nullable ScannedInput scanned;
+
+ private final Deque<Part> parts = new ArrayDeque<>();
     private final @Nullable PackedInput packed;
     private @Nullable OffloadedTask worker;
 
@@ -143,6 +147,7 @@ final class Lane implements Merge.Input {
         this.sharesInput = rule instanceof PositionRule.OfWriter;
         this.needsTimedPositions = rule.needsTimedPositions();
         this.packed = packed;
+ this.scanned = queue.scannedInput();
         this.isStray = queue.order().isStray(writer);
         this.isTable = queue.order().kind() == InputOrder.Kind.TABLE;
         this.mayHaveLoadedRows =
@@ -266,13 +271,17 @@ final class Lane implements Merge.Input {
         return sizeBytes() == 0;
     }
 
-    /** Returns true if a record can be processed, and reads it. False if the lane is empty or waits for its worker. */
+    /** Returns true if a record can be processed, and reads it. False if the lane is empty, or waits for its worker or a scan. */
     @Override
     public boolean hasNext() {
         return isRead || readNext();
     }
 
     private boolean readNext() {
+        if (queue.clock().awaitsScan()) {
+            updateClockIfEmpty();
+            return false;
+        }
         Part part = current != null ? current : beginPart();
         if (part == null) {
             updateClockIfEmpty();
@@ -293,7 +302,8 @@ final class Lane implements Merge.Input {
         long loadMs =
                 mayHaveLoadedRows ? LoadHeader.timeMs(part.batch().records().headers(index), isTable) : LoadHeader.NONE;
         boolean isLoaded = loadMs >= 0;
-        rule.locate(nextRow, isLoaded ? loadMs : nextTimestampMs, isLoaded ? 0 : previousMs, timedPosition);
+        long orderedMs = scanned == null ? nextTimestampMs : scanned.onRecord(writer, Origin.blockOfRow(nextRow), nextTimestampMs);
+ rule.locate(nextRow, isLoaded ? loadMs : orderedMs, isLoaded ? 0 : previousMs, timedPosition);
         isTentative = isAheadOf(logicalTimeMs) && queue.isOrdered();
         if (isTentative) {
             lookAhead();
@@ -478,13 +488,7 @@ final class Lane implements Merge.Input {
         return nextTimestampMs;
     }
 
-    /** Lets the next record hold time, if the partition does that. Requires {@link #hasNext}. */
-    void holdTime() {
-        ScannedInput scanned = queue.scannedInput();
-        if (scanned != null) {
-            scanned.onRecord(writer, Origin.blockOfRow(nextRow), nextTimestampMs);
-        }
-    }
+    
 
     /** Processes the next record. Requires {@link #hasNext}. */
     void processNext() {
@@ -519,7 +523,7 @@ final class Lane implements Merge.Input {
             outliers.onAdvance(offset, position.timeMs() == nextTimestampMs ? -behindMs : 0);
         } else if (outliers.onBehind(behindMs)) {
             // An outlier in a table gives joins wrong rows, which nothing else reports.
-            boolean isSerious = isTable || (outliers.isLasting() && queue.scannedInput() == null);
+            boolean isSerious = isTable || (outliers.isLasting() && scanned == null);
             queue.context().reportOutlier(queue.partition(), outliers.offset(), logicalTimeMs, behindMs, isSerious);
         }
     }

@@ -78,11 +78,12 @@ final class ScannedInput {
         }
     }
 
-    /** Called before a record is processed. */
-    void onRecord(long writer, long offset, long timestampMs) {
+    /** Called for the next record of a lane, after the first scan. Returns {@link InputHold#orderedMs}. */
+    long onRecord(long writer, long offset, long timestampMs) {
         if (advancesTime(timestampMs) && (hold.rule().hasProducers() || order.hasLogicalTime(writer))) {
             hold.onRecord(offset, timestampMs);
         }
+        return hold.orderedMs(offset, timestampMs);
     }
 
     /** Passes the timestamps of a batch to the hold. */

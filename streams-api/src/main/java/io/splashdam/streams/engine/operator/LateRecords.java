@@ -161,7 +161,8 @@ public final class LateRecords {
         String order = isOrderOfTime && origin.isOfBlock()
                 ? ""
                 : ". It has passed a repartition topic, which keeps the order of time only with exchange=packed and processing.order=time";
-        return window + time + order;
+        // The partition from which the record came before the repartitioning is unknown.
+ return window + time + order + ". If a producer lags, use Consumed.withWatermarks";
     }
 
     /** Names the record that has advanced the time, unless it was one of an earlier run, or of the other side of a join. */

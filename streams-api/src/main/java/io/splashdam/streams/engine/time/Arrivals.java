@@ -8,13 +8,13 @@ import java.util.Deque;
 import java.util.function.BooleanSupplier;
 
 /**
- * Guesses which records are still on their way to a topic (ADR 175). It holds the oldest timestamp that has arrived within the
- * wait, and at most the wall clock minus the wait.
+ * Guesses which records are still on their way to a topic (ADR 175). Time advances to a timestamp only when no record up to that
+ * timestamp has arrived for the length of the wait, and when the wall clock has passed it by the wait.
  *
  * <pre>
- *   wall clock    12:00:10  12:00:11  12:00:12  12:00:14      the wait is 2 s
- *   arrives       12:00:10  12:00:01
- *   held          12:00:08  12:00:01  12:00:01  nothing
+ *   wall clock    10  11  12  13  14  15      the wait is 2
+ *   arrives        5   8   3   9
+ *   time           -   -   3   3   8   9
  * </pre>
  *
  * <p>A record does not count if the time of the topic had passed it two minutes ago. Otherwise a producer with a wrong clock would
@@ -33,7 +33,7 @@ public final class Arrivals {
     private final InputWait wait;
     private final long stepMs;
 
-    /** The oldest timestamp of each step within the wait. */
+    /** The oldest time that the records of each step within the wait hold. */
     private final Deque<Sample> oldest = new ArrayDeque<>();
 
     /** The times that the topic has reached in the last two minutes. */
@@ -82,13 +82,15 @@ public final class Arrivals {
     void onRecord(long timestampMs, boolean isArrival) {
         boolean hasChanged = hasEnded;
         hasEnded = false;
+        // A record holds the time that the topic had before it, if that is older. Otherwise the first record would not wait.
+        long holdMs = Math.min(timestampMs, newestMs);
+        if (isArrival && holdMs < oldestOfStepMs && timestampMs > passedMs) {
+            oldestOfStepMs = holdMs;
+            hasChanged |= holdMs < heldMs;
+        }
         if (timestampMs > newestMs) {
             hasChanged |= newestMs <= limitMs() && timestampMs > limitMs();
             newestMs = timestampMs;
-        }
-        if (isArrival && timestampMs < oldestOfStepMs && timestampMs > passedMs) {
-            oldestOfStepMs = timestampMs;
-            hasChanged |= timestampMs < heldMs;
         }
         if (hasChanged) {
             update();
@@ -158,7 +160,7 @@ public final class Arrivals {
         return wait.waitMs() == InputWait.UNLIMITED;
     }
 
-    /** Returns the oldest timestamp that has arrived within the wait, or {@link HeldTimes#NOTHING}. */
+    /** Returns the oldest time that the records within the wait hold, or {@link HeldTimes#NOTHING}. */
     long oldestMs() {
         long oldestMs = oldestOfStepMs;
         for (Sample sample : oldest) {

@@ -167,9 +167,21 @@ public final class InputHold {
     public void onScanEnded() {
         if (scan == Scan.FIRST) {
             firstArrivalOffset = scannedOffset;
+            if (wait.isExchanged() && position >= scannedOffset) {
+                // The task may have started between the batches that a producer sends to different partitions.
+                activeUntilMs = arrivals.elapsedMs() + Math.min(wait.waitMs(), InputWait.LONG_MS);
+            }
         }
         scan = Scan.NONE;
         onPosition(position);
+    }
+
+    /**
+     * Returns the time by which a record is ordered. In an unsorted table, a row of December may precede a row of January. Both are then
+     * read in January, so that the events of January find their row.
+     */
+    public long orderedMs(long offset, long timestampMs) {
+        return wait.readsRowsEarly() ? Math.min(timestampMs, unread.oldestMs(offset)) : timestampMs;
     }
 
     /** Called before a record of a producer is processed, if its timestamp can advance time. */

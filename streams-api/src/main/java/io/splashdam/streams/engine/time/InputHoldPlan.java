@@ -43,8 +43,14 @@ final class InputHoldPlan {
             Reachable.from(List.of(last), this::withSameTimestamps)
                     .forEach(node -> graceMs.merge(node, ofLastMs, Math::min));
         }
+        // The scan of a joined table finds the rows that are out of order.
+        List<Node> tables = observers.nodes()
+                .filter(node -> node.part().application().waitMs() != 0 && observers.joinsEventTimes(node.part(), node.name()))
+                .flatMap(observers::writersOfStores)
+                .toList();
+        Reachable.from(tables, this::withSameTimestamps).forEach(node -> graceMs.put(node, 0L));
         waiting.addAll(closing);
-        if (!closing.isEmpty()) {
+        if (!graceMs.isEmpty()) {
             waiting.addAll(behindHolders(graph));
         }
         this.beforeTimedOutput =
@@ -164,6 +170,7 @@ final class InputHoldPlan {
                 delaysOutput,
                 !isOfPipeline || extracts,
                 isOfPipeline && extracts,
-                part.subTopology().isSender() && source.watermarks() == null);
+                part.subTopology().isSender() && source.watermarks() == null,
+ part.application().topology().isReadAsTable(part.subTopology(), source) && !observers.isBeforeWindows(part, source.name()));
     }
 }

@@ -249,8 +249,7 @@ final class Observers {
     boolean joinsEventTimes(Part part, String name) {
         Node join = new Node(part, name);
         List<Node> tables = writersOfStores(join).filter(each -> !each.equals(join)).toList();
-        return !tables.isEmpty()
-                && !hasVersions(join)
+        return is(join, OperatorKind.STREAM_TABLE_JOIN) && !tables.isEmpty() && !hasVersions(join)
                 && tables.stream().allMatch(table -> is(table, OperatorKind.TABLE_SOURCE) && hasEventTimes(table))
                 && Reachable.from(before(join).toList(), this::before).stream()
                         .noneMatch(each -> is(each, OperatorKind.DELAY) || releasesByEventTime(each));
@@ -432,7 +431,7 @@ final class Observers {
                 : Stream.empty();
     }
 
-    private Stream<Node> writersOfStores(Node node) {
+    Stream<Node> writersOfStores(Node node) {
         List<String> stores = nodes.get(node) instanceof ProcessorNode processor ? processor.stores() : List.of();
         return stores.isEmpty()
                 ? Stream.empty()

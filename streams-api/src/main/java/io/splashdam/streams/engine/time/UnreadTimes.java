@@ -63,6 +63,16 @@ final class UnreadTimes {
         return ranges.isEmpty() ? HeldTimes.NOTHING : ranges.getFirst().oldestMs;
     }
 
+    /** Does the same for the records from an offset on. */
+    long oldestMs(long offset) {
+        for (Range range : ranges) {
+            if (range.lastOffset >= offset) {
+                return range.oldestMs;
+            }
+        }
+        return HeldTimes.NOTHING;
+    }
+
     /** Returns at most {@code count} ranges that cover the same records. */
     List<Range> coarsened(int count) {
         UnreadTimes fewer = new UnreadTimes(count);

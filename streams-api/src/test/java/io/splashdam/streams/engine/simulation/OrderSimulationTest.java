@@ -29,6 +29,17 @@ class OrderSimulationTest {
     }
 
     @Test
+    void inputInAnyOrderGivesTheResultsOfPlainLoops() {
+        run(Simulation.FIRST_SEED_WITH_INPUT_HOLDS, 40);
+    }
+
+    @Test
+    @Tag("soak")
+    void manyInputsInAnyOrderGiveTheResultsOfPlainLoops() {
+        run(Simulation.FIRST_SEED_WITH_INPUT_HOLDS, SOAK_SEEDS / 2);
+    }
+
+    @Test
     void undeclaredChainsLoseNoRecord() {
         run(Simulation.FIRST_SEED_OF_CHAINS, 30);
     }

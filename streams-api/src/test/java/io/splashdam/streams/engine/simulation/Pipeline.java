@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.simulation;
 
+import java.util.concurrent.atomic.AtomicLong;
 import io.splashdam.streams.engine.changes.Neighbors;
 import io.splashdam.streams.engine.plan.Draft;
 import io.splashdam.streams.engine.plan.ExchangeMode;
@@ -32,6 +33,7 @@ import org.apache.kafka.common.serialization.Serdes;
  * @param partitions the number of partitions of each topic that is not internal
  * @param inputs the topics that no application writes
  * @param outputs the topics whose records are compared
+ * @param inputWaitMs {@code late.records.wait.ms} of all applications; 0 unless a scenario sets it
  */
 record Pipeline(
         Map<String, ProcessorTopology> applications,
@@ -40,7 +42,7 @@ record Pipeline(
         Map<String, Kind> outputs,
         List<String> description,
         MovedKeys moved,
-        Announcements announcements) {
+        Announcements announcements, AtomicLong inputWaitMs) {
     /** The application that copies {@link #RAW} to {@link #TIMED}. */
     static final String LOADER = "loader";
 
@@ -72,7 +74,7 @@ record Pipeline(
                 new TreeMap<>(),
                 new ArrayList<>(),
                 new MovedKeys(),
-                new Announcements());
+                new Announcements(), new AtomicLong());
     }
 
     static DefaultSerdes serdes(Serde<String> values, Map<String, Object> settings) {
@@ -133,8 +135,7 @@ record Pipeline(
         return Planner.layOut(
                 applications.get(id),
                 Semantics.embedded(
-                        id, exchanges.getOrDefault(id, ExchangeMode.PACKED), serdes(Serdes.String(), Map.of())),
-                moved.catalog(id, this));
+                        id, exchanges.getOrDefault(id, ExchangeMode.PACKED), serdes(Serdes.String(), Map.of())).withInputWait(inputWaitMs.get()), moved.catalog(id, this));
     }
 
     /** Returns false if the start of an application is refused. */

@@ -29,8 +29,8 @@ final class RandomChains {
         int kind = random.nextInt(4);
         while (true) {
             Scenario found = switch (kind) {
-                case 0 -> RandomHolds.scenario(random, calls, clock);
-                case 1 -> new RandomStages(random, calls).scenario();
+                case 0 -> RandomHolds.scenario(random, calls, clock, InputShape.WITHOUT_HOLDS);
+                case 1 -> new RandomStages(random, calls, InputShape.WITHOUT_HOLDS).scenario();
                 default -> new RandomChains(random, calls, clock).generate();
             };
             Pipeline made = found.pipeline();

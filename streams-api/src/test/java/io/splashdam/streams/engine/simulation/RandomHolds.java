@@ -59,7 +59,8 @@ final class RandomHolds {
     private final Random random;
     private final OpenCalls calls;
     private final InstantSource clock;
-    private final int partitions;
+    private final InputShape shape;
+ private final int partitions;
     private final int disorderMs;
     private final boolean isLive;
     private final boolean switchesToArrival;
@@ -90,25 +91,26 @@ final class RandomHolds {
         }
     }
 
-    private RandomHolds(Random random, OpenCalls calls, InstantSource clock) {
+    private RandomHolds(Random random, OpenCalls calls, InstantSource clock, InputShape shape) {
+ this.shape = shape;
         this.random = random;
         this.calls = calls;
         this.clock = clock;
         this.partitions = 1 + random.nextInt(5);
         this.disorderMs = 500 * random.nextInt(3);
         this.isLive = random.nextBoolean();
-        this.switchesToArrival = random.nextInt(8) == 0;
+        this.switchesToArrival = random.nextInt(8) == 0 && shape.isSorted();
         this.hasWatermarks = !switchesToArrival && random.nextBoolean();
     }
 
-    static Scenario scenario(Random random, OpenCalls calls, InstantSource clock) {
-        return new RandomHolds(random, calls, clock).generate();
+    static Scenario scenario(Random random, OpenCalls calls, InstantSource clock, InputShape shape) {
+        return new RandomHolds(random, calls, clock, shape).generate();
     }
 
     /** A table that is joined before and behind a repartitioning makes a cycle, and some cycles are refused. */
-    static Scenario scenarioWithTables(Random random, OpenCalls calls, InstantSource clock) {
+    static Scenario scenarioWithTables(Random random, OpenCalls calls, InstantSource clock, InputShape shape) {
         while (true) {
-            RandomHolds holds = new RandomHolds(random, calls, clock);
+            RandomHolds holds = new RandomHolds(random, calls, clock, shape);
             holds.mayJoinTables = true;
             try {
                 Scenario scenario = holds.generate();
@@ -128,16 +130,16 @@ final class RandomHolds {
         int choice = random.nextInt(6);
         Function<List<SourceRecord>, Stream<String>> loop = choice < 2
                 ? join(first, choice == 0 || switchesToArrival ? chain(false) : withSteps(outerJoin(), false))
-                : choice == 2 && isExact()
+                : choice == 2 && isExact() && shape.isSorted()
                         ? process(random.nextBoolean() ? first : throughOneTask(first))
-                        : window(choice == 3 ? withEarlierTimes(first) : first);
+                        : window(choice == 3 && (shape.isSorted() || !hasHolds) ? withEarlierTimes(first) : first);
         pipeline.outputs().put(LATE, Pipeline.Kind.STREAM);
         pipeline.outputs().keySet().forEach(topic -> pipeline.partitions().put(topic, 1));
         finishApplication();
-        List<SourceRecord> input = new ArrayList<>(RandomInput.of(pipeline, random, isLive, disorderMs));
+        List<SourceRecord> input = new ArrayList<>(RandomInput.of(pipeline, random, isLive, disorderMs, shape.epochMs()));
         Results expected = new Results(
                 Map.of(LATE, List.of(), RESULTS, loop.apply(input).sorted().toList()));
-        long endMs = 1_000_000;
+        long endMs = shape.epochMs() + InputShape.SPAN_MS;
         for (String topic : pipeline.inputs().keySet()) {
             for (int number = 0; number < partitions; number++) {
                 input.add(new SourceRecord(
@@ -147,7 +149,9 @@ final class RandomHolds {
             }
         }
         input.sort(pipeline.orderOfPositions());
-        return new Scenario(pipeline, input, isLive, switchesToArrival, expected);
+        pipeline.inputWaitMs().set(shape.waitMs(isLive));
+ describe(shape.toString());
+ return new Scenario(pipeline, shape.arrange(input, pipeline, random), isLive, switchesToArrival, expected);
     }
 
     /** A join refuses a key that belongs to another partition. */
@@ -218,7 +222,7 @@ final class RandomHolds {
         TableKind kind = TableKind.values()[random.nextInt(TableKind.values().length)];
         describe("  leftJoin with the table " + kind);
         KTable<String, String> table = tables.computeIfAbsent(kind, this::table);
-        if (kind != TableKind.VERSIONED || disorderMs > 0) {
+        if (kind != TableKind.VERSIONED || disorderMs > 0 || (isLive && !shape.isSorted())) {
             return chain.with(chain.stream().leftJoin(table, (value, row) -> value));
         }
         String topic = table.queryableStoreName();

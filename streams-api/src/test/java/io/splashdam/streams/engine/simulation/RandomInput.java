@@ -41,10 +41,15 @@ final class RandomInput {
 
     /** Returns records in the order of their positions. If {@code isLive}, the readers of extracted timestamps see that order too. */
     static List<SourceRecord> of(Pipeline pipeline, Random random, boolean isLive, int maxDisorderMs) {
+        return of(pipeline, random, isLive, maxDisorderMs, 0);
+    }
+
+    /** Does the same with timestamps that count from a date. */
+    static List<SourceRecord> of(Pipeline pipeline, Random random, boolean isLive, int maxDisorderMs, long epochMs) {
         RandomInput input = new RandomInput(pipeline, random, isLive, maxDisorderMs);
         List<String> topics = List.copyOf(pipeline.inputs().keySet());
         int maxStepTicks = 1 + random.nextInt(4);
-        long timeMs = 100_000;
+        long timeMs = epochMs + 100_000;
         for (int number = 0; number < input.count; number++) {
             timeMs += TICK_MS * (random.nextInt(30) == 0 ? 30L : random.nextInt(maxStepTicks + 1));
             input.add(topics.get(random.nextInt(topics.size())), number, timeMs);

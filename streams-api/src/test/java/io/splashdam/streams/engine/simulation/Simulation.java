@@ -24,7 +24,10 @@ final class Simulation {
     /** A run has ended if the results are right, and no transaction has ended for so many steps. */
     private static final int QUIET_STEPS = 40;
 
-    private static final int MAX_STEPS = 100_000;
+    /** All tasks are running after so many steps. */
+ private static final int START_STEPS = 300;
+
+ private static final int MAX_STEPS = 100_000;
 
     /** From this seed on, all pipelines have held records and joins with shared tables. */
     static final long FIRST_SEED_WITH_TABLES = 10_000_000;
@@ -36,7 +39,10 @@ final class Simulation {
     /** From this seed on, a million seeds are those of {@link RandomTableJoins}. */
     static final long FIRST_SEED_WITH_FOREIGN_KEYS = 5_000_000;
 
-    /** The million seeds from this one are those of {@link RandomSwitch}. */
+    /** The million seeds from this one have inputs that hold time, with real dates and in any {@linkplain InputShape order}. */
+ static final long FIRST_SEED_WITH_INPUT_HOLDS = 400_000_000;
+
+ /** The million seeds from this one are those of {@link RandomSwitch}. */
     static final long FIRST_SEED_OF_SWITCHES = 600_000_000;
 
     /** The million seeds from this one have {@link MovedKeys}. */
@@ -62,6 +68,9 @@ final class Simulation {
     private long nowMs;
     private boolean hasHungWriter;
 
+    /** True if only the wait protects the input. It does not cover a load that has begun before a task starts. */
+    private boolean arrivesUnsorted;
+
     /** @param seed negative for other serdes than Kafka's: chains of items if it is even, and otherwise kept texts */
     Simulation(long seed) {
         this(seed, 1_800_000_000_000L);
@@ -79,24 +88,26 @@ final class Simulation {
             scenario = RandomChains.scenario(random, calls, clock);
         } else if (seed / 1_000_000 == FIRST_SEED_OF_SWITCHES / 1_000_000) {
             scenario = RandomSwitch.scenario(random);
-        } else if (seed >= FIRST_SEED_OF_DIAMONDS) {
+        } else if (seed / 1_000_000 == FIRST_SEED_WITH_INPUT_HOLDS / 1_000_000) {
+ scenario = scenarioWithInputHolds(clock);
+ } else if (seed >= FIRST_SEED_OF_DIAMONDS) {
             scenario = DiamondsTest.scenario(random, calls);
         } else if (seed < 0 && seed % 2 == 0) {
             scenario = RandomItems.scenario(random, Item.Kind.number(seed / 2));
         } else if (seed / 1_000_000 == FIRST_SEED_WITH_FOREIGN_KEYS / 1_000_000) {
             scenario = RandomTableJoins.scenario(random);
         } else if (seed >= FIRST_SEED_WITH_TABLES) {
-            scenario = RandomHolds.scenarioWithTables(random, calls, clock);
+            scenario = RandomHolds.scenarioWithTables(random, calls, clock, InputShape.WITHOUT_HOLDS);
         } else if (seed >= FIRST_SEED_WITH_STAGES) {
-            scenario = new RandomStages(random, calls).scenario();
+            scenario = new RandomStages(random, calls, InputShape.WITHOUT_HOLDS).scenario();
         } else {
             scenario = random.nextInt(3) == 0
-                    ? RandomHolds.scenario(random, calls, clock)
+                    ? RandomHolds.scenario(random, calls, clock, InputShape.WITHOUT_HOLDS)
                     : RandomPipeline.scenario(random, calls);
         }
         Serde<String> values = seed < 0 ? new KeptText() : Serdes.String();
         pipeline = scenario.pipeline();
-        faultInterval = random.nextInt(4) * 6;
+        faultInterval = arrivesUnsorted ? 0 : random.nextInt(4) * 6;
         markerSlowness = 1 + random.nextInt(4);
         log = new SimulatedLog(random, random.nextInt(3) > 0);
         pipeline.partitions().forEach((topic, count) -> log.createTopicIfAbsent(topic, count, Map.of()));
@@ -109,6 +120,17 @@ final class Simulation {
                 .forEach(unstarted::add);
         deployments.removeAll(unstarted);
         followAnnouncements();
+    }
+
+    private Scenario scenarioWithInputHolds(InstantSource clock) {
+        InputShape shape = InputShape.random(random, nowMs);
+        Scenario chosen = switch (random.nextInt(3)) {
+            case 0 -> RandomHolds.scenario(random, calls, clock, shape);
+            case 1 -> RandomHolds.scenarioWithTables(random, calls, clock, shape);
+            default -> new RandomStages(random, calls, shape).scenario();
+        };
+        arrivesUnsorted = chosen.isLive() && !shape.isSorted();
+        return chosen;
     }
 
     private void followAnnouncements() {
@@ -160,7 +182,13 @@ final class Simulation {
     private void runWithFaults() {
         List<SourceRecord> input = scenario.input();
         Deque<SourceRecord> left = new ArrayDeque<>(input);
-        append(left, scenario.isLive() ? random.nextInt(2) * random.nextInt(input.size() + 1) : input.size());
+        if (arrivesUnsorted) {
+            for (int steps = 0; steps < START_STEPS; steps++) {
+                step();
+            }
+        } else {
+            append(left, scenario.isLive() ? random.nextInt(2) * random.nextInt(input.size() + 1) : input.size());
+        }
         int maxBurst = 1 + random.nextInt(8);
         int faultySteps = 30 + random.nextInt(100);
         for (int steps = faultySteps; steps > 0 || !left.isEmpty(); steps--) {
@@ -197,7 +225,8 @@ final class Simulation {
             }
             // Idle operators wait for a minute.
             nowMs += pipeline.description().contains(RandomStages.IDLE) && quietSteps > QUIET_STEPS ? 500 : 0;
-            nowMs += hasHungWriter && quietSteps > QUIET_STEPS ? 10_000 : 0;
+            nowMs += pipeline.inputWaitMs().get() != 0 && quietSteps > QUIET_STEPS ? 200 : 0;
+ nowMs += hasHungWriter && quietSteps > QUIET_STEPS ? 10_000 : 0;
             long before = log.changes();
             step();
             quietSteps = log.changes() == before ? quietSteps + 1 : 0;

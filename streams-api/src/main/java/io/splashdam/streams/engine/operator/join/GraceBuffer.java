@@ -191,7 +191,7 @@ public final class GraceBuffer implements Operator {
 
     private void advance(long ofDelayedMs) {
         latestMs = Math.max(latestMs, ofDelayedMs);
-        streamTimeMs = clock.admits(ofDelayedMs) ? Math.max(streamTimeMs, ofDelayedMs) : streamTimeMs;
+        streamTimeMs = Math.max(streamTimeMs, clock.timeOf(ofDelayedMs));
     }
 
     /** Joins the records whose delay has ended. Returns false if there are none. */

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.table;
 
+import java.util.Objects;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.store.Expiry;
@@ -50,7 +51,7 @@ public interface TableView {
         }
     }
 
-    /** The result of a lookup. Its value is valid until the store changes. */
+    /** The result of a lookup. Its value is valid until the store changes. A row that has just expired has the time of its expiry. */
     record Found(Field value, long timestampMs) {
         /** The result for a key without a value. */
         public static final Found NOTHING = new Found(Field.NULL, TaskProgress.NONE);
@@ -204,7 +205,10 @@ public interface TableView {
             if (version == Version.LATEST && store.isPresent(slot)) {
                 cached.onJoined(slot);
             }
-            return version == Version.LATEST || store.isUnexpired(slot) ? Found.in(values, slot) : Found.NOTHING;
+            if (version == Version.LATEST || !store.isPresent(slot) || store.isUnexpired(slot)) {
+                return Found.in(values, slot);
+            }
+            return new Found(Field.NULL, Objects.requireNonNull(store.expiry()).expiresAtMs(store.timestampMs(slot)));
         }
 
         @Override

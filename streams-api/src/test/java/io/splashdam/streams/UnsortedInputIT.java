@@ -1,5 +1,6 @@
 package io.splashdam.streams;
 
+import java.time.Instant;
 import static io.splashdam.streams.Rig.catchUp;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -35,10 +36,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A backfill of shuffled records gives the results of an ordinary run of the sorted ones. */
-class BackfillIT {
+/** Shuffled records give the results of the sorted ones, if they are in the log at the start or arrive in a backfill. */
+class UnsortedInputIT {
     private static final Duration MINUTE = Duration.ofMinutes(1);
-    private static final List<String> TOPICS = List.of("rides", "payments", "prices");
+    private static final long FIRST_MS = Instant.parse("2026-03-02T00:00:00Z").toEpochMilli();
+ private static final List<String> TOPICS = List.of("rides", "payments", "prices");
 
     @TempDir
     Path temp;
@@ -105,6 +107,20 @@ class BackfillIT {
     }
 
     @ParameterizedTest
+    @CsvSource({"EMBEDDED, false", "EMBEDDED, true", "MEMBER, false", "MEMBER, true"})
+    void orderOfABacklogDoesNotMatter(Mode mode, boolean hasWatermarks) throws Exception {
+        List<Event> events = sortedEvents();
+        List<String> expected = resultsWithoutHolds(events);
+
+        Collections.shuffle(events, new Random(2));
+        try (Rig rig = rig("shuffled")) {
+            append(rig, events);
+            assertThat(end(rig, rig.start(mode, builder -> operators(builder, hasWatermarks))))
+                    .containsExactlyInAnyOrderElementsOf(expected);
+        }
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "EMBEDDED, false, true",
         "EMBEDDED, false, false",
@@ -112,19 +128,11 @@ class BackfillIT {
         "MEMBER, true, true",
         "MEMBER, false, false"
     })
-    void orderOfTheInputDoesNotMatter(Mode mode, boolean hasWatermarks, boolean endsInBackfill) throws Exception {
-        Random random = new Random(1);
-        List<Event> events = new ArrayList<>();
-        for (long timeMs = 1_000_000; events.size() < 900; timeMs += 1 + random.nextInt(20_000)) {
-            events.add(new Event(TOPICS.get(random.nextInt(3)), "k" + random.nextInt(4), timeMs));
-        }
-        List<String> expected;
-        try (Rig rig = rig("sorted")) {
-            append(rig, events);
-            expected = end(rig, rig.start(Mode.EMBEDDED, builder -> operators(builder, false)));
-        }
-        Collections.shuffle(events.subList(0, 880), random);
+    void backfillKeepsWindowsOpenAcrossRuns(Mode mode, boolean hasWatermarks, boolean endsInBackfill) throws Exception {
+        List<Event> events = sortedEvents();
+        List<String> expected = resultsWithoutHolds(events);
 
+        Collections.shuffle(events.subList(0, 880), new Random(2));
         try (Rig rig = rig("shuffled")) {
             Consumer<StreamsBuilder> topology = builder -> operators(builder, hasWatermarks);
             for (List<Event> half : List.of(events.subList(0, 450), events.subList(450, 880))) {
@@ -135,22 +143,38 @@ class BackfillIT {
                 }
             }
             if (!endsInBackfill) {
-                assertThat(end(rig, rig.start(mode, topology, "backfill", true, "backfill.keep.windows", true)))
-                        .hasSizeGreaterThan(expected.size() * 9 / 10);
+                try (KafkaStreams app = rig.start(mode, topology)) {
+                    catchUp(app);
+                    assertThat(rig.lines.values("out")).hasSizeGreaterThan(expected.size() * 9 / 10);
+                }
             }
-
             append(rig, events.subList(880, 900));
-            assertThat(end(rig, rig.start(mode, topology, "backfill", endsInBackfill)).stream()
-                            .sorted()
-                            .toList())
-                    .hasSizeGreaterThan(1_000)
-                    .isEqualTo(expected.stream().sorted().toList());
+            assertThat(end(rig, rig.start(mode, topology, "backfill", endsInBackfill)))
+                    .containsExactlyInAnyOrderElementsOf(expected);
+        }
+    }
+
+    private static List<Event> sortedEvents() {
+        Random random = new Random(1);
+        List<Event> events = new ArrayList<>();
+        for (long timeMs = FIRST_MS; events.size() < 900; timeMs += 1 + random.nextInt(20_000)) {
+            events.add(new Event(TOPICS.get(random.nextInt(3)), "k" + random.nextInt(4), timeMs));
+        }
+        return events;
+    }
+
+    private List<String> resultsWithoutHolds(List<Event> sorted) throws InterruptedException {
+        try (Rig rig = rig("sorted")) {
+            append(rig, sorted);
+            List<String> results = end(rig, rig.start(Mode.EMBEDDED, builder -> operators(builder, false), "late.records.wait.ms", 0));
+            assertThat(results).hasSizeGreaterThan(1_000);
+            return results;
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"window", "session", "suppress", "join", "table"})
-    void endCommitsInSteps(String operator) throws Exception {
+    void windowsCloseInStepsWhenTheHoldEnds(String operator) throws Exception {
         int count = 12_000;
         AtomicInteger emitted = new AtomicInteger();
         AtomicInteger committedBeforeLast = new AtomicInteger();
@@ -168,9 +192,8 @@ class BackfillIT {
                     })
                     .to("out");
 
-            List<String> results = end(rig, rig.start(Mode.EMBEDDED, topology, "backfill", true));
-
-            assertThat(results).hasSize(count);
+            List<String> results = end(rig, rig.start(Mode.EMBEDDED, topology));
+ assertThat(results).hasSize(count);
             assertThat(committedBeforeLast).hasValueGreaterThan(count / 2);
         }
     }
