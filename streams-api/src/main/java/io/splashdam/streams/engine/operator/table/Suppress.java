@@ -125,14 +125,16 @@ public final class Suppress implements Operator {
         streamTimeMs = clock.after(streamTimeMs, in.timestampMs());
         hold(in);
         release();
+        enforceLimits();
     }
 
     @Override
     public boolean onWatermark(long watermarkMs) {
         restore();
         streamTimeMs = Math.max(streamTimeMs, watermarkMs);
-        int held = buffer.count();
+        long held = buffer.count();
         release();
+        releaseEarly();
         return buffer.count() < held;
     }
 
@@ -153,6 +155,11 @@ public final class Suppress implements Operator {
         return buffer.count() > 0 && onWatermark(buffer.lastTimeMs() + waitMs);
     }
 
+    @Override
+    public void close() {
+        buffer.close();
+    }
+
     private void restore() {
         buffer.restore();
         if (streamTimeMs == TaskProgress.NONE && buffer.count() > 0) {
@@ -168,16 +175,19 @@ public final class Suppress implements Operator {
             return;
         }
         byte[] old = buffer.valueBytes(in.oldValue());
-        buffer.put(
-                key,
-                new BufferedChange(
-                        held == null ? timeMs(in) : held.bufferTimeMs(),
-                        in.timestampMs(),
-                        BufferedChange.Source.of(in.origin()),
-                        in.headers(),
-                        held == null ? old : held.prior(),
-                        old,
-                        buffer.valueBytes(in.value())));
+        var change = new BufferedChange(
+                held == null ? timeMs(in) : held.bufferTimeMs(),
+                in.timestampMs(),
+                BufferedChange.Source.of(in.origin()),
+                in.headers(),
+                held == null ? old : held.prior(),
+                old,
+                buffer.valueBytes(in.value()));
+        if (held == null) {
+            buffer.add(key, change);
+        } else {
+            buffer.replace(key, change);
+        }
     }
 
     /** Returns false if the values have to be serialized now, because they are mutable or their sizes are limited. */
@@ -190,7 +200,7 @@ public final class Suppress implements Operator {
         var source = BufferedChange.Source.of(in.origin());
         var change = new BufferedChange(
                 held.bufferTimeMs(), in.timestampMs(), source, in.headers(), held.prior(), held.old(), held.value());
-        buffer.put(key, change, old, value);
+        buffer.replace(key, change, old, value);
         return true;
     }
 
@@ -210,13 +220,25 @@ public final class Suppress implements Operator {
             releaseFirst();
         }
         releasedUpToMs = Math.max(releasedUpToMs, streamTimeMs - waitMs);
-        if (isOverfull() && plan.isShutDownWhenFull()) {
+    }
+
+    /**
+     * The user has chosen the limits for a time that advances with the records, so they stop nothing while time is held
+     * back. Nor are they checked for a watermark, because the time catches up in steps afterwards.
+     */
+    private void enforceLimits() {
+        releaseEarly();
+        boolean isTimeHeld = clock.awaitsHeld() || clock.isStopped();
+        if (plan.isShutDownWhenFull() && isOverfull() && !isTimeHeld) {
             throw new StreamsException(
                     ("The buffer of %s is full: it holds %d records (limit %d) and %d bytes (limit %d)."
                                     + " Pass a larger BufferConfig to suppress(), or use emitEarlyWhenFull().")
                             .formatted(name, buffer.count(), plan.maxRecords(), buffer.bytes(), plan.maxBytes()));
         }
-        while (buffer.count() > 0 && isOverfull()) {
+    }
+
+    private void releaseEarly() {
+        while (!plan.isShutDownWhenFull() && buffer.count() > 0 && isOverfull()) {
             releaseFirst();
         }
     }
@@ -226,12 +248,12 @@ public final class Suppress implements Operator {
     }
 
     private void releaseFirst() {
-        Map.Entry<SuppressionBuffer.BufferKey, BufferedChange> first = buffer.first();
+        Map.Entry<byte[], BufferedChange> first = buffer.first();
         BufferedChange change = first.getValue();
         if (change.value() != null || !plan.isDeletionDropped()) {
             // As in Kafka Streams, a downstream lookup finds this change and all later ones still in the buffer.
             output.forward(new Row(
-                    Field.of(first.getKey().key(), buffer.keySerde()),
+                    Field.of(first.getKey(), buffer.keySerde()),
                     Field.of(change.value(), buffer.valueSerde()),
                     Field.of(lastForwarded(change), buffer.valueSerde()),
                     change.timestampMs(),

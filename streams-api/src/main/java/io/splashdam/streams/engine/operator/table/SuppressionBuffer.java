@@ -2,50 +2,57 @@ package io.splashdam.streams.engine.operator.table;
 
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.StateCursor;
+import io.splashdam.state.StoreType;
 import io.splashdam.state.ValueFormat;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.StoreValues;
+import io.splashdam.streams.engine.stores.own.KeysByTime;
 import io.splashdam.streams.engine.time.HeldTimes;
+import java.io.File;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the changes that {@link Suppress} delays, ordered by buffer time and key. They are on the heap, and also in a
- * store, from which they are restored after a restart.
+ * Holds the changes that {@link Suppress} delays, ordered by buffer time and key. The store has all changes by their keys.
+ * The heap has the recent ones too, and the order is in {@link KeysByTime}, which is built again after a restart (ADR 176).
  *
  * <p>Owned by the task's thread. The operator shares it with those that read its table.
  */
-final class SuppressionBuffer implements ValueFormat {
+final class SuppressionBuffer implements ValueFormat, AutoCloseable {
+    /** The least heap for the recent changes, and likewise for the order. */
+    private static final long MIN_HEAP_BYTES = 1 << 20;
+
+    /** The heap that a recent change needs apart from its bytes. */
+    private static final int ENTRY_OVERHEAD_BYTES = 300;
+
+    /** {@link #oldestMs} is exact up to this number of different timestamps. */
+    static final int MAX_TIME_RANGES = 4096;
+
     private final RawStore store;
     private final Codec<?> keySerde;
     private final Codec<?> valueSerde;
     private final StoreValues values;
-    private final TreeMap<BufferKey, Entry> byTime = new TreeMap<>();
-    private final Map<ByteBuffer, Entry> byKey = new HashMap<>();
+    private final long maxHeapBytes;
+    private final KeysByTime order;
+    private final Map<ByteBuffer, Entry> recent = new LinkedHashMap<>();
     private final ByteSink sink = new ByteSink(256);
+    private long recentBytes;
+    private long count;
     private long bytes;
+    private long lastTimeMs;
     private boolean isRestored;
 
     /** Null until the oldest timestamp is needed. */
     private @Nullable HeldTimes times;
-
-    /** The position of a change in the buffer. */
-    // The array is compared by compareTo only.
-    @SuppressWarnings("ArrayRecordComponent")
-    record BufferKey(long timeMs, byte[] key) implements Comparable<BufferKey> {
-        @Override
-        public int compareTo(BufferKey other) {
-            int order = Long.compare(timeMs, other.timeMs);
-            return order != 0 ? order : Arrays.compareUnsigned(key, other.key);
-        }
-    }
 
     private static final class Entry {
         BufferedChange change;
@@ -62,28 +69,49 @@ final class SuppressionBuffer implements ValueFormat {
     /** A change whose immutable values are serialized only for a commit or for its release (ADR 109). */
     private record Unwritten(BufferedChange change, Object old, Object value) {}
 
-    private SuppressionBuffer(OperatorContext context, AggregateStore spec) {
-        this.store = context.store(spec.name());
-        context.setChangelogHeader(spec.name(), BufferedChange.VERSION);
-        this.keySerde = context.keyCodec(spec.name(), spec.keySerde());
-        this.valueSerde = context.valueCodec(spec.name(), spec.valueSerde());
+    /**
+     * @param maxHeapBytes limits the recent changes, and likewise the order
+     * @param orderFile returns the name of the temporary file for the order
+     */
+    SuppressionBuffer(
+            RawStore store, Codec<?> keySerde, Codec<?> valueSerde, long maxHeapBytes, Supplier<File> orderFile) {
+        this.store = store;
+        this.keySerde = keySerde;
+        this.valueSerde = valueSerde;
         this.values = new StoreValues(store, valueSerde);
+        this.maxHeapBytes = maxHeapBytes;
+        this.order = new KeysByTime(maxHeapBytes, orderFile);
     }
 
     /** Returns the task's buffer for a store. */
     static SuppressionBuffer of(OperatorContext context, AggregateStore spec) {
-        return context.shared("buffer of " + spec.name(), () -> new SuppressionBuffer(context, spec));
+        return context.shared("buffer of " + spec.name(), () -> create(context, spec));
     }
 
-    /** Restores the changes that were held when an earlier run ended. Must be called before each use. */
+    private static SuppressionBuffer create(OperatorContext context, AggregateStore spec) {
+        RawStore store = context.store(spec.name());
+        context.setChangelogHeader(spec.name(), BufferedChange.VERSION);
+        boolean isOnDisk = store.spec().type() == StoreType.BuiltIn.PERSISTENT;
+        return new SuppressionBuffer(
+                store,
+                context.keyCodec(spec.name(), spec.keySerde()),
+                context.valueCodec(spec.name(), spec.valueSerde()),
+                isOnDisk ? Math.max(MIN_HEAP_BYTES, store.maxUncommittedBytes()) : Long.MAX_VALUE,
+                () -> new File(context.stateDir() + "." + spec.name() + ".order"));
+    }
+
+    /** Finds the changes that were held when an earlier run ended. Must be called before each use. */
     void restore() {
-        if (isRestored) {
-            return;
+        if (!isRestored) {
+            isRestored = true;
+            forEachStored(this::index);
         }
-        isRestored = true;
+    }
+
+    private void forEachStored(BiConsumer<byte[], BufferedChange> action) {
         try (StateCursor cursor = store.all()) {
             while (cursor.next()) {
-                index(cursor.key(), BufferedChange.read(cursor.value(), store.name()));
+                action.accept(cursor.key(), BufferedChange.read(cursor.value(), store.name()));
             }
         }
     }
@@ -108,13 +136,41 @@ final class SuppressionBuffer implements ValueFormat {
     /** Returns the change of a key. Its old and its new value may be outdated. */
     @Nullable
     BufferedChange get(byte[] key) {
-        Entry entry = byKey.get(ByteBuffer.wrap(key));
+        Entry entry = find(key);
         return entry == null ? null : entry.change;
     }
 
-    /** Adds a change. If it replaces one, both must have the same buffer time. */
-    void put(byte[] key, BufferedChange change) {
+    private @Nullable Entry find(byte[] key) {
+        Entry entry = recent.get(ByteBuffer.wrap(key));
+        if (entry != null || recent.size() == count) {
+            return entry;
+        }
+        byte[] stored = store.get(key);
+        return stored == null ? null : addRecent(key, BufferedChange.read(stored, store.name()));
+    }
+
+    private Entry held(byte[] key) {
+        Entry entry = find(key);
+        if (entry == null) {
+            throw new IllegalStateException("Expected a held change in " + store.name() + ", but its key is missing");
+        }
+        return entry;
+    }
+
+    /** Adds the change of a key that has none. */
+    void add(byte[] key, BufferedChange change) {
         index(key, change);
+        writeToStore(key, change);
+    }
+
+    /** Replaces the change of a key by one with the same buffer time. */
+    void replace(byte[] key, BufferedChange change) {
+        update(key, change, null);
+        writeToStore(key, change);
+        evict();
+    }
+
+    private void writeToStore(byte[] key, BufferedChange change) {
         sink.clear();
         change.write(sink);
         store.put(key, Arrays.copyOf(sink.array(), sink.size()));
@@ -127,10 +183,13 @@ final class SuppressionBuffer implements ValueFormat {
         return object != null && values.keepsObjects() && valueSerde.canKeep(object) ? object : null;
     }
 
-    /** Adds a change with other values, which {@link #keptObject} has returned. {@link #bytes} counts those of the change. */
-    void put(byte[] key, BufferedChange change, Object old, Object value) {
+    /**
+     * Replaces a change by one with other values, which {@link #keptObject} has returned. {@link #bytes} counts those of
+     * the change.
+     */
+    void replace(byte[] key, BufferedChange change, Object old, Object value) {
         Unwritten unwritten = new Unwritten(change, old, value);
-        index(key, change).unwritten = unwritten;
+        update(key, change, unwritten);
         int slot = store.slot(key, 0, key.length);
         store.load();
         store.putObject(slot, change.timestampMs(), unwritten, this);
@@ -166,71 +225,114 @@ final class SuppressionBuffer implements ValueFormat {
         return Arrays.copyOf(buffer.array(), buffer.size());
     }
 
-    private Entry index(byte[] key, BufferedChange change) {
-        Entry entry = byKey.get(ByteBuffer.wrap(key));
-        BufferedChange replaced = entry == null ? null : entry.change;
-        if (entry == null) {
-            entry = new Entry(change);
-            byKey.put(ByteBuffer.wrap(key), entry);
-            byTime.put(new BufferKey(change.bufferTimeMs(), key), entry);
-        }
-        entry.change = change;
-        entry.unwritten = null;
-        bytes += change.bytes() + (replaced == null ? key.length : -replaced.bytes());
+    private void index(byte[] key, BufferedChange change) {
+        order.add(change.bufferTimeMs(), key);
+        lastTimeMs = count == 0 ? change.bufferTimeMs() : Math.max(lastTimeMs, change.bufferTimeMs());
+        count++;
+        bytes += key.length + change.bytes();
         if (times != null) {
             times.add(change.timestampMs());
-            if (replaced != null) {
-                times.remove(replaced.timestampMs());
-            }
         }
+        addRecent(key, change);
+    }
+
+    private Entry addRecent(byte[] key, BufferedChange change) {
+        Entry entry = new Entry(change);
+        recent.put(ByteBuffer.wrap(key), entry);
+        recentBytes += heapBytes(key, change);
+        evict();
         return entry;
     }
 
-    /** Returns the oldest timestamp of the changes, or {@link HeldTimes#NOTHING}. */
+    private static long heapBytes(byte[] key, BufferedChange change) {
+        return ENTRY_OVERHEAD_BYTES + key.length + change.bytes();
+    }
+
+    /** Removes the changes that have been on the heap longest. The newest one stays, because the caller needs it. */
+    private void evict() {
+        while (recentBytes > maxHeapBytes && recent.size() > 1) {
+            Iterator<Map.Entry<ByteBuffer, Entry>> entries = recent.entrySet().iterator();
+            Map.Entry<ByteBuffer, Entry> eldest = entries.next();
+            Entry entry = eldest.getValue();
+            recentBytes -= heapBytes(eldest.getKey().array(), entry.change);
+            // The store will return the current values, whose size may differ.
+            bytes += current(entry).bytes() - entry.change.bytes();
+            entries.remove();
+        }
+    }
+
+    private BufferedChange current(Entry entry) {
+        return entry.unwritten == null ? entry.change : serialized(entry.unwritten);
+    }
+
+    private void update(byte[] key, BufferedChange change, @Nullable Unwritten unwritten) {
+        Entry entry = held(key);
+        long addedBytes = change.bytes() - entry.change.bytes();
+        bytes += addedBytes;
+        recentBytes += addedBytes;
+        if (times != null) {
+            times.add(change.timestampMs());
+            times.remove(entry.change.timestampMs());
+        }
+        entry.change = change;
+        entry.unwritten = unwritten;
+    }
+
+    /** Returns a time that is not after the timestamp of any change, or {@link HeldTimes#NOTHING}. */
     long oldestMs() {
         if (times == null) {
-            restore();
-            // The limits of the buffer apply.
-            times = new HeldTimes(Integer.MAX_VALUE);
-            for (Entry entry : byKey.values()) {
-                times.add(entry.change.timestampMs());
+            HeldTimes found = new HeldTimes(MAX_TIME_RANGES);
+            times = found;
+            if (isRestored) {
+                forEachStored((key, change) -> found.add(change.timestampMs()));
+            } else {
+                restore();
             }
+            return found.oldestMs();
         }
         return times.oldestMs();
     }
 
-    /** Returns the change that has waited longest. The buffer must not be empty. */
-    Map.Entry<BufferKey, BufferedChange> first() {
-        Entry first = byTime.firstEntry().getValue();
-        return Map.entry(byTime.firstKey(), first.unwritten == null ? first.change : serialized(first.unwritten));
+    /** Returns the key and the change that have waited longest. The buffer must not be empty. */
+    Map.Entry<byte[], BufferedChange> first() {
+        byte[] key = order.first().key();
+        return Map.entry(key, current(held(key)));
     }
 
     /** Returns the earliest buffer time. The buffer must not be empty. */
     long firstTimeMs() {
-        return byTime.firstKey().timeMs();
+        return order.first().timeMs();
     }
 
     void removeFirst() {
-        Map.Entry<BufferKey, Entry> first = byTime.pollFirstEntry();
-        byte[] key = first.getKey().key();
-        byKey.remove(ByteBuffer.wrap(key));
-        bytes -= key.length + first.getValue().change.bytes();
+        byte[] key = order.first().key();
+        BufferedChange change = held(key).change;
+        order.removeFirst();
+        recent.remove(ByteBuffer.wrap(key));
+        recentBytes -= heapBytes(key, change);
+        count--;
+        bytes -= key.length + change.bytes();
         store.delete(key);
         if (times != null) {
-            times.remove(first.getValue().change.timestampMs());
+            times.remove(change.timestampMs());
         }
     }
 
     /** Returns the latest buffer time. The buffer must not be empty. */
     long lastTimeMs() {
-        return byTime.lastKey().timeMs();
+        return lastTimeMs;
     }
 
-    int count() {
-        return byKey.size();
+    long count() {
+        return count;
     }
 
     long bytes() {
         return bytes;
+    }
+
+    @Override
+    public void close() {
+        order.close();
     }
 }
