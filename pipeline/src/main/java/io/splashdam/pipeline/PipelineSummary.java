@@ -9,8 +9,10 @@ import java.util.stream.Collectors;
  *
  * @param losses describes the input that was deleted before it was read, and each operator that has dropped more than
  *     {@code late.records.max.percent} of its records
+ * @param waiting has an element for each operator in which results wait for event time. While the pipeline runs, it can
+ *     be some seconds old
  */
-public record PipelineSummary(List<Counts> applications, List<ConnectorStatus> connectors, List<String> losses) {
+public record PipelineSummary(List<Counts> applications, List<ConnectorStatus> connectors, List<String> losses, List<Waiting> waiting) {
     /**
      * Counts the records of an application, without those of its internal topics.
      *
@@ -18,6 +20,23 @@ public record PipelineSummary(List<Counts> applications, List<ConnectorStatus> c
      * @param dropped the lost records. {@link KafkaStreams#droppedRecords} has the causes
      */
     public record Counts(String name, String applicationId, long read, long written, long saved, long dropped) {}
+
+    /**
+     * Describes the results that an operator forwards only when event time has advanced, such as those of open windows.
+     *
+     * @param application the name of the application
+     * @param operator the name of the operator's node
+     * @param hasMore true if counting has stopped at a limit, so that more than {@code count} results wait
+     * @param timeMs the event time that releases the first of the counted results
+     * @param text says how many results wait, where, and for what
+     */
+    public record Waiting(String application, String operator, long count, boolean hasMore, long timeMs, String text) {
+        /** Returns the line of the summary. */
+        @Override
+        public String toString() {
+            return "app." + application + ": " + text;
+        }
+    }
 
     /** Returns the counts of the application with this name, or throws an {@link IllegalArgumentException}. */
     public Counts application(String name) {
@@ -36,7 +55,8 @@ public record PipelineSummary(List<Counts> applications, List<ConnectorStatus> c
                 .collect(Collectors.joining());
         return lines(true, "source.%s: %s read, %s rejected\n")
                 + ofApplications
-                + lines(false, "sink.%s: %s written, %s rejected\n");
+                + lines(false, "sink.%s: %s written, %s rejected\n")
+                + waiting.stream().map(each -> each + "\n").collect(Collectors.joining());
     }
 
     private String lines(boolean ofSources, String format) {

@@ -27,6 +27,7 @@ record RunLines(PrintStream out, boolean isEnding) implements RunReport {
             apps.forEach(app -> table.row(app.applicationId(), app.read(), app.written(), app.saved(), app.dropped()));
             table.print(out);
         }
+        result.summary().waiting().forEach(each -> print(each.toString()));
         result.dropped().forEach(this::print);
         Optional.ofNullable(result.rates()).ifPresent(this::print);
     }

@@ -274,6 +274,25 @@ class JavaPipelineIT {
     }
 
     @Test
+    void summaryNamesTheResultsThatWait() throws Exception {
+        Pipeline pipeline = sales().build(Embedded.on(splashdam));
+        PipelineSummary summary;
+        try (pipeline) {
+            summary = pipeline.runToEndKeepingWindows();
+        }
+
+        assertThat(summary.waiting()).singleElement().satisfies(waiting -> {
+            assertThat(waiting.application()).isEqualTo("hours");
+            assertThat(waiting.count()).isEqualTo(2);
+            assertThat(waiting.timeMs()).isEqualTo(7_200_000);
+        });
+        assertThat(summary.toString())
+                .contains("\napp.hours: 2 final results wait in count (JavaPipelineIT.java:")
+                .endsWith(") for a record at 1970-01-01T02:00:00Z or later\n");
+        assertThat(pipeline.summary().waiting()).isEqualTo(summary.waiting());
+    }
+
+    @Test
     void aFileContinuesTheWindowsThatAProgramHasKept() throws Exception {
         try (Pipeline pipeline = sales().build(Embedded.on(splashdam))) {
             pipeline.runToEndKeepingWindows();

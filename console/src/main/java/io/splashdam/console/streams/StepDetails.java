@@ -3,6 +3,7 @@ package io.splashdam.console.streams;
 import io.splashdam.broker.console.InstanceReport;
 import io.splashdam.broker.console.InstanceReport.Input;
 import io.splashdam.broker.console.InstanceReport.Operator;
+import io.splashdam.broker.console.WaitingResults;
 import io.splashdam.console.snapshot.ApplicationState;
 import io.splashdam.console.snapshot.CallLoad;
 import io.splashdam.console.snapshot.Step;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param serdeShare the share of its time since the start that was spent in serdes, or NaN if there are too few samples
  * @param inputs the partitions from which its records come
  * @param streamTimeMs the lowest watermark or stream time of its tasks, or -1
+ * @param waiting null unless results wait for event time
  */
 record StepDetails(
         String id,
@@ -46,6 +48,7 @@ record StepDetails(
         Map<String, Long> dropped,
         List<String> stores,
         long streamTimeMs,
+        @Nullable Waiting waiting,
         @Nullable Diagnosis diagnosis,
         List<Frame> frames,
         double serdeShare,
@@ -60,6 +63,8 @@ record StepDetails(
     private static final long MIN_BUSY_MS = 1_000;
 
     record Frame(String frame, double share) {}
+
+    record Waiting(long count, boolean hasMore, long timeMs, String text) {}
 
     static StepDetails of(History history, long nowMs, ApplicationState application, Step step) {
         ApplicationState.Load load = application.load(step);
@@ -89,6 +94,7 @@ record StepDetails(
                 dropped,
                 step.stores(),
                 streamTimeMs,
+                waiting(load),
                 application
                         .bottleneck()
                         .filter(step::equals)
@@ -101,6 +107,14 @@ record StepDetails(
                 inputs(application, step),
                 history.of(Metric.STEP_RATE.of(application.id(), step.id())),
                 history.of(Metric.STEP_MS.of(application.id(), step.id())));
+    }
+
+    private static @Nullable Waiting waiting(ApplicationState.Load load) {
+        WaitingResults sum =
+                load.operators().stream().map(Operator::waitingResults).reduce(WaitingResults.NONE, WaitingResults::plus);
+        return sum.count() == 0
+                ? null
+                : new Waiting(sum.count(), sum.hasMore(), sum.timeMs(), sum.describe("this operator"));
     }
 
     private static List<String> texts(Step step, Function<InstanceReport.Node, String> ofNode) {

@@ -5,6 +5,7 @@ import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.console.InstanceReport;
 import io.splashdam.broker.console.InstanceReport.Kind;
 import io.splashdam.broker.console.InstanceReport.Node;
+import io.splashdam.broker.console.WaitingResults;
 import io.splashdam.broker.log.disk.DiskSpace;
 import io.splashdam.console.groups.LagCheck;
 import io.splashdam.console.report.NodeReport;
@@ -138,7 +139,8 @@ final class SimulatedShop {
                                 Map.of(),
                                 Map.of(),
                                 "",
-                                lateLoss)),
+                                lateLoss,
+                                WaitingResults.NONE)),
                 List.of(new InstanceReport.Input("orders", 0, end - processed, lagMs)),
                 List.of());
         return new NodeReport(

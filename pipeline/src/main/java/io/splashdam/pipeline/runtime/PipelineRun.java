@@ -249,6 +249,7 @@ public final class PipelineRun implements AutoCloseable {
                 drain(false);
             }
         }
+        RunTotals.countWaitingResults(instance.apps());
         PipelineSummary summary = summary();
         if (!summary.losses().isEmpty()) {
             String losses = String.join(".\n", summary.losses());

@@ -1,7 +1,9 @@
 package io.splashdam.pipeline.runtime;
 
 import io.splashdam.broker.console.ConnectorReport;
+import io.splashdam.broker.console.WaitingResults;
 import io.splashdam.pipeline.ConnectorStatus;
+import io.splashdam.pipeline.PipelineSummary.Waiting;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.PipelineSummary.Counts;
 import io.splashdam.pipeline.definition.PipelineParts;
@@ -10,6 +12,7 @@ import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.metrics.AppMeter.Totals;
+import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
@@ -18,19 +21,50 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads the meters of the applications for a {@link PipelineSummary}. */
 final class RunTotals {
+    private static final long MAX_COUNT_SECONDS = 10;
+
     private RunTotals() {}
 
     static PipelineSummary of(PipelineParts parts, List<KafkaStreams> apps, List<ConnectorStatus> connectors) {
         List<Counts> counts = IntStream.range(0, apps.size())
                 .mapToObj(i -> counts(parts.applications().get(i).name(), apps.get(i)))
                 .toList();
-        return new PipelineSummary(counts, connectors, losses(apps, connectors));
+        List<Waiting> waiting = IntStream.range(0, apps.size())
+                .boxed()
+                .flatMap(i -> waiting(counts.get(i).name(), apps.get(i).unwrap(Lifecycle.class)))
+                .toList();
+        return new PipelineSummary(counts, connectors, losses(apps, connectors), waiting);
+    }
+
+    /** Lets the threads count their waiting results now. A thread that is slow or has ended keeps its last count. */
+    static void countWaitingResults(List<KafkaStreams> apps) throws InterruptedException {
+        List<CountDownLatch> counts = apps.stream()
+                .map(app -> app.unwrap(Lifecycle.class))
+                .filter(Lifecycle::hasRun)
+                .flatMap(app -> app.started().threads().stream())
+                .filter(thread -> !thread.hasEnded())
+                .map(StreamThread::countWaitingResults)
+                .toList();
+        for (CountDownLatch count : counts) {
+            boolean unused = count.await(MAX_COUNT_SECONDS, TimeUnit.SECONDS);
+        }
+    }
+
+    private static Stream<Waiting> waiting(String name, Lifecycle app) {
+        return app.context().metrics().meter().waitingResults().entrySet().stream()
+                .map(each -> {
+                    WaitingResults results = each.getValue();
+                    String text = results.describe(app.topology().nodeLabel(each.getKey()));
+                    return new Waiting(name, each.getKey(), results.count(), results.hasMore(), results.timeMs(), text);
+                });
     }
 
     private static Counts counts(String name, KafkaStreams app) {

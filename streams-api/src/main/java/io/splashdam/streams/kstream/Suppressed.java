@@ -37,7 +37,7 @@ public interface Suppressed<K> {
             return unbounded().emitEarlyWhenFull().withMaxBytes(bytes);
         }
 
-        /** Holds as much as fits on the heap. */
+        /** Holds as much as fits into its store, which is on disk by default. */
         static StrictBufferConfig unbounded() {
             return Suppression.unboundedBuffer();
         }
@@ -51,7 +51,7 @@ public interface Suppressed<K> {
         /** Removes the limits. */
         StrictBufferConfig withNoBound();
 
-        /** Stops the application if a limit is exceeded. */
+        /** Stops the application if a limit is exceeded, unless its time waits for earlier records. */
         StrictBufferConfig shutDownWhenFull();
 
         /** Forwards the oldest changes early if a limit is exceeded. */

@@ -58,6 +58,8 @@ function Details({ application, isChosen, diagnosis, calls, frames, conversions,
         makesCalls && ['In flight', `${number(calls.now.inFlight)} of ${number(calls.now.limit)}`],
         makesCalls && ['Waiting records', number(calls.now.waiting)],
         ['Waiting retries', number(calls.now.retries)], calls.now.lastFailure && ['Last failure', calls.now.lastFailure]]}/>`}
+    ${step.waiting && html`<h3>Waiting results</h3>
+      <p>${step.waiting.text.replace(/^m/, 'M')}.</p>`}
     ${frames.length > 0 && html`<h3>Where the time goes</h3>
       <ul class="bars">${frames.map(({ frame, share }) => html`
         <li><span>${frame.replace('(', ' (')}</span><b>${percent(share)}</b><i style=${{ width: percent(share) }}></i></li>`)}

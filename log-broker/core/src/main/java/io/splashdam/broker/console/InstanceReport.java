@@ -99,7 +99,8 @@ public record InstanceReport(
             Map<String, Long> dropped,
             Map<String, Integer> frames,
             String stuck,
-            String lateLoss) {}
+            String lateLoss,
+            WaitingResults waitingResults) {}
 
     /**
      * Describes the calls of {@code mapAsync}, and the records that wait in {@code retry}.

@@ -2,6 +2,7 @@ package io.splashdam.broker.telemetry;
 
 import io.splashdam.broker.console.InstanceReport;
 import io.splashdam.broker.console.InstanceReport.Operator;
+import io.splashdam.broker.console.WaitingResults;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +51,8 @@ final class ThreadCounters {
                         Map.of(),
                         Map.of(),
                         "",
-                        "")));
+                        "",
+                        WaitingResults.NONE)));
         return new InstanceReport(
                 state.group(),
                 state.tag("process_id") + "/" + state.tag("thread_id"),

@@ -49,7 +49,8 @@ class PushedReportsTest {
                                     Map.of("late", 6L),
                                     Map.of("frame", 7),
                                     "stuck",
-                                    "late")),
+                                    "late",
+ new WaitingResults(12, true, 13, WaitingResults.Awaited.WATERMARK))),
                     List.of(new Input("topic", 8, 9, 10)),
                     List.of(new Task(
                             "0_0",
@@ -83,6 +84,6 @@ class PushedReportsTest {
 
     @Test
     void anotherEncodingRequiresAnotherTag() {
-        assertThat(PushedReports.TAG + " " + REPORTS.encode().hashCode()).isEqualTo("reports9 -1663587383");
+        assertThat(PushedReports.TAG + " " + REPORTS.encode().hashCode()).isEqualTo("reports10 -1181065717");
     }
 }

@@ -5,6 +5,7 @@ import io.splashdam.broker.console.InstanceReport.Node;
 import io.splashdam.broker.console.InstanceReport.Operator;
 import io.splashdam.broker.console.InstanceReport.Store;
 import io.splashdam.broker.console.InstanceReport.Task;
+import io.splashdam.broker.console.WaitingResults;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.DroppedRecords;
 import io.splashdam.streams.KafkaStreams.State;
@@ -109,6 +110,7 @@ public final class InstanceReporter {
                 threads == null ? Map.of() : threads.frames().recent(System.nanoTime());
         Map<String, String> stuck = new HashMap<>();
         app.stuckFunctions().suspected().forEach(call -> stuck.putIfAbsent(call.operator(), call.text()));
+        Map<String, WaitingResults> waiting = meter.waitingResults();
         Map<String, Operator> operators = new HashMap<>();
         for (Node node : nodes) {
             String name = node.name();
@@ -124,7 +126,8 @@ public final class InstanceReporter {
                             dropped.getOrDefault(name, Map.of()),
                             frames.getOrDefault(name, Map.of()),
                             stuck.getOrDefault(name, ""),
-                            context.lateLoss(name, sums.records()).orElse("")));
+                            context.lateLoss(name, sums.records()).orElse(""),
+                            waiting.getOrDefault(name, WaitingResults.NONE)));
         }
         return operators;
     }

@@ -1,10 +1,12 @@
 package io.splashdam.streams.engine.metrics;
 
 import io.splashdam.broker.console.InstanceReport.Calls;
+import io.splashdam.broker.console.WaitingResults;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.UnaryOperator;
@@ -18,6 +20,10 @@ import java.util.function.UnaryOperator;
 public final class AppMeter {
     private final List<TaskMeter> tasks = new CopyOnWriteArrayList<>();
     private final Map<String, Totals> ofClosedTasks = new HashMap<>();
+
+    /** The waiting results of the tasks that their threads ran when they were closed, by task id and node. */
+    private final Map<String, Map<String, WaitingResults>> waitingAtClose = new HashMap<>();
+
     private final InputLags lags = new InputLags();
     private final LongAdder commits = new LongAdder();
     private final LongAdder commitNs = new LongAdder();
@@ -47,6 +53,11 @@ public final class AppMeter {
         if (tasks.remove(task)) {
             addTo(ofClosedTasks, task, Calls::counters);
         }
+    }
+
+    /** Keeps the waiting results of a task, so that they can be read when the instance has been closed. */
+    public synchronized void keepWaitingResults(TaskMeter task) {
+        waitingAtClose.put(task.id(), task.waitingResults());
     }
 
     /** Counts an exception of an operator that has stopped a thread. */
@@ -94,6 +105,17 @@ public final class AppMeter {
                     new Totals(each.records, each.busyNs, each.serdeNs, each.errors, kept.apply(each.calls())),
                     Totals::plus);
         }
+    }
+
+    /** Returns the results that waited at the last count, by the names of the operators that have any. */
+    public synchronized Map<String, WaitingResults> waitingResults() {
+        Map<String, Map<String, WaitingResults>> byTask = new HashMap<>(tasks.isEmpty() ? waitingAtClose : Map.of());
+        tasks.forEach(task -> byTask.put(task.id(), task.waitingResults()));
+        Map<String, WaitingResults> sums = new TreeMap<>();
+        for (Map<String, WaitingResults> ofTask : byTask.values()) {
+            ofTask.forEach((node, results) -> sums.merge(node, results, WaitingResults::plus));
+        }
+        return sums;
     }
 
     /** Returns the open tasks. */

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.metrics;
 
 import io.splashdam.broker.console.InstanceReport.Waiting;
+import io.splashdam.broker.console.WaitingResults;
 import io.splashdam.state.store.RawStore;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +31,7 @@ public final class TaskMeter {
     private volatile SerdeMeter serdes = SerdeMeter.ofCurrentThread();
     private volatile Waiting waiting = Waiting.NONE;
     private volatile String causeOfWait = "";
+    private volatile Map<String, WaitingResults> waitingResults = Map.of();
     private final HotKey hotKey = new HotKey();
     private long stragglers;
     private long overtaken;
@@ -71,6 +73,15 @@ public final class TaskMeter {
             sum += each.records;
         }
         return sum;
+    }
+
+    /** Returns a number that changes with each call of a node. */
+    public long calls() {
+        return operators.stream().mapToLong(OperatorMeter::callNumber).sum();
+    }
+
+    public void setWaitingResults(Map<String, WaitingResults> byNode) {
+        waitingResults = byNode;
     }
 
     public void setStores(List<RawStore> opened) {
@@ -184,6 +195,10 @@ public final class TaskMeter {
         return now.durationMs() == 0
                 ? now
                 : new Waiting(now.durationMs(), now.inputs(), now.otherInputs(), causeOfWait);
+    }
+
+    Map<String, WaitingResults> waitingResults() {
+        return waitingResults;
     }
 
     public HotKey hotKey() {

@@ -58,6 +58,9 @@ public interface Operator {
         return Long.MAX_VALUE;
     }
 
+    /** Counts the results that wait for event time to advance. Called between records, and must not change any result. */
+    default void countWaiting(WaitingCount count) {}
+
     /** Returns what takes back the dead letters of this operator, or null if it has none. */
     default @Nullable ReplayTarget replayTarget() {
         return null;

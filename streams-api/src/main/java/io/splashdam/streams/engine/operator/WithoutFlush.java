@@ -47,6 +47,11 @@ public final class WithoutFlush implements Operator {
     }
 
     @Override
+    public void countWaiting(WaitingCount count) {
+        operator.countWaiting(count);
+    }
+
+    @Override
     public long nextClosingMs() {
         return operator.nextClosingMs();
     }

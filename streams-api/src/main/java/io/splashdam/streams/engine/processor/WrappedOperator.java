@@ -7,6 +7,7 @@ import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.ReplayTarget;
 import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.operator.WaitingCount;
 import io.splashdam.streams.processor.api.ProcessorWrapper;
 import io.splashdam.streams.processor.api.Record;
 import java.util.List;
@@ -131,6 +132,11 @@ final class WrappedOperator implements Operator, Output.Interceptor {
     @Override
     public boolean catchUp(long timeMs) {
         return ask(() -> operator.catchUp(timeMs));
+    }
+
+    @Override
+    public void countWaiting(WaitingCount count) {
+        operator.countWaiting(count);
     }
 
     @Override

@@ -65,6 +65,7 @@ public final class StreamThread {
 
     private final RestartPolicy restartPolicy;
     private final ThreadRequests requests;
+    private final WaitingResultsCounter waitingResults;
     private final DropCounts drops;
     private final Thread thread;
 
@@ -149,6 +150,7 @@ public final class StreamThread {
         this.listener = listener;
         this.restartPolicy = new RestartPolicy(name);
         this.requests = new ThreadRequests(clock);
+        this.waitingResults = new WaitingResultsCounter(clock);
         this.drops = appMetrics.drops();
         this.thread = new Thread(() -> InputMemory.runWithShare(this::run), name);
         this.background = Executors.newCachedThreadPool(work -> {
@@ -221,6 +223,8 @@ public final class StreamThread {
                 reportRebalancing();
                 return false;
             }
+            waitingResults.count(engine);
+            engine.committer().tasks().forEach(task -> appMetrics.meter().keepWaitingResults(task.meter()));
             if (isKeepingMembership) {
                 tasks.remain();
             } else {
@@ -302,6 +306,7 @@ public final class StreamThread {
             startReadyTasks();
             countTasks();
             logDrops(false);
+            waitingResults.countIfDue(engine);
             requests.run(tasks, isRunningAllTasks, () -> isPaused);
             engine.forwardAsyncResults();
             if (tasks.isStandby()) {
@@ -407,6 +412,18 @@ public final class StreamThread {
     /** Returns such a latch for the dead letters that have been replayed until now. */
     public CountDownLatch followReplays() {
         return await(TaskEngine::checkReplays);
+    }
+
+    /** Returns a latch that opens when the tasks have counted their waiting results. May be called by any thread. */
+    public CountDownLatch countWaitingResults() {
+        CountDownLatch counted = new CountDownLatch(1);
+        // The caller need not wait for the commit, which a rebalance can delay.
+        await(current -> {
+            waitingResults.count(current);
+            counted.countDown();
+            return () -> true;
+        });
+        return counted;
     }
 
     private CountDownLatch await(Function<TaskEngine, BooleanSupplier> check) {

@@ -278,6 +278,13 @@ public final class Task implements TimedTask, AutoCloseable {
         return operators.replayTargets();
     }
 
+    /** Counts the results that wait for event time, and passes them to the meter. Does nothing if no operator has run since. */
+    public void countWaitingResults() {
+        if (stores != null) {
+            operators.countWaitingResults(usesWatermarks());
+        }
+    }
+
     /** Returns true if the task has this node, and it holds records. */
     public boolean holdsRecords(String node) {
         return clock.isHolding(node);

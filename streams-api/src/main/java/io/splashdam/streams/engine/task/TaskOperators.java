@@ -1,11 +1,15 @@
 package io.splashdam.streams.engine.task;
 
+import io.splashdam.broker.console.WaitingResults.Awaited;
+import io.splashdam.broker.console.WaitingResults;
 import io.splashdam.streams.engine.metrics.TaskMeter;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.operator.ReplayTarget;
 import io.splashdam.streams.engine.operator.StatelessOperator;
+import io.splashdam.streams.engine.operator.WaitingCount;
 import io.splashdam.streams.engine.time.TaskClock;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -23,6 +27,9 @@ final class TaskOperators {
     private final Map<String, Operator> operators;
     private final TaskMeter meter;
     private final TaskClock clock;
+
+    /** The result of {@link TaskMeter#calls} when the waiting results were counted. */
+    private long countedCalls = -1;
 
     TaskOperators(Map<String, Operator> operators, TaskMeter meter, TaskClock clock) {
         this.operators = operators;
@@ -63,6 +70,29 @@ final class TaskOperators {
             }
             return true;
         });
+    }
+
+    /** Implements {@link Task#countWaitingResults}. */
+    void countWaitingResults(boolean usesWatermarks) {
+        if (meter.calls() == countedCalls) {
+            return;
+        }
+        Map<String, WaitingResults> byNode = new HashMap<>();
+        for (String node : operators.keySet()) {
+            WaitingCount count = new WaitingCount();
+            call(node, operator -> {
+                operator.countWaiting(count);
+                return false;
+            });
+            if (count.count() > 0) {
+                long timeMs = count.firstReleaseMs();
+                Awaited ofInput = usesWatermarks ? Awaited.WATERMARK : Awaited.RECORD;
+                Awaited awaited = clock.of(node).postpones(timeMs) ? Awaited.EARLIER_RECORDS : ofInput;
+                byNode.put(node, new WaitingResults(count.count(), count.hasMore(), timeMs, awaited));
+            }
+        }
+        meter.setWaitingResults(byNode);
+        countedCalls = meter.calls();
     }
 
     Stream<ReplayTarget> replayTargets() {

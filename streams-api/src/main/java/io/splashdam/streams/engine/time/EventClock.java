@@ -111,6 +111,12 @@ public final class EventClock {
         return heldBeforeMs != HeldTimes.NOTHING;
     }
 
+    /** Returns true if the input has reached a time, but holds or a stopped clock keep the node from following it. */
+    public boolean postpones(long wantedMs) {
+        long ofInputMs = usesWatermarks ? watermarkMs : Math.max(latestMs, postponedMs);
+        return ofInputMs >= wantedMs && (isStopped || awaitsHeld());
+    }
+
     /** Returns the greatest time at which no held record is late. */
     long limitMs() {
         return heldBeforeMs + leadMs;

@@ -12,6 +12,7 @@ import io.splashdam.streams.engine.operator.OperatorFailureHandler;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.operator.WaitingCount;
 import io.splashdam.streams.engine.operator.table.BufferedChange;
 import io.splashdam.streams.engine.operator.table.TableHistory;
 import io.splashdam.streams.engine.operator.table.TableView;
@@ -146,6 +147,16 @@ public final class GraceBuffer implements Operator {
     private long oldestHeldMs() {
         restore();
         return latestMs == TaskProgress.NONE ? HeldTimes.NOTHING : firstHeldMs;
+    }
+
+    @Override
+    public void countWaiting(WaitingCount count) {
+        try (StateCursor cursor = store.range(time(Math.max(0, firstHeldMs)), null)) {
+            boolean wantsMore = true;
+            while (wantsMore && cursor.next()) {
+                wantsMore = count.add(1, ByteBuffer.wrap(cursor.key()).getLong(1) + graceMs);
+            }
+        }
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.splashdam.streams.engine.operator.OperatorFailureHandler;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.operator.WaitingCount;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.streams.engine.time.EventClock;
@@ -188,6 +189,21 @@ public final class StreamStreamJoin implements Operator {
     public boolean catchUp(long timeMs) {
         time.advance(timeMs);
         return waiting != null && releaseWaiting(waiting, null);
+    }
+
+    @Override
+    public void countWaiting(WaitingCount count) {
+        if (waiting == null || !plan.isLeft()) {
+            return;
+        }
+        try (WaitingRecords.Cursor cursor = waiting.cursor(time.scanFromMs())) {
+            boolean wantsMore = true;
+            while (wantsMore && cursor.next()) {
+                WaitingRecords.Waiting next = cursor.waiting();
+                long openMs = (next.isLeft() ? afterMs : beforeMs) + plan.windows().gracePeriodMs();
+                wantsMore = count.add(next.count(), next.timestampMs() + openMs + 1);
+            }
+        }
     }
 
     @Override

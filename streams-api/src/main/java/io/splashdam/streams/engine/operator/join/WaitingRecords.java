@@ -78,6 +78,10 @@ final class WaitingRecords {
             return Arrays.copyOfRange(stored, KEY_AT, stored.length);
         }
 
+        int count() {
+            return ByteBuffer.wrap(list).getInt(1);
+        }
+
         List<byte[]> values() {
             ByteBuffer in = ByteBuffer.wrap(list);
             in.get();

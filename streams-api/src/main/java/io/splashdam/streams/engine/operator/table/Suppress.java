@@ -7,6 +7,7 @@ import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.operator.WaitingCount;
 import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.errors.StreamsException;
@@ -141,6 +142,17 @@ public final class Suppress implements Operator {
     @Override
     public boolean catchUp(long timeMs) {
         return onWatermark(timeMs);
+    }
+
+    @Override
+    public void countWaiting(WaitingCount count) {
+        buffer.restore();
+        if (plan.isDeletionDropped() && buffer.hasDeletions()) {
+            // Sessions that have been merged are deletions, and give no result.
+            buffer.forEachValue(change -> count.add(1, change.bufferTimeMs() + waitMs));
+        } else if (buffer.count() > 0) {
+            count.add(buffer.count(), buffer.firstTimeMs() + waitMs);
+        }
     }
 
     @Override

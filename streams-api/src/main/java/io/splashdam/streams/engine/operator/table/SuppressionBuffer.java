@@ -18,6 +18,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,7 @@ final class SuppressionBuffer implements ValueFormat, AutoCloseable {
     private final ByteSink sink = new ByteSink(256);
     private long recentBytes;
     private long count;
+    private long deletions;
     private long bytes;
     private long lastTimeMs;
     private boolean isRestored;
@@ -63,6 +65,10 @@ final class SuppressionBuffer implements ValueFormat, AutoCloseable {
 
         Entry(BufferedChange change) {
             this.change = change;
+        }
+
+        boolean isDeletion() {
+            return unwritten == null && change.value() == null;
         }
     }
 
@@ -229,6 +235,7 @@ final class SuppressionBuffer implements ValueFormat, AutoCloseable {
         order.add(change.bufferTimeMs(), key);
         lastTimeMs = count == 0 ? change.bufferTimeMs() : Math.max(lastTimeMs, change.bufferTimeMs());
         count++;
+        deletions += change.value() == null ? 1 : 0;
         bytes += key.length + change.bytes();
         if (times != null) {
             times.add(change.timestampMs());
@@ -274,8 +281,10 @@ final class SuppressionBuffer implements ValueFormat, AutoCloseable {
             times.add(change.timestampMs());
             times.remove(entry.change.timestampMs());
         }
+        deletions -= entry.isDeletion() ? 1 : 0;
         entry.change = change;
         entry.unwritten = unwritten;
+        deletions += entry.isDeletion() ? 1 : 0;
     }
 
     /** Returns a time that is not after the timestamp of any change, or {@link HeldTimes#NOTHING}. */
@@ -306,11 +315,13 @@ final class SuppressionBuffer implements ValueFormat, AutoCloseable {
 
     void removeFirst() {
         byte[] key = order.first().key();
-        BufferedChange change = held(key).change;
+        Entry entry = held(key);
+        BufferedChange change = entry.change;
         order.removeFirst();
         recent.remove(ByteBuffer.wrap(key));
         recentBytes -= heapBytes(key, change);
         count--;
+        deletions -= entry.isDeletion() ? 1 : 0;
         bytes -= key.length + change.bytes();
         store.delete(key);
         if (times != null) {
@@ -325,6 +336,21 @@ final class SuppressionBuffer implements ValueFormat, AutoCloseable {
 
     long count() {
         return count;
+    }
+
+    boolean hasDeletions() {
+        return deletions > 0;
+    }
+
+    /** Passes the changes that are no deletions in the order of their keys, until the action returns false. */
+    void forEachValue(Predicate<BufferedChange> action) {
+        try (StateCursor cursor = store.all()) {
+            boolean wantsMore = true;
+            while (wantsMore && cursor.next()) {
+                BufferedChange change = BufferedChange.read(cursor.value(), store.name());
+                wantsMore = change.value() == null || action.test(change);
+            }
+        }
     }
 
     long bytes() {

@@ -2,7 +2,9 @@ package io.splashdam.streams.engine.operator.window;
 
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.operator.WaitingCount;
 import java.util.List;
+import java.util.function.LongPredicate;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,18 @@ abstract class ClosedEmitter {
 
     /** Returns the windows that have closed between two times, or null if there can be none. */
     abstract @Nullable Closed find(long emittedMs, long closeTimeMs);
+
+    /**
+     * Counts the windows that have not been forwarded.
+     *
+     * @param delayMs how far the close time is behind the operator's time
+     */
+    final void countOpen(WaitingCount count, long delayMs) {
+        forEachOpen(emitted.get(), closeTimeMs -> count.add(1, closeTimeMs + delayMs));
+    }
+
+    /** Passes the least close time that forwards each window that is open at {@code emittedMs}, until that returns false. */
+    abstract void forEachOpen(long emittedMs, LongPredicate action);
 
     /**
      * Updates the windows of a row, and then forwards the results of those that the row has closed. They are found

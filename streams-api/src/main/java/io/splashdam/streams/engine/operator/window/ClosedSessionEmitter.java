@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,17 @@ final class ClosedSessionEmitter extends ClosedEmitter {
         super(table.emittedTime(store::storedTimeMs, store::storedTimeMs));
         this.store = store;
         this.table = table;
+    }
+
+    @Override
+    void forEachOpen(long emittedUpToMs, LongPredicate action) {
+        long firstMs = Math.max(0, emittedUpToMs);
+        try (SessionCursor cursor = store.findSessions(null, null, firstMs, Long.MAX_VALUE)) {
+            boolean wantsMore = true;
+            while (wantsMore && cursor.next()) {
+                wantsMore = action.test(cursor.endMs() + 1);
+            }
+        }
     }
 
     @Override

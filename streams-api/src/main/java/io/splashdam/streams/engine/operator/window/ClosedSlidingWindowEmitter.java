@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,17 @@ final class ClosedSlidingWindowEmitter extends ClosedEmitter {
         this.store = store;
         this.table = table;
         this.differenceMs = differenceMs;
+    }
+
+    @Override
+    void forEachOpen(long emittedUpToMs, LongPredicate action) {
+        long firstMs = Math.max(0, emittedUpToMs - differenceMs);
+        try (WindowCursor cursor = store.fetchAll(firstMs, Long.MAX_VALUE)) {
+            boolean wantsMore = true;
+            while (wantsMore && cursor.next()) {
+                wantsMore = action.test(cursor.startMs() + differenceMs + 1);
+            }
+        }
     }
 
     @Override

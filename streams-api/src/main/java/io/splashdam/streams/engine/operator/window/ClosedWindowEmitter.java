@@ -7,6 +7,7 @@ import io.splashdam.streams.engine.operator.table.TableState;
 import io.splashdam.streams.kstream.CalendarWindows;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.kstream.Windows;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,17 @@ final class ClosedWindowEmitter extends ClosedEmitter {
     }
 
     @Override
+    void forEachOpen(long emittedUpToMs, LongPredicate action) {
+        long firstMs = firstOpenStartMs(emittedUpToMs);
+        try (WindowCursor cursor = store.fetchAll(firstMs, Long.MAX_VALUE)) {
+            boolean wantsMore = true;
+            while (wantsMore && cursor.next()) {
+                wantsMore = action.test(endMs(cursor.startMs()));
+            }
+        }
+    }
+
+    @Override
     @Nullable
     Closed find(long emittedUpToMs, long closedUpToMs) {
         long lastMs = lastClosedStartMs(closedUpToMs);
@@ -35,7 +47,7 @@ final class ClosedWindowEmitter extends ClosedEmitter {
             return null;
         }
         boolean isFirst = emittedUpToMs == TaskProgress.NONE;
-        long firstMs = isFirst ? 0 : Math.max(0, lastClosedStartMs(emittedUpToMs)) + 1;
+        long firstMs = firstOpenStartMs(emittedUpToMs);
         if (!isFirst && isSameWindows(firstMs - 1, lastMs)) {
             return null;
         }
@@ -52,6 +64,14 @@ final class ClosedWindowEmitter extends ClosedEmitter {
             }
             return hasForwarded;
         };
+    }
+
+    private long firstOpenStartMs(long emittedUpToMs) {
+        return emittedUpToMs == TaskProgress.NONE ? 0 : Math.max(0, lastClosedStartMs(emittedUpToMs)) + 1;
+    }
+
+    private long endMs(long startMs) {
+        return windows instanceof CalendarWindows calendar ? calendar.windowOf(startMs).end() : startMs + windows.size();
     }
 
     private long lastClosedStartMs(long closedUpToMs) {

@@ -10,6 +10,7 @@ import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.operator.WaitingCount;
 import io.splashdam.streams.engine.operator.table.AggregateStore;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
@@ -231,6 +232,13 @@ public final class SessionAggregate implements Operator {
     private boolean closeSessions(long timeMs) {
         advance(timeMs);
         return closed != null && closed.emit(streamTimeMs - graceMs - gapMs);
+    }
+
+    @Override
+    public void countWaiting(WaitingCount count) {
+        if (closed != null) {
+            closed.countOpen(count, gapMs + graceMs);
+        }
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.operator.WaitingCount;
 import io.splashdam.streams.engine.operator.table.AggregateStore;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
@@ -323,6 +324,13 @@ public final class SlidingAggregate implements Operator {
     public boolean catchUp(long timeMs) {
         advance(timeMs);
         return closed != null && closed.emit(streamTimeMs - graceMs);
+    }
+
+    @Override
+    public void countWaiting(WaitingCount count) {
+        if (closed != null) {
+            closed.countOpen(count, graceMs);
+        }
     }
 
     @Override

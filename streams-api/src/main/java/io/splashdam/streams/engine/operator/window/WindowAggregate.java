@@ -10,6 +10,7 @@ import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.operator.WaitingCount;
 import io.splashdam.streams.engine.operator.table.AggregateStore;
 import io.splashdam.streams.engine.operator.table.Count;
 import io.splashdam.streams.engine.operator.table.Ranking;
@@ -203,6 +204,13 @@ public final class WindowAggregate implements Operator {
     public boolean catchUp(long timeMs) {
         slots.onWatermark(timeMs);
         return closed != null && closed.emit(slots.closedUpToMs());
+    }
+
+    @Override
+    public void countWaiting(WaitingCount count) {
+        if (closed != null) {
+            closed.countOpen(count, slots.graceMs());
+        }
     }
 
     @Override

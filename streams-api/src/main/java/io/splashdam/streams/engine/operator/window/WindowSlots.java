@@ -131,6 +131,10 @@ final class WindowSlots {
         return streamTimeMs - graceMs;
     }
 
+    long graceMs() {
+        return graceMs;
+    }
+
     /** Returns the start of the earliest time window that is open. */
     long firstOpenMs() {
         return firstStartMs(closedUpToMs());
