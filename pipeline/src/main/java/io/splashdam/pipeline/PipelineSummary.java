@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
  * @param waiting has an element for each operator in which results wait for event time. While the pipeline runs, it can
  *     be some seconds old
  */
-public record PipelineSummary(List<Counts> applications, List<ConnectorStatus> connectors, List<String> losses, List<Waiting> waiting) {
+public record PipelineSummary(
+        List<Counts> applications, List<ConnectorStatus> connectors, List<String> losses, List<Waiting> waiting) {
     /**
      * Counts the records of an application, without those of its internal topics.
      *

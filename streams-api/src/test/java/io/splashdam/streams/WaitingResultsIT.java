@@ -86,10 +86,11 @@ class WaitingResultsIT {
                 results(builder, builder.stream("in", consumed), "tumbling").to("out");
             });
 
-            eventually(() -> assertThat(waiting(app))
-                    .map(results -> results.describe("count"))
-                    .containsExactly(
-                            "more than 10,000 final results wait in count for a watermark of 1970-01-01T00:01:01Z or later"));
+            eventually(
+                    () -> assertThat(waiting(app))
+                            .map(results -> results.describe("count"))
+                            .containsExactly(
+                                    "more than 10,000 final results wait in count for a watermark of 1970-01-01T00:01:01Z or later"));
 
             assertThat(app.endInput(Rig.TIMEOUT)).isTrue();
             app.close();
@@ -134,7 +135,8 @@ class WaitingResultsIT {
                 .values();
     }
 
-    private static KStream<String, String> results(StreamsBuilder builder, KStream<String, String> in, String operator) {
+    private static KStream<String, String> results(
+            StreamsBuilder builder, KStream<String, String> in, String operator) {
         return switch (operator) {
             case "left join" ->
                 in.leftJoin(

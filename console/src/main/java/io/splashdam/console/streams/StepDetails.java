@@ -110,8 +110,9 @@ record StepDetails(
     }
 
     private static @Nullable Waiting waiting(ApplicationState.Load load) {
-        WaitingResults sum =
-                load.operators().stream().map(Operator::waitingResults).reduce(WaitingResults.NONE, WaitingResults::plus);
+        WaitingResults sum = load.operators().stream()
+                .map(Operator::waitingResults)
+                .reduce(WaitingResults.NONE, WaitingResults::plus);
         return sum.count() == 0
                 ? null
                 : new Waiting(sum.count(), sum.hasMore(), sum.timeMs(), sum.describe("this operator"));

@@ -49,7 +49,8 @@ class OpenWindowsIT {
 
             await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
                 var body = new Api(console).get("streams/shop?step=node:hours").json();
-                assertThat(body.path("step").path("waiting").path("count").asLong()).isEqualTo(2);
+                assertThat(body.path("step").path("waiting").path("count").asLong())
+                        .isEqualTo(2);
             });
             Browser.require();
             try (Browser browser = Browser.open(console, "streams/shop?step=node:hours")) {

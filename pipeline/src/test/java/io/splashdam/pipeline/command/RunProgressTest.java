@@ -30,7 +30,8 @@ class RunProgressTest {
         var daily = new PipelineSummary.Counts("daily", "revenue-daily", 1200, 0, 0, 0);
 
         assertThat(progress.line(
-                        () -> new PipelineSummary(List.of(daily), List.of(standby), List.of(), List.of()), 10 * SECOND_NS))
+                        () -> new PipelineSummary(List.of(daily), List.of(standby), List.of(), List.of()),
+                        10 * SECOND_NS))
                 .isEqualTo("10 s: orders runs in another process; app.daily 1,200 read");
     }
 

@@ -50,7 +50,7 @@ class PushedReportsTest {
                                     Map.of("frame", 7),
                                     "stuck",
                                     "late",
- new WaitingResults(12, true, 13, WaitingResults.Awaited.WATERMARK))),
+                                    new WaitingResults(12, true, 13, WaitingResults.Awaited.WATERMARK))),
                     List.of(new Input("topic", 8, 9, 10)),
                     List.of(new Task(
                             "0_0",

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.task;
 
-import io.splashdam.broker.console.WaitingResults.Awaited;
 import io.splashdam.broker.console.WaitingResults;
+import io.splashdam.broker.console.WaitingResults.Awaited;
 import io.splashdam.streams.engine.metrics.TaskMeter;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorFailure;

@@ -200,7 +200,8 @@ public final class StreamStreamJoin implements Operator {
             boolean wantsMore = true;
             while (wantsMore && cursor.next()) {
                 WaitingRecords.Waiting next = cursor.waiting();
-                long openMs = (next.isLeft() ? afterMs : beforeMs) + plan.windows().gracePeriodMs();
+                long openMs =
+                        (next.isLeft() ? afterMs : beforeMs) + plan.windows().gracePeriodMs();
                 wantsMore = count.add(next.count(), next.timestampMs() + openMs + 1);
             }
         }

@@ -71,7 +71,9 @@ final class ClosedWindowEmitter extends ClosedEmitter {
     }
 
     private long endMs(long startMs) {
-        return windows instanceof CalendarWindows calendar ? calendar.windowOf(startMs).end() : startMs + windows.size();
+        return windows instanceof CalendarWindows calendar
+                ? calendar.windowOf(startMs).end()
+                : startMs + windows.size();
     }
 
     private long lastClosedStartMs(long closedUpToMs) {

@@ -102,7 +102,11 @@ class SuppressionBufferTest {
         }
         Codec<?> keys = Codecs.forStore(Serdes.String(), "held");
         buffer = new SuppressionBuffer(
-                stores.store("held"), keys, Codecs.forStore(TOTAL, "held"), maxHeapBytes, temp.resolve("order")::toFile);
+                stores.store("held"),
+                keys,
+                Codecs.forStore(TOTAL, "held"),
+                maxHeapBytes,
+                temp.resolve("order")::toFile);
         if (random.nextBoolean()) {
             checkOldest();
         }
