@@ -84,7 +84,7 @@ public final class Task implements TimedTask, AutoCloseable {
         this.position = position;
         this.sources = sources;
         this.sourceLike = sourceLike;
-        this.operators = new TaskOperators(operators, meter);
+        this.operators = new TaskOperators(operators, meter, clock);
         operators.forEach((name, operator) -> {
             int stage = stageOf.getOrDefault(name, 0);
             while (stages.size() <= stage) {
@@ -289,6 +289,13 @@ public final class Task implements TimedTask, AutoCloseable {
 
     public Stream<ReplayTarget> replayTargets() {
         return operators.replayTargets();
+    }
+
+    /** Counts the results that wait for event time, and passes them to the meter. Does nothing if no operator has run since. */
+    public void countWaitingResults() {
+        if (stores != null) {
+            operators.countWaitingResults(usesWatermarks());
+        }
     }
 
     /** Returns true if the task has this node, and it holds records. */

@@ -98,6 +98,12 @@ public final class EventClock {
         return heldBeforeMs != HeldTimes.NOTHING;
     }
 
+    /** Returns true if the input has reached a time, but holds keep the node from following it. */
+    public boolean postpones(long wantedMs) {
+        long ofInputMs = usesWatermarks ? watermarkMs : postponedMs;
+        return ofInputMs >= wantedMs && awaitsHeld();
+    }
+
     /** Returns the greatest time at which no held record is late. */
     long limitMs() {
         return heldBeforeMs + leadMs;

@@ -7,6 +7,7 @@ import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.operator.WaitingCount;
 import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.errors.StreamsException;
@@ -79,8 +80,12 @@ public final class Suppress implements Operator {
     }
 
     private void resume(long timeMs) {
-        streamTimeMs = Math.max(streamTimeMs, timeMs);
-        releasedUpToMs = streamTimeMs - waitMs;
+        resetTime(Math.max(streamTimeMs, timeMs));
+    }
+
+    private void resetTime(long timeMs) {
+        streamTimeMs = timeMs;
+        releasedUpToMs = timeMs - waitMs;
     }
 
     /** Returns a factory for an operator that keeps the held changes in {@code store}. */
@@ -125,20 +130,33 @@ public final class Suppress implements Operator {
         streamTimeMs = clock.after(streamTimeMs, in.timestampMs());
         hold(in);
         release();
+        enforceLimits();
     }
 
     @Override
     public boolean onWatermark(long watermarkMs) {
         restore();
         streamTimeMs = Math.max(streamTimeMs, watermarkMs);
-        int held = buffer.count();
+        long held = buffer.count();
         release();
+        releaseEarly();
         return buffer.count() < held;
     }
 
     @Override
     public boolean catchUp(long timeMs) {
         return onWatermark(timeMs);
+    }
+
+    @Override
+    public void countWaiting(WaitingCount count) {
+        buffer.restore();
+        if (plan.isDeletionDropped() && buffer.hasDeletions()) {
+            // Sessions that have been merged are deletions, and give no result.
+            buffer.forEachValue(change -> count.add(1, change.bufferTimeMs() + waitMs));
+        } else if (buffer.count() > 0) {
+            count.add(buffer.count(), buffer.firstTimeMs() + waitMs);
+        }
     }
 
     @Override
@@ -150,7 +168,18 @@ public final class Suppress implements Operator {
     @Override
     public boolean endInput() {
         buffer.restore();
-        return buffer.count() > 0 && onWatermark(buffer.lastTimeMs() + waitMs);
+        long beforeMs = streamTimeMs;
+        boolean hasForwarded = buffer.count() > 0 && onWatermark(buffer.lastTimeMs() + waitMs);
+        if (!plan.isByWindow()) {
+            // No window has closed, so the changes of a later run wait again.
+            resetTime(beforeMs);
+        }
+        return hasForwarded;
+    }
+
+    @Override
+    public void close() {
+        buffer.close();
     }
 
     private void restore() {
@@ -168,16 +197,19 @@ public final class Suppress implements Operator {
             return;
         }
         byte[] old = buffer.valueBytes(in.oldValue());
-        buffer.put(
-                key,
-                new BufferedChange(
-                        held == null ? timeMs(in) : held.bufferTimeMs(),
-                        in.timestampMs(),
-                        BufferedChange.Source.of(in.origin()),
-                        in.headers(),
-                        held == null ? old : held.prior(),
-                        old,
-                        buffer.valueBytes(in.value())));
+        var change = new BufferedChange(
+                held == null ? timeMs(in) : held.bufferTimeMs(),
+                in.timestampMs(),
+                BufferedChange.Source.of(in.origin()),
+                in.headers(),
+                held == null ? old : held.prior(),
+                old,
+                buffer.valueBytes(in.value()));
+        if (held == null) {
+            buffer.add(key, change);
+        } else {
+            buffer.replace(key, change);
+        }
     }
 
     /** Returns false if the values have to be serialized now, because they are mutable or their sizes are limited. */
@@ -190,7 +222,7 @@ public final class Suppress implements Operator {
         var source = BufferedChange.Source.of(in.origin());
         var change = new BufferedChange(
                 held.bufferTimeMs(), in.timestampMs(), source, in.headers(), held.prior(), held.old(), held.value());
-        buffer.put(key, change, old, value);
+        buffer.replace(key, change, old, value);
         return true;
     }
 
@@ -210,13 +242,25 @@ public final class Suppress implements Operator {
             releaseFirst();
         }
         releasedUpToMs = Math.max(releasedUpToMs, streamTimeMs - waitMs);
-        if (isOverfull() && plan.isShutDownWhenFull()) {
+    }
+
+    /**
+     * The user has chosen the limits for a time that advances with the records, so they stop nothing while time is held
+     * back. Nor are they checked for a watermark, because the time catches up in steps afterwards.
+     */
+    private void enforceLimits() {
+        releaseEarly();
+        
+        if (plan.isShutDownWhenFull() && isOverfull() && !clock.awaitsHeld()) {
             throw new StreamsException(
                     ("The buffer of %s is full: it holds %d records (limit %d) and %d bytes (limit %d)."
                                     + " Pass a larger BufferConfig to suppress(), or use emitEarlyWhenFull().")
                             .formatted(name, buffer.count(), plan.maxRecords(), buffer.bytes(), plan.maxBytes()));
         }
-        while (buffer.count() > 0 && isOverfull()) {
+    }
+
+    private void releaseEarly() {
+        while (!plan.isShutDownWhenFull() && buffer.count() > 0 && isOverfull()) {
             releaseFirst();
         }
     }
@@ -226,12 +270,12 @@ public final class Suppress implements Operator {
     }
 
     private void releaseFirst() {
-        Map.Entry<SuppressionBuffer.BufferKey, BufferedChange> first = buffer.first();
+        Map.Entry<byte[], BufferedChange> first = buffer.first();
         BufferedChange change = first.getValue();
         if (change.value() != null || !plan.isDeletionDropped()) {
             // As in Kafka Streams, a downstream lookup finds this change and all later ones still in the buffer.
             output.forward(new Row(
-                    Field.of(first.getKey().key(), buffer.keySerde()),
+                    Field.of(first.getKey(), buffer.keySerde()),
                     Field.of(change.value(), buffer.valueSerde()),
                     Field.of(lastForwarded(change), buffer.valueSerde()),
                     change.timestampMs(),
