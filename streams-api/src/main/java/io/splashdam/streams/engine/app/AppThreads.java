@@ -129,6 +129,7 @@ public final class AppThreads {
         }
         changes.record(context.clock().millis());
         openStores.setFills(changes.fills());
+        planning.discovery().setInstance(processId());
         TopicWatch watch = new TopicWatch(planning, context, start.separate(), this::usePlan);
         topicWatch = watch;
         changes.onTopicsCreated(context.clock().millis());
@@ -450,11 +451,18 @@ public final class AppThreads {
         return Math.max(0, (deadlineNs - System.nanoTime()) / 1_000_000);
     }
 
-    /** Releases the shared resources. Must be called only when no thread is running. */
-    void releaseResources() {
+    /**
+     * Releases the shared resources. Must be called only when no thread is running.
+     *
+     * @param isOrderly true if the instance has been closed, and has not failed
+     */
+    void releaseResources(boolean isOrderly) {
         endPresence.run();
         if (topicWatch != null) {
             topicWatch.close();
+        }
+        if (isOrderly) {
+            planning.discovery().recordStop();
         }
         if (election != null) {
             election.close();

@@ -4,9 +4,11 @@ import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.engine.commit.EndOffsetCheck;
 import io.splashdam.streams.engine.commit.OpenCallsCheck;
+import io.splashdam.streams.engine.input.StoppedWriters;
 import io.splashdam.streams.engine.log.Fills;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.task.CallMarks;
 import io.splashdam.streams.engine.time.CommitMetadata;
@@ -163,19 +165,24 @@ public record CatchUp(Lifecycle app) {
                 && !hasStopped();
     }
 
-    /** Windows must not close before the backlogs, calls and retries of found writers have arrived. */
+    /** Windows must not close before the backlogs, calls and retries of found writers have arrived, unless these have stopped. */
     private boolean awaitFoundWriters(long deadlineNs) throws InterruptedException {
-        OrderPlan order = app.started().planned().order();
+        TaskPlan plan = app.started().planned();
+        OrderPlan order = plan.order();
         List<Part> writers = order.upstream().stream()
                 .filter(part -> order.isFound(part) && !part.inputsInLog().isEmpty())
                 .sorted(Comparator.comparing(
                         part -> order.graph().upstream(part).size()))
                 .toList();
         LogClient log = app.context().logClient();
+        StoppedWriters stopped = new StoppedWriters(plan, log);
         for (Part writer : writers) {
             String id = writer.application().id();
             EndOffsetCheck inputs = new EndOffsetCheck(id, writer.inputsInLog(), log);
             while (!inputs.isCommitted() || holdsLastRecords(writer, inputs)) {
+                if (stopped.among(Set.of(id)).contains(id)) {
+                    break;
+                }
                 if (hasStopped() || System.nanoTime() - deadlineNs > 0) {
                     return false;
                 }

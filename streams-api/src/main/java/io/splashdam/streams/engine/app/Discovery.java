@@ -9,6 +9,7 @@ import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
+import io.splashdam.streams.engine.log.Renewals;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.time.Chain;
@@ -30,7 +31,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Announces an application, and follows the announcements of all others (ADR 146). Partition 0 of the topic has the
- * summaries. Partition 1 has the times of their renewals, so that the end of partition 0 moves only when an application
+ * summaries. Partition 1 has their {@link Renewals}, so that the end of partition 0 moves only when an application
  * starts or changes. No failure of this topic stops the application.
  *
  * <p>Thread-safe. Stream threads call {@link #hasChanged}, so the lock is not held while an announcement is written.
@@ -48,21 +49,29 @@ final class Discovery {
 
     private final String id;
     private final LogClient logClient;
-    private final List<Map<String, String>> entries = List.of(new TreeMap<>(), new HashMap<>());
-    private final long[] offsets = new long[2];
+    private final Map<String, String> entries = new TreeMap<>();
+    private final Renewals renewals;
     private final Set<String> warnings = ConcurrentHashMap.newKeySet();
     private volatile List<Application> members = List.of();
     private Collection<TopologySummary> declared = List.of();
     private List<TopologySummary> announced = List.of();
     private Neighbors found = Neighbors.NONE;
     private @Nullable Neighbors planned;
+    private long offset;
     private long nextReadMs;
     private volatile boolean mayWrite = true;
-    private long renewedMs;
+    private volatile long renewedMs;
+    private volatile String instance = "";
 
     Discovery(String id, LogClient logClient) {
         this.id = id;
         this.logClient = logClient;
+        this.renewals = new Renewals(logClient, Chain.MAX_WAIT_MS);
+    }
+
+    /** Names this instance. If the name outlasts a crash, the next run replaces the entry of the crashed one. */
+    void setInstance(String name) {
+        instance = name;
     }
 
     /** @param pipeline begins with this application; empty if it takes no part */
@@ -72,8 +81,8 @@ final class Discovery {
         if (members.isEmpty()) {
             return found;
         }
-        follow(0);
-        announced = entries.get(0).entrySet().stream().flatMap(this::parse).toList();
+        followSummaries();
+        announced = entries.entrySet().stream().flatMap(this::parse).toList();
         // Of two applications that claim a topic at the same time, the one that has not begun to write gives way.
         Set<String> claimed = planned != null || logClient.hasOwnPartitioner()
                 ? found.claimed()
@@ -98,7 +107,7 @@ final class Discovery {
 
     /** Returns true if the announcements so far require another plan. */
     synchronized boolean hasChanged() {
-        return isOn() && !(follow(0) ? find(members, declared) : found()).equals(planned);
+        return isOn() && !(followSummaries() ? find(members, declared) : found()).equals(planned);
     }
 
     /** Returns the result of the last {@link #find}, which {@link #announce} repeats. */
@@ -110,26 +119,39 @@ final class Discovery {
         planned = used;
     }
 
-    /** Reads the new records of a partition. Returns true if there were any. */
-    private boolean follow(int number) {
-        TopicPartition partition = new TopicPartition(TOPIC, number);
-        long from = offsets[number];
+    /** Reads the new summaries. Returns true if there were any. */
+    private boolean followSummaries() {
+        TopicPartition partition = new TopicPartition(TOPIC, 0);
+        long from = offset;
         try {
-            if (System.currentTimeMillis() < nextReadMs || (from == 0 && logClient.partitionCount(TOPIC) <= number)) {
+            if (System.currentTimeMillis() < nextReadMs || (from == 0 && logClient.partitionCount(TOPIC) <= 0)) {
                 return false;
             }
             long end = logClient.logEndOffsets(Set.of(partition), TIMEOUT_MS).getOrDefault(partition, 0L);
             if (end != from) {
-                offsets[number] = CompactedTopic.read(
-                        logClient.sample(TOPIC, number), end < from ? 0 : from, entries.get(number));
+                offset = CompactedTopic.read(logClient.sample(TOPIC, 0), end < from ? 0 : from, entries);
             }
             return end != from;
         } catch (RuntimeException e) {
-            offsets[number] = 0;
-            nextReadMs = isDenied(e) ? Long.MAX_VALUE : System.currentTimeMillis() + RENEWAL_MS / 2;
-            warn(e);
+            offset = 0;
+            pauseReading(e);
             return false;
         }
+    }
+
+    private void followRenewals() {
+        try {
+            if (System.currentTimeMillis() >= nextReadMs) {
+                renewals.follow();
+            }
+        } catch (RuntimeException e) {
+            pauseReading(e);
+        }
+    }
+
+    private void pauseReading(RuntimeException failure) {
+        nextReadMs = isDenied(failure) ? Long.MAX_VALUE : System.currentTimeMillis() + RENEWAL_MS / 2;
+        warn(failure);
     }
 
     private Stream<TopologySummary> parse(Map.Entry<String, String> entry) {
@@ -145,7 +167,7 @@ final class Discovery {
                 throw new IllegalStateException("it has over " + MAX_TASKS + " tasks, and needs ordered.topics");
             }
             summary = other.without("outputs", topic -> !isSameTopic(other, topic));
-            follow(1);
+            followRenewals();
             if (isSilent(other.id())) {
                 return summary.unawaited();
             }
@@ -176,7 +198,7 @@ final class Discovery {
     }
 
     private boolean isSilent(String other) {
-        return System.currentTimeMillis() - Long.parseLong(entries.get(1).getOrDefault(other, "0")) > Chain.MAX_WAIT_MS;
+        return renewals.isSilent(other, System.currentTimeMillis());
     }
 
     /** Announces a plan before it is used, or renews the announcement if that is due. Called by one thread at a time. */
@@ -195,8 +217,7 @@ final class Discovery {
             String text = new StoreDefinition(fields).toString();
             logClient.createTopicIfAbsent(TOPIC, 2, SETTINGS);
             logClient.growTopic(TOPIC, 2);
-            writer.topic(TOPIC).append(1, CompactedTopic.row(id, String.valueOf(nowMs), nowMs));
-            writer.commit();
+            write(writer, renewal(nowMs), nowMs);
             if (ageMs > Chain.MAX_WAIT_MS || !isAnnounced(text)) {
                 writer.topic(TOPIC).append(0, CompactedTopic.row(id, text, nowMs));
                 writer.commit();
@@ -212,8 +233,54 @@ final class Discovery {
         }
     }
 
+    private synchronized Map<String, String> renewal(long nowMs) {
+        followRenewals();
+        return renewals.renewal(id, instance, nowMs);
+    }
+
+    /**
+     * Records the orderly stop of this instance, after its last commit and its last renewal. A log that does not respond delays
+     * the shutdown by a few seconds at most, and readers then wait as after a crash.
+     */
+    void recordStop() {
+        if (renewedMs == 0 || !mayWrite) {
+            return;
+        }
+        Thread writer = new Thread(this::writeStop, id + "-stop");
+        writer.setDaemon(true);
+        writer.start();
+        try {
+            writer.join(TIMEOUT_MS);
+            // An interrupt could close a file of an embedded broker.
+            if (logClient.hasGroups()) {
+                writer.interrupt();
+                writer.join(TIMEOUT_MS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void writeStop() {
+        long nowMs = System.currentTimeMillis();
+        try (OutputTransaction writer = logClient.transaction(id, "definitions", ProcessingGuarantee.AT_LEAST_ONCE)) {
+            write(writer, Renewals.stop(id, instance, nowMs), nowMs);
+        } catch (RuntimeException e) {
+            log.info(
+                    "Application {} cannot record its stop, so its readers may wait for five minutes: {}",
+                    id,
+                    e.getMessage());
+        }
+    }
+
+    private static void write(OutputTransaction writer, Map<String, String> changes, long nowMs) {
+        changes.forEach((key, value) ->
+                writer.topic(TOPIC).append(Renewals.PARTITION.partition(), CompactedTopic.row(key, value, nowMs)));
+        writer.commit();
+    }
+
     private synchronized boolean isAnnounced(String text) {
-        return offsets[0] > 0 && text.equals(entries.get(0).get(id));
+        return offset > 0 && text.equals(entries.get(id));
     }
 
     private synchronized boolean hasRemoteReaders(TopologySummary own) {

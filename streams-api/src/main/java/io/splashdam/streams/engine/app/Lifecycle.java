@@ -233,7 +233,7 @@ public final class Lifecycle {
 
     private void release(AppThreads ended) {
         endReports.run();
-        ended.releaseResources();
+        ended.releaseResources(isClosed && failure == null);
         context.logClient().close();
         leaveHost.run();
     }

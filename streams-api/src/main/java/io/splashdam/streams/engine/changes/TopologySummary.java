@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.changes;
 
+import io.splashdam.streams.engine.log.Renewals;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.time.Lineage;
@@ -36,7 +37,7 @@ import java.util.stream.Stream;
  */
 public record TopologySummary(String id, StoreDefinition recorded) {
     /** Partition 0 of this topic has the announced summaries, by the ids of their applications. */
-    public static final String TOPIC = "__splashdam_applications";
+    public static final String TOPIC = Renewals.PARTITION.topic();
 
     private static final SourceTimestampExtractor EXTRACTOR = new SourceTimestampExtractor() {};
 

@@ -63,6 +63,9 @@ final class WriterProgress {
     /** The topics of other applications may grow, and retention may delete their first records. */
     private static final long PARTITION_COUNTS_AGE_MS = 10_000;
 
+    /** A writer is checked for a stop only after this time without progress, so that other rounds need no further request. */
+    private static final long STOP_CHECK_AFTER_MS = 1_000;
+
     private final TaskPlan plan;
     private final LogClient logClient;
     private final InputContext context;
@@ -82,6 +85,8 @@ final class WriterProgress {
     private final Map<TopicPartition, Long> beginningOffsets = new HashMap<>();
     private final UpstreamProgress upstream;
     private final Map<Input, Stall> stalls = new HashMap<>();
+    private final StoppedWriters stoppedWriters;
+    private Set<String> stopped = Set.of();
     private long countedAtMs;
 
     private record Stall(long offset, long sinceMs) {}
@@ -105,6 +110,7 @@ final class WriterProgress {
         this.logClient = logClient;
         this.context = context;
         this.upstream = new UpstreamProgress(plan.order(), plan.upstreamTasks());
+        this.stoppedWriters = new StoppedWriters(plan, logClient);
     }
 
     void attach(Executor reader, Runnable onResult) {
@@ -249,7 +255,9 @@ final class WriterProgress {
         }));
         commits.replaceAll(
                 (input, commit) -> skipIfStalled(input, commit, ends.getOrDefault(input.partition(), 0L), nowMs));
-        upstream.advance(new UpstreamProgress.Round(round, commits, ends));
+        // A writer that is still stopped after the ends have been read has no new records before these ends.
+        stopped = stoppedWriters.among(mayHaveStopped(commits, ends, nowMs));
+        upstream.advance(new UpstreamProgress.Round(round, commits, ends, stopped));
         Map<String, Map<Long, Promise>> promises = new HashMap<>();
         merged.forEach(each -> promises.put(each.topic, upstream.promises(each.topic, each.reader)));
         // A queue of a task that has arrived since then has other writers.
@@ -265,12 +273,29 @@ final class WriterProgress {
         if (commit.offset() >= end || !plan.order().isFound(input.applicationId())) {
             return commit;
         }
-        Stall stall = stalls.merge(
-                input, new Stall(commit.offset(), nowMs), (old, now) -> old.offset == now.offset ? old : now);
-        return nowMs - stall.sinceMs < Chain.MAX_WAIT_MS
+        return stalledMs(input, commit, nowMs) < Chain.MAX_WAIT_MS
                 ? commit
                 : new Committed(
                         end, commit.partitionTimeMs(), commit.state(), commit.reached(), commit.lineage(), false);
+    }
+
+    /** Returns the applications that were stopped in the last round, and those whose unfinished input does not advance. */
+    private Set<String> mayHaveStopped(Map<Input, Committed> commits, Map<TopicPartition, Long> ends, long nowMs) {
+        Set<String> ids = new HashSet<>(stopped);
+        commits.forEach((input, commit) -> {
+            if (commit.isBefore(ends.getOrDefault(input.partition(), 0L))
+                    && plan.order().isFound(input.applicationId())
+                    && stalledMs(input, commit, nowMs) >= STOP_CHECK_AFTER_MS) {
+                ids.add(input.applicationId());
+            }
+        });
+        return ids;
+    }
+
+    private long stalledMs(Input input, Committed commit, long nowMs) {
+        Stall stall = stalls.merge(
+                input, new Stall(commit.offset(), nowMs), (old, now) -> old.offset == now.offset ? old : now);
+        return nowMs - stall.sinceMs;
     }
 
     private Map<TopicPartition, Long> readEnds(Set<TopicPartition> own, Set<String> upstreamTopics) {

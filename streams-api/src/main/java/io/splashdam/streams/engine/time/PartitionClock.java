@@ -22,6 +22,9 @@ public final class PartitionClock {
     /** The entry in the metadata for the oldest timestamp that the writers hold. It is absent if they hold nothing. */
     public static final String HELD = CommitMetadata.OF_INPUT + "held";
 
+    /** The entry for the {@link Promise#stoppedMs} of the writers, if they have one. */
+    private static final String STOPPED = CommitMetadata.OF_INPUT + "stopped";
+
     // The entries of the ExtractedHold in the metadata.
     private static final String WRITTEN = CommitMetadata.OF_INPUT + "written";
     private static final String SAFE = CommitMetadata.OF_INPUT + "safe";
@@ -40,6 +43,7 @@ public final class PartitionClock {
     private long partitionTimeMs = NONE;
     private long appliedHeldMs = NONE;
     private long committedHeldMs = HeldTimes.NOTHING;
+    private long committedStoppedMs = HeldTimes.NOTHING;
 
     /** The times of the task's outputs that the offset is committed with; see {@link GroupClock}. */
     private Map<Long, WriterTime> outputTimes = Map.of();
@@ -127,6 +131,8 @@ public final class PartitionClock {
         }
         committedHeldMs = metadata.emittedMs().getOrDefault(HELD, HeldTimes.NOTHING);
         writers.resume(committedHeldMs);
+        committedStoppedMs = metadata.emittedMs().getOrDefault(STOPPED, HeldTimes.NOTHING);
+        writers.resumeStopped(committedStoppedMs);
         extractedHold.resume(
                 metadata.emittedMs().getOrDefault(WRITTEN, NONE),
                 metadata.emittedMs().getOrDefault(SAFE, NONE));
@@ -135,6 +141,7 @@ public final class PartitionClock {
     /** Adds what {@link #resume} needs besides {@link #partitionTimeMs} and {@link #outputTimes}. */
     public CommitMetadata addEntries(CommitMetadata metadata) {
         CommitMetadata all = committedHeldMs == HeldTimes.NOTHING ? metadata : metadata.with(HELD, committedHeldMs);
+        all = committedStoppedMs == HeldTimes.NOTHING ? all : all.with(STOPPED, committedStoppedMs);
         all = committedLineage == Lineage.NONE ? all : all.with(Lineage.ENTRY, committedLineage);
         return hasWriters() && order.extractsTimestamps()
                 ? all.with(WRITTEN, extractedHold.writtenMs()).with(SAFE, extractedHold.safeMs())
@@ -212,8 +219,9 @@ public final class PartitionClock {
     /** Notes the hold of the writers for a commit. Returns true if it has changed. */
     boolean commitHold() {
         long heldMs = writers.heldToCommitMs();
-        boolean hasChanged = heldMs != committedHeldMs;
+        boolean hasChanged = heldMs != committedHeldMs || writers.stoppedMs() != committedStoppedMs;
         committedHeldMs = heldMs;
+        committedStoppedMs = writers.stoppedMs();
         return hasChanged;
     }
 

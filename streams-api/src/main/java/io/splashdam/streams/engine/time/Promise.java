@@ -7,9 +7,15 @@ package io.splashdam.streams.engine.time;
  * @param completedRound records of this round and earlier ones need not wait at all, because the writer has processed
  *     all that its sources held then
  * @param time holds for all further records of the writer
+ * @param stoppedMs the time from which a stopped application has left input that this promise passes over, or {@link
+ *     HeldTimes#NOTHING}. The writer's records do not have this hold, because the writer does not know that it was passed
  */
-public record Promise(long round, Position position, long completedRound, WriterTime time) {
+public record Promise(long round, Position position, long completedRound, WriterTime time, long stoppedMs) {
     public static final Promise NONE = new Promise(0, Position.FIRST, 0, WriterTime.UNKNOWN);
+
+    public Promise(long round, Position position, long completedRound, WriterTime time) {
+        this(round, position, completedRound, time, HeldTimes.NOTHING);
+    }
 
     /** Returns the promise of producers outside of the pipeline, which hold nothing back. */
     public static Promise ofProducers(long round) {
@@ -22,12 +28,18 @@ public record Promise(long round, Position position, long completedRound, Writer
                 round,
                 Position.min(position, other.position),
                 Math.min(completedRound, other.completedRound),
-                time.and(other.time));
+                time.and(other.time),
+                Math.min(stoppedMs, other.stoppedMs));
+    }
+
+    /** Returns this promise with a further hold in {@link #stoppedMs}. */
+    Promise withStop(long timeMs) {
+        return new Promise(round, position, completedRound, time, Math.min(stoppedMs, timeMs));
     }
 
     /** Returns the promise for a reader that derives its own positions. */
     public Promise withoutPosition() {
-        return new Promise(round, isComplete() ? Position.LAST : Position.FIRST, completedRound, time);
+        return new Promise(round, isComplete() ? Position.LAST : Position.FIRST, completedRound, time, stoppedMs);
     }
 
     /** Returns true if the writer and all tasks before it had nothing left to do. */

@@ -39,7 +39,7 @@ public final class UpstreamProgress {
     private final Map<Long, PromiseQueue> relayed = new HashMap<>();
 
     private final Map<Part, List<Task>> tasks = new HashMap<>();
-    private Round round = new Round(0, Map.of(), Map.of());
+    private Round round = new Round(0, Map.of(), Map.of(), Set.of());
 
     /** A partition that an application reads. */
     public record Input(String applicationId, TopicPartition partition) {}
@@ -57,15 +57,22 @@ public final class UpstreamProgress {
             MergeState state,
             Position reached,
             long lineage,
-            boolean isUnfinished) {}
+            boolean isUnfinished) {
+        /** Returns true if the task has work left before an offset. */
+        public boolean isBefore(long endOffset) {
+            return offset < endOffset || isUnfinished;
+        }
+    }
 
     /**
      * What the log has answered. The ends must have been read after the commits, so that they include all results of
      * these commits.
      *
      * @param ends has no entries for topics that do not exist, such as those of an exchange in memory
+     * @param stopped the applications whose unread input holds time, instead of delaying the records of other writers
      */
-    public record Round(long number, Map<Input, Committed> commits, Map<TopicPartition, Long> ends) {}
+    public record Round(
+            long number, Map<Input, Committed> commits, Map<TopicPartition, Long> ends, Set<String> stopped) {}
 
     /** @param heldMs what is held before each input of the task */
     private record Task(Promise promise, Map<Long, WriterTime> times, Map<String, Long> heldMs) {
@@ -176,7 +183,7 @@ public final class UpstreamProgress {
                         isRepartition && time.isIdle() && own.isComplete(),
                         heldMs,
                         common.passedMs());
-                Promise promise = new Promise(round.number, own.position(), own.completedRound(), time);
+                Promise promise = new Promise(round.number, own.position(), own.completedRound(), time, own.stoppedMs());
                 long named = writer.writer(number, topic);
                 promises.put(named, named < 0 ? promise.withoutPosition() : promise);
             }
@@ -258,7 +265,7 @@ public final class UpstreamProgress {
         for (Map.Entry<String, Promise> each : ofWriters.entrySet()) {
             Input input = new Input(part.application().id(), new TopicPartition(each.getKey(), number));
             Committed commit = committed(input);
-            Promise unread = ofInput(input, commit.isUnfinished ? -1 : commit.offset, each.getValue());
+            Promise unread = ofUnread(input, commit, each.getValue());
             promise = promise.and(unread);
             heldMs.put(each.getKey(), unread.time().heldMs());
             position = Position.max(position, commit.state.lowerBound());
@@ -273,7 +280,10 @@ public final class UpstreamProgress {
             promise = promise.and(ofWatermark(part, number, committedMs, ofWriters));
         }
         position = Position.max(Position.min(position, limit), promise.position());
-        return new Task(new Promise(round.number, position, promise.completedRound(), promise.time()), times, heldMs);
+        return new Task(
+                new Promise(round.number, position, promise.completedRound(), promise.time(), promise.stoppedMs()),
+                times,
+                heldMs);
     }
 
     /** A watermark is input too. Later records must not overtake it, nor the results that it releases in the task. */
@@ -309,7 +319,21 @@ public final class UpstreamProgress {
                 WriterTime.UNKNOWN);
     }
 
-    /** Returns what is known about the records of a partition from its committed offset on. */
+    /**
+     * Returns what is known about the records of a partition that its task has not finished. The promise that passes over the
+     * input of a stopped application keeps its hold after a restart, until the task has reached the end of a later round.
+     */
+    private Promise ofUnread(Input input, Committed commit, Promise ofWriters) {
+        long end = round.ends.getOrDefault(input.partition, 0L);
+        if (round.stopped.contains(input.applicationId) && commit.isBefore(end)) {
+            // The timestamps of the records in open calls are unknown.
+            long stoppedMs = commit.isUnfinished ? WatermarkInput.NONE : commit.partitionTimeMs;
+            return ofInput(input, end, ofWriters.withStop(stoppedMs));
+        }
+        return ofInput(input, commit.isUnfinished ? -1 : commit.offset, ofWriters);
+    }
+
+    /** Returns what is known about the records of a partition from an offset on. */
     private Promise ofInput(Input input, long offset, Promise ofWriters) {
         PromiseQueue promiseQueue = promiseQueues.computeIfAbsent(input, any -> new PromiseQueue());
         promiseQueue.add(round.ends.getOrDefault(input.partition, 0L), ofWriters);
@@ -318,6 +342,7 @@ public final class UpstreamProgress {
                 round.number,
                 reached.lowerBound(round.number),
                 reached.completedRound(),
-                reached.time().and(ofWriters.time()));
+                reached.time().and(ofWriters.time()),
+                Math.min(reached.stoppedMs(), ofWriters.stoppedMs()));
     }
 }

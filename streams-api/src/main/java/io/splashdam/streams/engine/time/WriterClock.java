@@ -30,6 +30,9 @@ public final class WriterClock implements WatermarkInput {
     /** After a restart, the writer may hold anything until its first record or promise has arrived. */
     private long heldMs = NONE;
 
+    /** See {@link Promise#stoppedMs}. Only a promise ends this hold, and a record does not. */
+    private long stoppedMs = HeldTimes.NOTHING;
+
     /** @param earlierHold see {@link WriterClocks#earlierHoldMs} */
     WriterClock(TimedPosition record, long boundMs, LongUnaryOperator earlierHold, Runnable onChange) {
         this.earlierHold = earlierHold;
@@ -59,6 +62,8 @@ public final class WriterClock implements WatermarkInput {
             return;
         }
         promisedTimeMs = promise.position().timeMs();
+        // A writer that has not completed a round may still work on the input that an earlier run has passed over.
+        setStopped(promise.completedRound() == 0 ? Math.min(stoppedMs, promise.stoppedMs()) : promise.stoppedMs());
         long earlierMs = isBehindEarlierRun && promise.completedRound() == 0
                 ? earlierHold.applyAsLong(promisedTimeMs)
                 : HeldTimes.NOTHING;
@@ -80,6 +85,17 @@ public final class WriterClock implements WatermarkInput {
     /** Returns the promise about the records from an offset on. The offset must not decrease. */
     public Promise promiseAt(long offset) {
         return promises.at(offset);
+    }
+
+    void setStopped(long timeMs) {
+        if (timeMs != stoppedMs) {
+            stoppedMs = timeMs;
+            onChange.run();
+        }
+    }
+
+    long stoppedMs() {
+        return stoppedMs;
     }
 
     private void set(long nextWatermarkMs, boolean isIdleNow, long nextHeldMs) {
@@ -112,7 +128,7 @@ public final class WriterClock implements WatermarkInput {
     }
 
     long heldMs() {
-        return heldMs;
+        return Math.min(heldMs, stoppedMs);
     }
 
     /** Returns the logical time up to which the writer has no further records, as of the last {@link #onEmpty}. */

@@ -17,6 +17,7 @@ final class WriterClocks implements WatermarkInput {
     private long heldMs = HeldTimes.NOTHING;
     private long passedMs = NONE;
     private long resumedHeldMs = HeldTimes.NOTHING;
+    private long resumedStoppedMs = HeldTimes.NOTHING;
     private LongSupplier readerMs = () -> NONE;
     private boolean hasChanged;
     private boolean areKnown;
@@ -29,6 +30,7 @@ final class WriterClocks implements WatermarkInput {
     /** Adds a writer whose records are read into a timed position. */
     WriterClock add(TimedPosition record) {
         WriterClock writer = new WriterClock(record, boundMs, this::earlierHoldMs, () -> hasChanged = true);
+        writer.setStopped(resumedStoppedMs);
         writers.add(writer);
         watermark.add(writer);
         areKnown = false;
@@ -43,6 +45,17 @@ final class WriterClocks implements WatermarkInput {
     /** Continues from the {@link #heldToCommitMs} of an earlier run. */
     void resume(long committedHeldMs) {
         resumedHeldMs = committedHeldMs;
+    }
+
+    /** Continues from the {@link #stoppedMs} of an earlier run. */
+    void resumeStopped(long committedMs) {
+        resumedStoppedMs = committedMs;
+        writers.forEach(writer -> writer.setStopped(committedMs));
+    }
+
+    /** Returns the earliest {@link Promise#stoppedMs} of the writers. */
+    long stoppedMs() {
+        return writers.stream().mapToLong(WriterClock::stoppedMs).reduce(HeldTimes.NOTHING, Math::min);
     }
 
     /**
