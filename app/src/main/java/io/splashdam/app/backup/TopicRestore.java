@@ -46,11 +46,13 @@ import org.jspecify.annotations.Nullable;
 final class TopicRestore implements AutoCloseable {
     private static final int MAX_REQUEST_BYTES = 32 << 20;
 
-    /** Replace the topic's own settings during the copy, so that old records are accepted with their timestamps, and stay. */
+    /** Replace the topic's own settings during the copy, so that all records are accepted with their timestamps, and stay. */
     private static final Map<String, String> WHILE_COPYING = Map.of(
             "message.timestamp.type",
             "CreateTime",
             "message.timestamp.before.max.ms",
+            String.valueOf(Long.MAX_VALUE),
+            "message.timestamp.after.max.ms",
             String.valueOf(Long.MAX_VALUE),
             "retention.bytes",
             "-1",

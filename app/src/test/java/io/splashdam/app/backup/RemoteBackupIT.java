@@ -103,6 +103,18 @@ class RemoteBackupIT {
     }
 
     @Test
+    void timeInTheFutureIsRestored() {
+        try (var writer = TopicWriter.of(source, "t", TEXT, TEXT)) {
+            writer.write("key", "future", System.currentTimeMillis() + 7_200_000).join();
+        }
+        succeed("backup -b @ ~/1");
+
+        succeed("restore -b @ --topic t --as copy ~/1");
+
+        assertThat(read(source, "copy")).containsExactly("a", "b", "future");
+    }
+
+    @Test
     void damageIsRefusedAndNotInherited() throws Exception {
         succeed("backup -b @ ~/1");
         byte[] bytes = Files.readAllBytes(at("1/" + SEGMENT));

@@ -16,6 +16,7 @@ import io.splashdam.pipeline.reset.SavedStateFixture;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
+import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Retry;
@@ -90,6 +91,26 @@ class SavepointIT extends SavedStateFixture {
         expect("out", "a");
         run(version(""), "d", 4);
         expect("out", "abcd");
+    }
+
+    @Test
+    void timesInTheFutureAreRestoredOverTcp() throws Exception {
+        long futureMs = System.currentTimeMillis() + 7_200_000;
+        // The changelog has the settings of an earlier version.
+        broker.client().createTopic("p-a-all-changelog", 1, Map.of("cleanup.policy", "compact"));
+        PipelineBuilder definition = pipeline(builder -> concat(in(builder))).topic("out", 2, Map.of("cleanup.policy", "compact"));
+        run(definition, "a", futureMs);
+        call(definition, this::save);
+        run(definition, "b", futureMs);
+
+        try (Pipeline remote = definition.build(KafkaCluster.at(broker.listen(0), Map.of()))) {
+            restore(remote);
+            expect("out", "a");
+            remote.start();
+            assertThat(remote.awaitCaughtUp(TIMEOUT)).isTrue();
+        }
+
+        expect("out", "ab");
     }
 
     @Test

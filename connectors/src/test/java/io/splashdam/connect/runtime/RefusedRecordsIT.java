@@ -112,6 +112,21 @@ class RefusedRecordsIT {
         assertThat(deadLetters(2)).containsExactlyInAnyOrder("future", "two\nlines");
     }
 
+    @Test
+    void topicsOfConnectorsAcceptTimesInTheFuture() {
+        splashdam.client().createTopicIfAbsent("from", 1, Map.of());
+        try (var writer = TopicWriter.of(splashdam, "from", Serdes.String(), Serdes.String())) {
+            writer.write("key", "future", 8_000_000_000_000L).join();
+        }
+
+        runner.source("in", "rows", new TopicSource(() -> Embedded.on(splashdam), "from"), TOLERANT);
+
+        assertThat(awaitRecords("in", 1)).isNullOrEmpty();
+        LogClient log = Embedded.on(splashdam).unwrap(LogClient.class);
+        assertThat(log.topicSettings("dead")).containsEntry("message.timestamp.after.max.ms", "" + Long.MAX_VALUE);
+        assertThat(TopicRecords.values(log, "rows", 1)).containsExactly("future");
+    }
+
     /** Waits until a connector has committed its records or has failed, and returns its error. */
     private String awaitRecords(String name, int count) {
         return await().atMost(Duration.ofSeconds(30))

@@ -33,6 +33,8 @@ final class StepReplay extends Replay {
             "-1",
             "durability",
             "fsync",
+            "message.timestamp.after.max.ms",
+            String.valueOf(Long.MAX_VALUE),
             "message.timestamp.type",
             "CreateTime");
 

@@ -12,6 +12,7 @@ import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.app.StartPreview;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.ResetMarker;
+import io.splashdam.streams.engine.plan.EventTimeTopics;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -96,7 +97,7 @@ public final class PipelineInstance implements AutoCloseable {
         apps.forEach(KafkaStreams::pause);
         connectors.unwrap(ConnectorHold.class).hold();
         check().forEach(topic -> {
-            logClient.createTopicIfAbsent(topic.name(), topic.partitions(), topic.settings());
+            logClient.createTopicIfAbsent(topic.name(), topic.partitions(), EventTimeTopics.settings(topic.settings()));
             // An embedded broker logs it itself.
             if (logClient.host() == null) {
                 log.info("Created topic {} with partitions={}", topic.name(), logClient.partitionCount(topic.name()));

@@ -5,6 +5,7 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.InternalTopics;
+import io.splashdam.pipeline.reset.Journal;
 import io.splashdam.state.StoreShape;
 import io.splashdam.streams.engine.changes.StoreDefinition;
 import io.splashdam.streams.engine.commit.ProgressTopic;
@@ -16,6 +17,7 @@ import io.splashdam.streams.engine.log.RowReceiver;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.plan.EventTimeTopics;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import java.util.HashSet;
 import java.util.List;
@@ -123,7 +125,10 @@ record Copier(Cluster cluster, Archive archive, Consumer<String> progress) {
     void install(String id, Manifest.Application saved, Map<TopicPartition, Commit> offsets) {
         cluster.delete(saved.topics().keySet());
         saved.topics().forEach((name, internal) -> {
-            cluster.create(name, internal.topic());
+            // An embedded application of an earlier version may have stored times that the saved settings refuse.
+            Journal.Topic topic = internal.topic();
+            Map<String, String> settings = EventTimeTopics.settings(topic.config());
+            cluster.create(name, new Journal.Topic(topic.partitions(), topic.replicationFactor(), settings));
             String store = name.substring(id.length() + 1, name.lastIndexOf('-'));
             String kind = StoreDefinition.parse(saved.definitions().getOrDefault(store, ""))
                     .get(StoreDefinition.KIND);

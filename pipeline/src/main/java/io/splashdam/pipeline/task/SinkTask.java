@@ -19,6 +19,7 @@ import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.operator.Column;
 import io.splashdam.streams.engine.operator.RecordBatch;
+import io.splashdam.streams.engine.plan.EventTimeTopics;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.time.PositionHeader;
@@ -152,7 +153,7 @@ public final class SinkTask extends ConnectorTask {
         afterCorrections.clear();
         String deadLetterTopic = settings.deadLetterTopic();
         if (deadLetterTopic != null) {
-            logClient.createTopicIfAbsent(deadLetterTopic, 1, settings.deadLetterTopicConfig());
+            logClient.createTopicIfAbsent(deadLetterTopic, 1, EventTimeTopics.settings(settings.deadLetterTopicConfig()));
         }
         OutputTransaction opened = logClient.transaction(group, "sink", ProcessingGuarantee.EXACTLY_ONCE);
         transaction = opened;

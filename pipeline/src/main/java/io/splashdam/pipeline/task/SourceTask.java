@@ -11,6 +11,7 @@ import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.plan.EventTimeTopics;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.task.Outputs.TopicOutput;
 import io.splashdam.streams.engine.task.PartitionHash;
@@ -106,10 +107,10 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         SourceOffsets.createTopic(logClient, applicationId);
         Map<String, String> topicConfig = new HashMap<>(connector.topicDefaults());
         topicConfig.putAll(settings.topicConfig());
-        logClient.createTopicIfAbsent(topic, settings.topicPartitions(), topicConfig);
+        logClient.createTopicIfAbsent(topic, settings.topicPartitions(), EventTimeTopics.settings(topicConfig));
         String deadLetterTopic = settings.deadLetterTopic();
         if (deadLetterTopic != null) {
-            logClient.createTopicIfAbsent(deadLetterTopic, 1, settings.deadLetterTopicConfig());
+            logClient.createTopicIfAbsent(deadLetterTopic, 1, EventTimeTopics.settings(settings.deadLetterTopicConfig()));
         }
         OutputTransaction opened =
                 logClient.transaction(applicationId, "source-" + name, ProcessingGuarantee.EXACTLY_ONCE);

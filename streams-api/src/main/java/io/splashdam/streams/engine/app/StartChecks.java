@@ -8,6 +8,7 @@ import io.splashdam.streams.engine.dsl.GeneratedNames;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.plan.EventTimeTopics;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -92,8 +93,8 @@ public final class StartChecks {
         Optional.ofNullable(config.handlers().deadLetterTopic()).ifPresent(topics::add);
         topics.removeIf(topology::isRepartition);
         for (String topic : topics) {
-            logClient.createTopicIfAbsent(
-                    topic, -1, compacted.contains(topic) ? Map.of("cleanup.policy", "compact") : Map.of());
+            Map<String, String> settings = compacted.contains(topic) ? Map.of("cleanup.policy", "compact") : Map.of();
+            logClient.createTopicIfAbsent(topic, -1, EventTimeTopics.settings(settings));
         }
     }
 

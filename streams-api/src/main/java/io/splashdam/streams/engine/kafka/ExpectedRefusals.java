@@ -64,9 +64,10 @@ final class ExpectedRefusals {
     private @Nullable KafkaException check(Row serialized) {
         long aheadMs = serialized.timestampMs() - describedMs;
         if (aheadMs - CLOCK_TOLERANCE_MS > maxAheadMs || -aheadMs - CLOCK_TOLERANCE_MS > maxBehindMs) {
-            return new InvalidTimestampException("a record with the timestamp " + serialized.timestampMs()
-                    + " for topic " + topic + ", which does not accept it; increase message.timestamp."
-                    + (aheadMs > 0 ? "after" : "before") + ".max.ms of the topic" + TopicLimits.OR_SKIP);
+            boolean isAhead = aheadMs > 0;
+            long limitMs = isAhead ? maxAheadMs : maxBehindMs;
+            return new InvalidTimestampException(
+                    RefusedTimestamps.expected(topic, serialized.timestampMs(), isAhead, limitMs) + TopicLimits.OR_SKIP);
         }
         return limits.refusal(serialized);
     }

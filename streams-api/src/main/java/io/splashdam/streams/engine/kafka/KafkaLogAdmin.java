@@ -18,7 +18,6 @@ import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
-import org.apache.kafka.common.errors.TopicExistsException;
 
 /** Sends the requests of a reset to a cluster. Requires Kafka's clients 4.1 or later. */
 record KafkaLogAdmin(KafkaCluster cluster, SharedAdminClient admin) implements LogAdmin {
@@ -74,15 +73,11 @@ record KafkaLogAdmin(KafkaCluster cluster, SharedAdminClient admin) implements L
 
     @Override
     public void createTopic(String topic, int partitions, int replicas, Map<String, String> config) {
-        var wanted = List.of(new NewTopic(topic, partitions, (short) replicas).configs(config));
+        var wanted = new NewTopic(topic, partitions, (short) replicas).configs(config);
         String what = "creating topic " + topic;
         long sinceMs = InstantSource.system().millis();
         // Brokers learn of the deletion after a delay.
-        while (admin.callOrNull(
-                        what,
-                        client -> client.createTopics(wanted).all().thenApply(done -> topic),
-                        TopicExistsException.class)
-                == null) {
+        while (!KafkaTopics.create(admin, wanted)) {
             admin.backOff(sinceMs, what);
         }
     }

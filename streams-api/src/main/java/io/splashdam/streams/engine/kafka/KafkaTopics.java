@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.kafka;
 
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.plan.EventTimeTopics;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -113,14 +114,29 @@ final class KafkaTopics {
         String given = others.remove(LogClient.REPLICATION_FACTOR);
         short replicas = given == null ? settings.replicationFactor() : Short.parseShort(given);
         NewTopic wanted = new NewTopic(
-                        topic,
-                        partitions < 0 ? Optional.empty() : Optional.of(partitions),
-                        replicas < 0 ? Optional.empty() : Optional.of(replicas))
-                .configs(others);
-        admin.callOrNull(
-                "creating topic " + topic,
-                client -> client.createTopics(List.of(wanted)).all(),
-                TopicExistsException.class);
+                topic,
+                partitions < 0 ? Optional.empty() : Optional.of(partitions),
+                replicas < 0 ? Optional.empty() : Optional.of(replicas));
+        create(admin, wanted.configs(others));
+    }
+
+    /** Creates a topic. Returns false if it exists. */
+    static boolean create(SharedAdminClient admin, NewTopic wanted) {
+        try {
+            return admin.callOrNull(
+                            "creating topic " + wanted.name(),
+                            client -> client.createTopics(List.of(wanted)).all().thenApply(done -> wanted),
+                            TopicExistsException.class)
+                    != null;
+        } catch (LogAccessFailure e) {
+            // Kafka before 3.6 does not know this setting, and the policy of a cluster may forbid it.
+            Map<String, String> others = new HashMap<>(wanted.configs());
+            if (String.valueOf(e.getMessage()).contains(EventTimeTopics.AFTER_MAX_MS)
+                    && others.remove(EventTimeTopics.AFTER_MAX_MS, EventTimeTopics.UNLIMITED)) {
+                return create(admin, wanted.configs(others));
+            }
+            throw e;
+        }
     }
 
     /** Implements {@link LogClient#growTopic}. */

@@ -42,6 +42,10 @@ final class SentRecords {
     private final Map<String, Topic> topics = new HashMap<>();
     private volatile @Nullable Exception failure;
 
+    /** The first refused timestamp of a record without a handler. The other records of its batch fail without naming it. */
+    private volatile @Nullable Exception refusedTimestamp;
+
+
     /** The refusals that have yet to be handled. The stream thread handles them before it sends the next record. */
     private final Queue<Refusal> refusals = new ConcurrentLinkedQueue<>();
 
@@ -160,12 +164,17 @@ final class SentRecords {
 
     /**
      * Passes refused records to their handlers. Returns true if there were any, whose dead letters may be on their way.
+     * Throws an exception for a refused timestamp without a handler, as in a changelog.
      */
     boolean handleRefusals() {
         boolean hasHandled = false;
         for (Refusal refusal = refusals.poll(); refusal != null; refusal = refusals.poll()) {
             handle(refusal);
             hasHandled = true;
+        }
+        Exception unhandled = refusedTimestamp;
+        if (unhandled != null) {
+            throw sender.convert(unhandled);
         }
         return hasHandled;
     }
@@ -224,6 +233,7 @@ final class SentRecords {
     /** Forgets the records that have been sent. */
     void clear() {
         failure = null;
+        refusedTimestamp = null;
         refusals.clear();
         topics.values().forEach(topic -> {
             for (PartitionEnd end : topic.ends) {
@@ -234,12 +244,20 @@ final class SentRecords {
 
     /** Receives the acknowledgements of one partition. */
     private final class PartitionEnd implements Callback {
+        private final String topic;
         private volatile long next = NONE;
+
+        PartitionEnd(String topic) {
+            this.topic = topic;
+        }
 
         @Override
         public void onCompletion(@Nullable RecordMetadata metadata, @Nullable Exception exception) {
             if (exception != null) {
                 failure = failure == null ? exception : failure;
+                if (refusedTimestamp == null && RefusedTimestamps.isCause(exception)) {
+                    refusedTimestamp = RefusedTimestamps.explain(topic, exception);
+                }
             } else if (metadata != null && metadata.hasOffset()) {
                 next = metadata.offset() + 1;
             }
@@ -249,12 +267,13 @@ final class SentRecords {
     private final class Topic implements TopicOutput {
         private final String name;
         private final boolean isIntercepted = settings.isProducerIntercepted();
-        private final PartitionEnd ofAnyPartition = new PartitionEnd();
+        private final PartitionEnd ofAnyPartition;
         private PartitionEnd[] ends = {};
         private @Nullable ExpectedRefusals expected;
 
         Topic(String name) {
             this.name = name;
+            this.ofAnyPartition = new PartitionEnd(name);
         }
 
         /** Returns what the producer knows, which looks for new partitions every {@code metadata.max.age.ms}. */
@@ -290,7 +309,9 @@ final class SentRecords {
             PartitionEnd end = end(partition);
             send(record, needsOwnBatch(row), (metadata, exception) -> {
                 if (exception instanceof KafkaException cause && isRefusal(cause)) {
-                    refusals.add(new Refusal(this, record, cause, handler));
+                    KafkaException explained =
+                            RefusedTimestamps.isCause(cause) ? RefusedTimestamps.explain(name, cause) : cause;
+                    refusals.add(new Refusal(this, record, explained, handler));
                 } else {
                     end.onCompletion(metadata, exception);
                 }
@@ -325,7 +346,7 @@ final class SentRecords {
             if (partition >= ends.length) {
                 PartitionEnd[] before = ends;
                 ends = new PartitionEnd[partition + 1];
-                Arrays.setAll(ends, i -> i < before.length ? before[i] : new PartitionEnd());
+                Arrays.setAll(ends, i -> i < before.length ? before[i] : new PartitionEnd(name));
             }
             return ends[partition];
         }

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.log;
 
 import io.splashdam.state.remedy.Remedy;
+import io.splashdam.streams.engine.plan.EventTimeTopics;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.plan.TaskPlan;
@@ -33,7 +34,7 @@ public final class RepartitionTopics {
 
     private final String applicationId;
     private final LogClient logClient;
-    private final Map<String, String> settings = new HashMap<>(SETTINGS);
+    private final Map<String, String> settings = EventTimeTopics.settings(SETTINGS);
 
     /** @param settings the application's topic settings, which override the defaults */
     public RepartitionTopics(String applicationId, LogClient logClient, Map<String, String> settings) {

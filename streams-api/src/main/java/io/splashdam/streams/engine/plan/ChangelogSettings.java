@@ -2,10 +2,9 @@ package io.splashdam.streams.engine.plan;
 
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.topology.Profile;
-import java.util.HashMap;
 import java.util.Map;
 
-/** Computes the topic settings of a changelog as Kafka Streams does, except for {@link #expiresByStreamTime}. */
+/** Computes the topic settings of a changelog as Kafka Streams does, except for {@link #expiresByStreamTime} and {@link EventTimeTopics}. */
 public final class ChangelogSettings {
     private static final String RETENTION = "retention.ms";
     private static final String POLICY = "cleanup.policy";
@@ -15,7 +14,7 @@ public final class ChangelogSettings {
     /** @param general the settings for all internal topics; they cannot shorten the time for which a store needs its records */
     public static Map<String, String> of(StoreSpec store, long additionalRetentionMs, Map<String, String> general) {
         Map<String, String> required = store.shape().changelogConfig(additionalRetentionMs);
-        Map<String, String> settings = new HashMap<>(required);
+        Map<String, String> settings = EventTimeTopics.settings(required);
         settings.put("message.timestamp.type", "CreateTime");
         settings.putAll(general);
         settings.replaceAll((key, value) -> key.equals(POLICY) ? value : required.getOrDefault(key, value));

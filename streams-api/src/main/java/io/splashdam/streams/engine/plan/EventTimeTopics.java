@@ -1,0 +1,25 @@
+package io.splashdam.streams.engine.plan;
+
+import io.splashdam.streams.engine.topology.Profile;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Lets new topics accept event times in the future (ADR 178). The brokers' default of one hour is meant for the clocks of
+ * producers. An event time comes from the data, and a single wrong one would stop an application at each start.
+ */
+public final class EventTimeTopics {
+    public static final String AFTER_MAX_MS = "message.timestamp.after.max.ms";
+    public static final String UNLIMITED = String.valueOf(Long.MAX_VALUE);
+
+    private EventTimeTopics() {}
+
+    /** Returns the settings of a new topic for records with event times. A given limit stays, and Kafka Streams sets none. */
+    public static Map<String, String> settings(Map<String, String> given) {
+        Map<String, String> settings = new HashMap<>(given);
+        if (!Profile.isKafkaStreams()) {
+            settings.putIfAbsent(AFTER_MAX_MS, UNLIMITED);
+        }
+        return settings;
+    }
+}
