@@ -124,6 +124,8 @@ class FoundWritersIT {
     @Tag("soak")
     void runningReaderStopsToWaitForASilentWriter() throws Exception {
         finish(startWriter());
+        // A crashed instance leaves its entry behind.
+        renew("writer/instance/crashed", System.currentTimeMillis());
         append(ORDERS.subList(0, 100));
         KafkaStreams reader = startReader(AS_ORDERS);
         assertThat(reader.endInput(Duration.ofMillis(300))).isFalse();
@@ -318,8 +320,12 @@ class FoundWritersIT {
     }
 
     private void silence(String id) throws Exception {
+        renew(id, 1_000);
+    }
+
+    private void renew(String key, long timeMs) throws Exception {
         try (var producer = new KafkaProducer<>(client(), TEXT.serializer(), TEXT.serializer())) {
-            producer.send(new ProducerRecord<>(ANNOUNCEMENTS, 1, id, "1000")).get();
+            producer.send(new ProducerRecord<>(ANNOUNCEMENTS, 1, key, String.valueOf(timeMs))).get();
         }
     }
 
