@@ -105,7 +105,8 @@ class RemoteBackupIT {
     @Test
     void timeInTheFutureIsRestored() {
         try (var writer = TopicWriter.of(source, "t", TEXT, TEXT)) {
-            writer.write("key", "future", System.currentTimeMillis() + 7_200_000).join();
+            writer.write("key", "future", System.currentTimeMillis() + 7_200_000)
+                    .join();
         }
         succeed("backup -b @ ~/1");
 

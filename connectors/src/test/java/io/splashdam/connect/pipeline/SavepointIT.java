@@ -98,7 +98,8 @@ class SavepointIT extends SavedStateFixture {
         long futureMs = System.currentTimeMillis() + 7_200_000;
         // The changelog has the settings of an earlier version.
         broker.client().createTopic("p-a-all-changelog", 1, Map.of("cleanup.policy", "compact"));
-        PipelineBuilder definition = pipeline(builder -> concat(in(builder))).topic("out", 2, Map.of("cleanup.policy", "compact"));
+        PipelineBuilder definition =
+                pipeline(builder -> concat(in(builder))).topic("out", 2, Map.of("cleanup.policy", "compact"));
         run(definition, "a", futureMs);
         call(definition, this::save);
         run(definition, "b", futureMs);

@@ -153,7 +153,8 @@ public final class SinkTask extends ConnectorTask {
         afterCorrections.clear();
         String deadLetterTopic = settings.deadLetterTopic();
         if (deadLetterTopic != null) {
-            logClient.createTopicIfAbsent(deadLetterTopic, 1, EventTimeTopics.settings(settings.deadLetterTopicConfig()));
+            logClient.createTopicIfAbsent(
+                    deadLetterTopic, 1, EventTimeTopics.settings(settings.deadLetterTopicConfig()));
         }
         OutputTransaction opened = logClient.transaction(group, "sink", ProcessingGuarantee.EXACTLY_ONCE);
         transaction = opened;

@@ -110,7 +110,8 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         logClient.createTopicIfAbsent(topic, settings.topicPartitions(), EventTimeTopics.settings(topicConfig));
         String deadLetterTopic = settings.deadLetterTopic();
         if (deadLetterTopic != null) {
-            logClient.createTopicIfAbsent(deadLetterTopic, 1, EventTimeTopics.settings(settings.deadLetterTopicConfig()));
+            logClient.createTopicIfAbsent(
+                    deadLetterTopic, 1, EventTimeTopics.settings(settings.deadLetterTopicConfig()));
         }
         OutputTransaction opened =
                 logClient.transaction(applicationId, "source-" + name, ProcessingGuarantee.EXACTLY_ONCE);

@@ -325,7 +325,8 @@ class FoundWritersIT {
 
     private void renew(String key, long timeMs) throws Exception {
         try (var producer = new KafkaProducer<>(client(), TEXT.serializer(), TEXT.serializer())) {
-            producer.send(new ProducerRecord<>(ANNOUNCEMENTS, 1, key, String.valueOf(timeMs))).get();
+            producer.send(new ProducerRecord<>(ANNOUNCEMENTS, 1, key, String.valueOf(timeMs)))
+                    .get();
         }
     }
 

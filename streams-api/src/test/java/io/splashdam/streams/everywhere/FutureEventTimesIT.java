@@ -58,7 +58,11 @@ class FutureEventTimesIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"app-out, exactly_once_v2", "app-counts-changelog, exactly_once_v2", "app-counts-changelog, at_least_once"})
+    @CsvSource({
+        "app-out, exactly_once_v2",
+        "app-counts-changelog, exactly_once_v2",
+        "app-counts-changelog, at_least_once"
+    })
     void errorForAnExistingTopicHasARemedy(String topic, String guarantee) throws Exception {
         writeEvents("app");
         followRemedy("app", topic, config("app").with("processing.guarantee", guarantee), LIMIT + "=3600000");

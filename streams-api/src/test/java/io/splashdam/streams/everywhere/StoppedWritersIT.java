@@ -127,9 +127,11 @@ class StoppedWritersIT {
         append("orders", 20, 40);
         append("other", 40, 41);
         List<String> joined = new CopyOnWriteArrayList<>();
-        KafkaStreams reader = start("reader", builder -> builder.stream("other", AS_TEXT)
-                .join(builder.table("checked", AS_TEXT), (event, row) -> row)
-                .foreach((key, row) -> joined.add(row)));
+        KafkaStreams reader = start(
+                "reader",
+                builder -> builder.stream("other", AS_TEXT)
+                        .join(builder.table("checked", AS_TEXT), (event, row) -> row)
+                        .foreach((key, row) -> joined.add(row)));
         assertThat(reader.awaitCaughtUp(Duration.ofSeconds(3))).isFalse();
 
         startWriter();
@@ -155,9 +157,11 @@ class StoppedWritersIT {
     @Test
     void failureIsNoOrderlyStop() throws Exception {
         append("orders", 0, 1);
-        KafkaStreams failing = start("writer", builder -> builder.stream("orders", AS_TEXT)
-                .mapValues(order -> String.valueOf(Integer.parseInt(order)))
-                .to("checked", Produced.with(TEXT, TEXT)));
+        KafkaStreams failing = start(
+                "writer",
+                builder -> builder.stream("orders", AS_TEXT)
+                        .mapValues(order -> String.valueOf(Integer.parseInt(order)))
+                        .to("checked", Produced.with(TEXT, TEXT)));
         assertThat(failing.await(KafkaStreams.State.ERROR, TIMEOUT)).isTrue();
         failing.close();
         assertThat(hasStopped(0)).isFalse();
@@ -213,14 +217,17 @@ class StoppedWritersIT {
     }
 
     private KafkaStreams startReader() {
-        return start("reader", builder -> builder.stream(List.of("checked", "other"), AS_TEXT)
-                .peek((key, value) -> seen.add(value))
-                .groupBy((key, value) -> "all", Grouped.with(TEXT, TEXT))
-                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofSeconds(5)))
-                .emitStrategy(EmitStrategy.onWindowClose())
-                .count()
-                .toStream()
-                .foreach((window, count) -> finalCounts.put(window.window().start(), count)));
+        return start(
+                "reader",
+                builder -> builder.stream(List.of("checked", "other"), AS_TEXT)
+                        .peek((key, value) -> seen.add(value))
+                        .groupBy((key, value) -> "all", Grouped.with(TEXT, TEXT))
+                        .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofSeconds(5)))
+                        .emitStrategy(EmitStrategy.onWindowClose())
+                        .count()
+                        .toStream()
+                        .foreach((window, count) ->
+                                finalCounts.put(window.window().start(), count)));
     }
 
     private KafkaStreams start(String id, Consumer<StreamsBuilder> topology) {

@@ -67,7 +67,8 @@ final class ExpectedRefusals {
             boolean isAhead = aheadMs > 0;
             long limitMs = isAhead ? maxAheadMs : maxBehindMs;
             return new InvalidTimestampException(
-                    RefusedTimestamps.expected(topic, serialized.timestampMs(), isAhead, limitMs) + TopicLimits.OR_SKIP);
+                    RefusedTimestamps.expected(topic, serialized.timestampMs(), isAhead, limitMs)
+                            + TopicLimits.OR_SKIP);
         }
         return limits.refusal(serialized);
     }

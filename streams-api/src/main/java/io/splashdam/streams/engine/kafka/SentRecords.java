@@ -45,7 +45,6 @@ final class SentRecords {
     /** The first refused timestamp of a record without a handler. The other records of its batch fail without naming it. */
     private volatile @Nullable Exception refusedTimestamp;
 
-
     /** The refusals that have yet to be handled. The stream thread handles them before it sends the next record. */
     private final Queue<Refusal> refusals = new ConcurrentLinkedQueue<>();
 

@@ -52,12 +52,7 @@ public final class UpstreamProgress {
      * @param isUnfinished true if records before the offset wait for asynchronous calls that need order, or have left steps
      */
     public record Committed(
-            long offset,
-            long partitionTimeMs,
-            MergeState state,
-            Position reached,
-            long lineage,
-            boolean isUnfinished) {
+            long offset, long partitionTimeMs, MergeState state, Position reached, long lineage, boolean isUnfinished) {
         /** Returns true if the task has work left before an offset. */
         public boolean isBefore(long endOffset) {
             return offset < endOffset || isUnfinished;
@@ -183,7 +178,8 @@ public final class UpstreamProgress {
                         isRepartition && time.isIdle() && own.isComplete(),
                         heldMs,
                         common.passedMs());
-                Promise promise = new Promise(round.number, own.position(), own.completedRound(), time, own.stoppedMs());
+                Promise promise =
+                        new Promise(round.number, own.position(), own.completedRound(), time, own.stoppedMs());
                 long named = writer.writer(number, topic);
                 promises.put(named, named < 0 ? promise.withoutPosition() : promise);
             }
