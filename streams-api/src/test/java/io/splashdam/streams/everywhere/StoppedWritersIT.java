@@ -210,7 +210,6 @@ class StoppedWritersIT {
 
     private static void check(StreamsBuilder builder, int fromSecond) {
         builder.stream("orders", AS_TEXT)
-                .retry(Retry.after(Duration.ofSeconds(1)), Held.with(TEXT, TEXT))
                 .mapValues(String::strip)
                 .filter((key, order) -> Integer.parseInt(order.split(" ")[1]) >= fromSecond)
                 .to("checked", Produced.with(TEXT, TEXT));
