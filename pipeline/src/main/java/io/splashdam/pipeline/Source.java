@@ -27,8 +27,9 @@ public interface Source extends AutoCloseable {
     default void onCommitted() throws IOException {}
 
     /**
-     * Returns true if the last poll has left existing input unread. A starting pipeline may delay its applications until
-     * this is false for the first time.
+     * Returns true if the source has found input that it has not passed on yet. The next records are then a
+     * {@linkplain SourceOutput#beginLoad load}. Windows and starting pipelines wait until this is false, so input that
+     * arrives meanwhile should not count.
      */
     default boolean hasBacklog() {
         return false;

@@ -10,6 +10,14 @@ import org.jspecify.annotations.Nullable;
  * a key go to the same topic partition if they belong to the same source partition, so that they stay in order.
  */
 public interface SourceOutput {
+    /**
+     * Declares that the next records are a <em>load</em>: existing data that the source has found at once, such as the
+     * files of a listing or a snapshot of a table. Windows wait for the end of a load, so its records may have any
+     * order. The load ends with the first poll after which {@link Source#hasBacklog} is false. During a load, this
+     * method has no effect.
+     */
+    default void beginLoad() {}
+
     /** Adds a record to the next commit. If the topic refuses the record, {@code errors.tolerance} applies. */
     void add(String sourcePartition, SourceRecord record);
 

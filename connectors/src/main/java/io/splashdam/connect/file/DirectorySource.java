@@ -15,8 +15,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
@@ -48,8 +50,12 @@ final class DirectorySource implements Source {
     private @Nullable LogFile reading;
     private String readingKey = "";
     private boolean isEmpty;
-    private long listedMs;
-    private long firstListedMs = Long.MAX_VALUE;
+    private boolean hasListed;
+
+    /** The files that belong to the present load, and have not settled yet. */
+    private final Set<String> settling = new HashSet<>();
+
+    private long loadListedMs;
 
     DirectorySource(DirectoryWatch watch, Map<String, String> committed) throws IOException {
         this.watch = watch;
@@ -83,7 +89,7 @@ final class DirectorySource implements Source {
     @Override
     public void poll(SourceOutput output, long maxBytes) throws IOException {
         if (reader == null && waiting.isEmpty()) {
-            list();
+            listLoad(output);
         }
         long left = maxBytes;
         while (left > 0 && (reader != null || !waiting.isEmpty())) {
@@ -100,19 +106,39 @@ final class DirectorySource implements Source {
         changes.clear();
     }
 
-    private void list() throws IOException {
+    /** Begins a load at the start, and when a file has settled. The other files of that listing get the time to settle too. */
+    private void listLoad(SourceOutput output) throws IOException {
+        boolean isLoading = !settling.isEmpty();
+        long listedMs = watch.clock().millis();
+        Set<String> unsettled = list();
+        if (isLoading && listedMs - loadListedMs < watch.settleMs()) {
+            settling.retainAll(unsettled);
+        } else if (isLoading) {
+            settling.clear();
+        } else if (!hasListed || !waiting.isEmpty()) {
+            output.beginLoad();
+            settling.addAll(unsettled);
+            loadListedMs = watch.clock().millis();
+        }
+        hasListed = true;
+    }
+
+    /** Adds the files that can be read to {@link #waiting}. Returns the keys of the new files that have not settled. */
+    private Set<String> list() throws IOException {
         isEmpty = true;
-        listedMs = watch.clock().millis();
+        Set<String> unsettled = new HashSet<>();
         for (Arrival arrival : inbox.arrivals()) {
             InboxPosition position = positions.get(arrival.key());
             boolean isDone =
                     position != null && position.state() != State.READING && position.hasSameContent(arrival.file());
             isEmpty &= isDone;
+            if (!isDone && !arrival.isSettled()) {
+                unsettled.add(arrival.key());
+            }
             if (!isDone && arrival.isSettled() && !arrival.file().equals(incomplete.get(arrival.key()))) {
                 waiting.put(arrival.key(), arrival.file());
             }
         }
-        firstListedMs = Math.min(firstListedMs, watch.clock().millis());
         for (Arrival moved : inbox.moved()) {
             InboxPosition position = positions.get(moved.key());
             boolean hasRest = position != null
@@ -123,6 +149,7 @@ final class DirectorySource implements Source {
             }
         }
         inbox.endWatching().forEach(this::forget);
+        return unsettled;
     }
 
     private long begin(String key, LogFile file, SourceOutput output) throws IOException {
@@ -331,10 +358,9 @@ final class DirectorySource implements Source {
         }
     }
 
-    /** The files of the first listing count until they have had the time to settle. */
     @Override
     public boolean hasBacklog() {
-        return reader != null || !waiting.isEmpty() || (!isEmpty && listedMs - firstListedMs < watch.settleMs());
+        return reader != null || !waiting.isEmpty() || !settling.isEmpty();
     }
 
     @Override

@@ -32,6 +32,9 @@ final class TailSource implements Source {
     /** How often the source looks for late writes to rotated files while it reads the active file. */
     private static final long SCAN_INTERVAL_MS = 1000;
 
+    /** If a file that is being followed has grown by this much since the last poll, its new lines are a load. */
+    private static final long MIN_LOAD_BYTES = 64 << 10;
+
     private final FileTail tail;
     private final String name;
     private final RotationTimers timers;
@@ -51,6 +54,9 @@ final class TailSource implements Source {
         boolean isComplete;
         boolean isAtEnd;
         long replacedSinceMs = -1;
+
+        /** The position up to which the file belongs to the present load, or 0 while it is only followed. */
+        long loadEnd;
 
         OpenFile(PendingFile selected, RecordReader reader) {
             this.key = selected.key();
@@ -79,6 +85,7 @@ final class TailSource implements Source {
         if (isScanDue(nowMs)) {
             scan(nowMs);
         }
+        beginLoadIfFound(output);
         long left = Math.max(1, maxBytes);
         for (OpenFile open = current; open != null && left > 0; open = current) {
             left -= read(open, output, left);
@@ -88,6 +95,21 @@ final class TailSource implements Source {
             openNext();
         }
         positions.store(output);
+    }
+
+    /** Begins a load if there is a new file or much new content. Lines that are appended later do not prolong the load. */
+    private void beginLoadIfFound(SourceOutput output) throws IOException {
+        OpenFile open = current;
+        if (open == null) {
+            return;
+        }
+        long storedBytes = open.reader.file().storedBytes();
+        if (open.loadEnd == 0 && storedBytes - open.reader.position() >= MIN_LOAD_BYTES) {
+            open.loadEnd = storedBytes;
+        }
+        if (hasBacklog()) {
+            output.beginLoad();
+        }
     }
 
     private boolean isScanDue(long nowMs) throws IOException {
@@ -207,7 +229,12 @@ final class TailSource implements Source {
             return;
         }
         RecordReader reader = readerOf(next);
-        current = new OpenFile(pending.remove(), reader);
+        boolean isFollowed = current != null && current.reader.equals(reader);
+        OpenFile opened = new OpenFile(pending.remove(), reader);
+        if (!isFollowed) {
+            opened.loadEnd = reader.file().isGzip() ? Long.MAX_VALUE : reader.file().storedBytes();
+        }
+        current = opened;
         // The beginning of the active file may be a header that it has again after it was copied and truncated. The
         // reader would not notice that, so it reads only what the file contained at the scan.
         LogSnapshot snapshot = scanned;
@@ -252,6 +279,9 @@ final class TailSource implements Source {
             positions.put(open.key, positions.of(open.key).advancedTo(reader));
         }
         open.isAtEnd = result == Result.END;
+        if (open.isAtEnd || reader.position() >= open.loadEnd) {
+            open.loadEnd = 0;
+        }
         if (result == Result.CHANGED) {
             log.info("{} was truncated after line {}", name, reader.line() - 1);
             hasSelectedAll = false;
@@ -264,7 +294,7 @@ final class TailSource implements Source {
 
     @Override
     public boolean hasBacklog() {
-        return current != null && !current.isAtEnd;
+        return !pending.isEmpty() || (current != null && current.loadEnd > 0);
     }
 
     @Override

@@ -34,7 +34,7 @@ final class JdbcSourceReader implements Source {
     private final @Nullable OpenInserts openInserts;
     private @Nullable JdbcPosition position;
     private boolean isAtEnd;
-    private boolean hasBacklog;
+    private boolean hasBacklog = true;
 
     private JdbcSourceReader(JdbcSource source, Connection connection, @Nullable JdbcPosition position)
             throws IOException, SQLException {

@@ -84,6 +84,7 @@ final class JdbcTableReader implements Source {
     public void poll(SourceOutput output, long maxBytes) throws IOException {
         try {
             if (rows == null && !isDeleting && isDue()) {
+                output.beginLoad();
                 beginScan();
             }
             long bytes = rows == null ? 0 : read(rows, output, maxBytes);
@@ -175,7 +176,7 @@ final class JdbcTableReader implements Source {
 
     @Override
     public boolean hasBacklog() {
-        return !hasRead;
+        return !hasRead || rows != null || isDeleting;
     }
 
     @Override

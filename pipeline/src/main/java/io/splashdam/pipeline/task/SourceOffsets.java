@@ -4,6 +4,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.RetriableFailure;
 import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.KnownPartitions;
+import io.splashdam.streams.engine.log.LoadState;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.task.Outputs;
@@ -27,6 +28,7 @@ import org.slf4j.LoggerFactory;
  *   key: connector TAB source partition      value: the offset, in the format of the source; null if it was deleted
  *   key: connector TAB TAB                   value: the id of the topic that has received the records
  *   key: TAB id of a topic                   value: the name of this topic, which has been restored from a backup
+ *   key: TAB "load" TAB connector            value: the {@link LoadState} of its latest load
  * </pre>
  *
  * A task reads the offsets after it has opened its transaction, which fences earlier instances. It writes them in the
@@ -42,13 +44,16 @@ public final class SourceOffsets {
 
     private final String topic;
     private final String prefix;
+    private final String loadKey;
     private final Map<String, @Nullable String> changed = new LinkedHashMap<>();
     private final Set<String> restoredIds = new HashSet<>();
     private @Nullable String newTargetId;
+    private LoadState load = LoadState.NONE;
 
     SourceOffsets(String applicationId, String connector) {
         this.topic = topicOf(applicationId);
         this.prefix = connector + "\t";
+        this.loadKey = LoadState.KEY_PREFIX + connector;
     }
 
     public static String topicOf(String applicationId) {
@@ -104,7 +109,9 @@ public final class SourceOffsets {
         awaitOpenTransactions(logClient, shouldWait);
         changed.clear();
         Map<String, String> offsets = new LinkedHashMap<>();
-        CompactedTopic.read(logClient, topic).forEach((key, offset) -> {
+        Map<String, String> entries = CompactedTopic.read(logClient, topic);
+        load = LoadState.parse(entries.remove(loadKey));
+        entries.forEach((key, offset) -> {
             if (key.startsWith(prefix)) {
                 offsets.put(key.substring(prefix.length()), offset);
             } else if (key.startsWith("\t")) {
@@ -112,6 +119,15 @@ public final class SourceOffsets {
             }
         });
         return offsets;
+    }
+
+    /** Returns the state that the latest load of this connector had at the last {@link #read}. */
+    LoadState load() {
+        return load;
+    }
+
+    void writeLoad(Outputs outputs, LoadState state, long nowMs) {
+        outputs.topic(topic).append(0, CompactedTopic.row(loadKey, state.text(), nowMs));
     }
 
     /** An open transaction of another connector hides the offsets that this one has committed after its beginning. */

@@ -8,6 +8,7 @@ import io.splashdam.pipeline.SourceOutput;
 import io.splashdam.pipeline.SourceRecord;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.log.Election;
+import io.splashdam.streams.engine.log.LoadState;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.operator.Row;
@@ -15,16 +16,17 @@ import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.task.Outputs.TopicOutput;
 import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.streams.engine.task.TopicLimits;
+import io.splashdam.streams.engine.time.Load;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,6 +48,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
     private final String system;
     private final LogClient logClient;
     private final SourceOffsets offsets;
+    private final SourceLoads loads;
     private final DeadLetters deadLetters;
     private final Row row = Row.reusable();
     private @Nullable OutputTransaction transaction;
@@ -76,6 +79,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         this.system = connector.system();
         this.logClient = logClient;
         this.offsets = new SourceOffsets(applicationId, name);
+        this.loads = new SourceLoads(new Load.Origin(applicationId, name), clock);
         this.deadLetters = new DeadLetters("source", name, settings, clock);
     }
 
@@ -129,6 +133,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         }
         topicId = logClient.topicId(topic);
         Map<String, String> valid = offsets.validFor(topic, topicId, committed);
+        loads.resume(offsets.load());
         source = connector.open(valid);
         show(valid);
     }
@@ -149,13 +154,17 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         Source open = source();
         long before = pendingBytes;
         boolean hadChanged = offsets.hasChanged();
+        if (open.hasBacklog()) {
+            loads.begin();
+        }
         open.poll(this, maxCommitBytes() - pendingBytes);
+        boolean endsLoad = loads.onPolled(open.hasBacklog() && !open.isExhausted());
         boolean isAll = pendingBytes == before && hadChanged == offsets.hasChanged();
-        if (pendingBytes == 0 && !offsets.hasChanged()) {
+        if (pendingBytes == 0 && !offsets.hasChanged() && !endsLoad) {
             isLoading &= open.hasBacklog();
             return false;
         }
-        if (isAll || isDue() || open.isExhausted()) {
+        if (isAll || endsLoad || isDue() || open.isExhausted()) {
             commit(open);
             isLoading &= open.hasBacklog();
         }
@@ -184,6 +193,10 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         OutputTransaction current = transaction();
         Map<String, String> advanced = offsets.advanced();
         offsets.write(current, clock.millis());
+        LoadState load = loads.commit();
+        if (load != null) {
+            offsets.writeLoad(current, load, clock.millis());
+        }
         current.commit();
         show(advanced);
         records.add(pendingRecords);
@@ -202,10 +215,16 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
     @Override
     boolean isExhausted() {
         Source open = source;
-        return open != null && open.isExhausted() && pendingBytes == 0 && !offsets.hasChanged();
+        boolean isCommitted = pendingBytes == 0 && !offsets.hasChanged() && !loads.isOpen();
+        return open != null && open.isExhausted() && isCommitted;
     }
 
     // ---------------------------------------------------------------- called by the source
+
+    @Override
+    public void beginLoad() {
+        loads.begin();
+    }
 
     @Override
     public void add(String sourcePartition, SourceRecord record) {
@@ -221,7 +240,8 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         row.key().wrapBytes(record.key());
         row.value().wrapBytes(record.value());
         long timestampMs = record.timestampMs() < 0 ? clock.millis() : record.timestampMs();
-        RuntimeException refusal = output.refusal(row.reuse(timestampMs, headersOf(record), null));
+        Header loadName = loads.header(partition);
+        RuntimeException refusal = output.refusal(row.reuse(timestampMs, headersOf(record, loadName), null));
         addPending(
                 (long) Math.max(0, row.key().length()) + Math.max(0, row.value().length()));
         if (refusal != null) {
@@ -239,6 +259,9 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
             return false;
         }
         output.append(partition, row);
+        if (loadName != null) {
+            loads.onNamed(partition);
+        }
         pendingRecords++;
         return true;
     }
@@ -248,14 +271,21 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         marks = next;
     }
 
-    private List<Header> headersOf(SourceRecord record) {
+    private List<Header> headersOf(SourceRecord record, @Nullable Header loadName) {
         if (pendingRecords == 0) {
             pendingMarks = marks.get();
         }
-        return !pendingMarks.isEmpty() && record.timestampMs() < 0
-                ? Stream.concat(record.headers().stream(), pendingMarks.stream())
-                        .toList()
-                : record.headers();
+        List<Header> ownMarks = record.timestampMs() < 0 ? pendingMarks : List.of();
+        if (loadName == null && ownMarks.isEmpty()) {
+            return record.headers();
+        }
+        List<Header> all = new ArrayList<>();
+        if (loadName != null) {
+            all.add(loadName);
+        }
+        all.addAll(record.headers());
+        all.addAll(ownMarks);
+        return all;
     }
 
     private static int partition(String sourcePartition, byte @Nullable [] key, int partitions) {

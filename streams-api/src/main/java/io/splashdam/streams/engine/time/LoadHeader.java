@@ -1,16 +1,21 @@
 package io.splashdam.streams.engine.time;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Gives a row that a starting pipeline copies its logical time. The timestamp of such a row only says when it was read
- * (ADR 169). The first byte is no version of a {@link PositionHeader}, so the row has no writer.
+ * Writes and reads the two headers of the records that sources copy. One names the {@link Load} of a record (ADR 177).
+ * The other gives a row its logical time, because its timestamp only says when it was read (ADR 169). The first byte
+ * is no version of a {@link PositionHeader}, so these records have no writer.
  *
  * <pre>
- *   splashdam.position   readers:1  logical-time:8
+ *   splashdam.position   -3:1  number:8  pipeline TAB source      the first header of a record
+ *   splashdam.position   readers:1  logical-time:8                the last header
  * </pre>
  */
 public final class LoadHeader {
@@ -18,9 +23,39 @@ public final class LoadHeader {
 
     private static final byte FOR_TABLES = -1;
     private static final byte FOR_ALL = -2;
+    private static final byte NAME = -3;
     private static final int BYTES = 1 + Long.BYTES;
 
     private LoadHeader() {}
+
+    /** Returns the header that names a load. It must precede all other headers of its record. */
+    public static Header naming(Load load) {
+        byte[] origin = (load.origin().pipeline() + "\t" + load.origin().source()).getBytes(UTF_8);
+        ByteBuffer value = ByteBuffer.allocate(BYTES + origin.length)
+                .put(NAME)
+                .putLong(load.number())
+                .put(origin);
+        return new RecordHeader(PositionHeader.KEY, value.array());
+    }
+
+    /** Returns the load that a record names, or null. */
+    public static @Nullable Load load(List<Header> headers) {
+        if (headers.isEmpty() || !PositionHeader.KEY.equals(headers.get(0).key())) {
+            return null;
+        }
+        byte[] value = headers.get(0).value();
+        if (value == null || value.length <= BYTES || value[0] != NAME) {
+            return null;
+        }
+        String origin = new String(value, BYTES, value.length - BYTES, UTF_8);
+        int tab = origin.indexOf('\t');
+        if (tab < 0) {
+            return null;
+        }
+        return new Load(
+                new Load.Origin(origin.substring(0, tab), origin.substring(tab + 1)),
+                ByteBuffer.wrap(value).getLong(1));
+    }
 
     /** @param isOnlyForTables true if streams that read the same topic keep the order of its timestamps */
     public static Header of(long timeMs, boolean isOnlyForTables) {

@@ -1,0 +1,67 @@
+package io.splashdam.streams.engine.log;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.state.changelog.ChangelogReader;
+import io.splashdam.streams.engine.time.Load;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+
+/** Follows the loads that the sources of one pipeline record in {@code ID-connect-offsets}. Used by one thread at a time. */
+public final class LoadLog {
+    private final LogClient logClient;
+    private final TopicPartition partition;
+    private final Map<String, LoadState> bySource = new HashMap<>();
+    private long nextOffset;
+
+    /** False if an open transaction has hidden entries from the last {@link #refresh}. */
+    private boolean isComplete;
+
+    public LoadLog(LogClient logClient, String pipeline) {
+        this.logClient = logClient;
+        this.partition = new TopicPartition(pipeline + KnownPartitions.CONNECTOR_TOPIC_SUFFIX, 0);
+    }
+
+    /** Reads the entries that have been committed since the last call. The topic need not exist. */
+    public void refresh() {
+        if (logClient.partitionCount(partition.topic()) < 0) {
+            isComplete = true;
+            return;
+        }
+        long logEndOffset = logClient.logEndOffsets(Set.of(partition)).getOrDefault(partition, 0L);
+        if (nextOffset < logEndOffset) {
+            read();
+        }
+        isComplete = nextOffset >= logEndOffset;
+    }
+
+    private void read() {
+        try (ChangelogReader reader = logClient.sample(partition.topic(), 0)) {
+            nextOffset = Math.max(nextOffset, reader.beginningOffset());
+            while (nextOffset < reader.endOffset()) {
+                long next = reader.read(nextOffset, (timestampMs, key, keyAt, keyLength, value, valueAt, length) -> {
+                    String name = new String(key, keyAt, keyLength, UTF_8);
+                    if (name.startsWith(LoadState.KEY_PREFIX) && length >= 0) {
+                        bySource.put(
+                                name.substring(LoadState.KEY_PREFIX.length()),
+                                LoadState.parse(new String(value, valueAt, length, UTF_8)));
+                    }
+                });
+                nextOffset = next == ChangelogReader.DELETED ? reader.beginningOffset() : next;
+            }
+        }
+    }
+
+    /**
+     * Returns the state of a load, or of a later load of its source. A load that this log does not know has ended, as
+     * when its records have been copied from another cluster.
+     *
+     * @param load has a committed record that was read before the last {@link #refresh}
+     */
+    public LoadState state(Load load) {
+        LoadState latest = bySource.getOrDefault(load.origin().source(), LoadState.NONE);
+        return latest.number() >= load.number() ? latest : new LoadState(load.number(), 0, !isComplete);
+    }
+}

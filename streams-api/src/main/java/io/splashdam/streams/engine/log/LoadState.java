@@ -1,0 +1,40 @@
+package io.splashdam.streams.engine.log;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Describes the latest load of a source. Each transaction of the load writes it to {@code ID-connect-offsets} (ADR 177).
+ *
+ * <pre>
+ *   key: TAB "load" TAB connector      value: number SPACE transactions SPACE ("open" | "ended")
+ * </pre>
+ *
+ * @param transactions the number of transactions so far, which shows that the load makes progress
+ */
+public record LoadState(long number, long transactions, boolean isOpen) {
+    /** The state of a source that has never had a load. */
+    public static final LoadState NONE = new LoadState(0, 0, false);
+
+    /** Precedes the name of the source in a key. Version 0.2.0 ignores such keys. */
+    public static final String KEY_PREFIX = "\tload\t";
+
+    private static final Pattern TEXT = Pattern.compile("([0-9]{1,18}) ([0-9]{1,18}) (open|ended)");
+
+    /** Returns {@link #NONE} for a missing or unknown value. */
+    public static LoadState parse(@Nullable String text) {
+        Matcher parts = TEXT.matcher(text == null ? "" : text);
+        if (!parts.matches()) {
+            return NONE;
+        }
+        return new LoadState(
+                Long.parseLong(parts.group(1)),
+                Long.parseLong(parts.group(2)),
+                parts.group(3).equals("open"));
+    }
+
+    public String text() {
+        return number + " " + transactions + (isOpen ? " open" : " ended");
+    }
+}
