@@ -5,6 +5,7 @@ import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.time.InputHold;
+import io.splashdam.streams.engine.time.Load;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import io.splashdam.broker.cluster.TopicPartition;
@@ -33,6 +35,7 @@ final class InputScanner {
     private final EngineConfig config;
     private final LogClient logClient;
     private final InputContext context;
+    private final LoadProgress loads;
     private final Map<TopicPartition, Scan> running = new LinkedHashMap<>();
     private final Set<TopicPartition> ended = new HashSet<>();
     private List<ScannedInput> inputs = List.of();
@@ -45,6 +48,22 @@ final class InputScanner {
         this.config = config;
         this.logClient = logClient;
         this.context = context;
+        this.loads = new LoadProgress(logClient);
+    }
+
+    /** See {@link RecordDispatcher#attach}. */
+    void attach(Executor reader, Runnable onResult) {
+        loads.attach(reader, onResult);
+    }
+
+    /** Follows the loads for whose ends the inputs wait. Called before each poll. */
+    void followLoads() {
+        Set<Load> awaited = new HashSet<>();
+        inputs.forEach(input -> awaited.addAll(input.awaitedLoads()));
+        if (!awaited.isEmpty()) {
+            boolean hasAdvanced = loads.poll(awaited, context.nowMs());
+            inputs.forEach(input -> input.followLoads(loads, hasAdvanced));
+        }
     }
 
     /** Sets the queues of the thread. Running scans continue later, from the offsets that they have reached. */
@@ -113,11 +132,12 @@ final class InputScanner {
         Map<TopicPartition, Long> ends = logClient.logEndOffsets(
                 due.stream().map(ScannedInput::partition).collect(Collectors.toSet()));
         for (ScannedInput input : due) {
+            input.onScanBegun();
             long endOffset = ends.getOrDefault(input.partition(), 0L);
             if (input.hold().scanOffset() < endOffset) {
                 running.put(input.partition(), new Scan(input, endOffset));
             } else {
-                input.hold().onScanEnded();
+                input.onScanEnded();
             }
         }
         if (!running.isEmpty()) {
@@ -129,11 +149,12 @@ final class InputScanner {
         }
     }
 
-    /** An open transaction ends a scan early. Its records arrive when it commits. */
+    /** An open transaction ends a scan early, unless the scan follows a load. Its records arrive when it commits. */
     private void endIfComplete(Scan scan, RecordSource open) {
         TopicPartition partition = scan.input.partition();
-        if (scan.input.hold().scanOffset() >= scan.endOffset || open.isReadToEnd(partition)) {
-            scan.input.hold().onScanEnded();
+        boolean isAtEnd = scan.input.needsLogEnd() ? open.isAtEnd(partition) : open.isReadToEnd(partition);
+        if (scan.input.hold().scanOffset() >= scan.endOffset || isAtEnd) {
+            scan.input.onScanEnded();
             running.remove(partition);
             ended.add(partition);
             open.pause(Set.copyOf(ended));

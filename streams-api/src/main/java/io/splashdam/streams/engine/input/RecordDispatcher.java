@@ -120,6 +120,7 @@ public final class RecordDispatcher {
     /** Lets partitions wait for each other. Without this call, only the records that have been added are ordered. */
     public void attach(RecordSource source, Executor roundReader) {
         context.attach(source);
+        scanner.attach(roundReader, timeSlice::wakeup);
         committedTimes.attach(roundReader);
         writerProgress.attach(roundReader, timeSlice::wakeup);
     }
@@ -233,6 +234,7 @@ public final class RecordDispatcher {
      * be read for now. Must be called before each poll.
      */
     public Set<TopicPartition> prepareRead() {
+        scanner.followLoads();
         refresh();
         awaited.clear();
         long maxBytes = Math.min(MAX_QUEUE_BYTES, InputMemory.share(MAX_TOTAL_BYTES) / Math.max(1, queues.size()));

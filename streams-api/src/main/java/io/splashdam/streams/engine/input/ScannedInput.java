@@ -5,11 +5,13 @@ import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.task.TaskInput;
 import io.splashdam.streams.engine.time.InputHold;
 import io.splashdam.streams.engine.time.InputOrder;
+import io.splashdam.streams.engine.time.Load;
 import io.splashdam.streams.engine.time.Position;
 import io.splashdam.streams.engine.time.PositionHeader;
 import io.splashdam.streams.engine.time.Promise;
 import io.splashdam.streams.engine.time.TimedPosition;
 import java.util.Collection;
+import java.util.Set;
 import io.splashdam.broker.cluster.TopicPartition;
 
 /**
@@ -30,6 +32,17 @@ final class ScannedInput {
 
     /** The round whose input the writers have to process before the first scan, or 0 if they have done so. */
     private long awaitedRound;
+
+    private final AwaitedLoads loads = new AwaitedLoads();
+
+    /** True if the running scan has begun after the end of all loads whose records have been read. */
+    private boolean coversLoads;
+
+    /** True from the first record of a load to the end of the scan that covers it. */
+    private boolean hasLoad;
+
+    /** True if the scan has caught up with a load that is still open. */
+    private boolean awaitsMore;
 
     /** @param reader extracts the timestamps, and is used for nothing else */
     ScannedInput(InputOrder order, InputHold hold, TaskInput reader, InputContext context) {
@@ -67,11 +80,47 @@ final class ScannedInput {
 
     /** Returns true if the partition needs a scan, and that scan can begin. */
     boolean isDue() {
-        return hold.neededScan() != InputHold.Scan.NONE && awaitedRound == 0;
+        return hold.neededScan() != InputHold.Scan.NONE && awaitedRound == 0 && !awaitsMore;
+    }
+
+    Set<Load> awaitedLoads() {
+        return loads.all();
+    }
+
+    /** Lets the scan continue if a load has made progress or has ended. */
+    void followLoads(LoadProgress progress, boolean hasAdvanced) {
+        if (loads.removeEnded(progress::endedNumber) || hasAdvanced) {
+            awaitsMore = false;
+        }
+    }
+
+    void onScanBegun() {
+        coversLoads = loads.all().isEmpty();
+    }
+
+    /** Returns true if the scan must wait for open transactions, because they can hide the last records of a load. */
+    boolean needsLogEnd() {
+        return hasLoad && coversLoads;
+    }
+
+    /** Called when a scan has reached its end. A first scan continues until the loads have ended. */
+    void onScanEnded() {
+        if (coversLoads) {
+            hasLoad = false;
+            hold.onScanEnded();
+        } else {
+            awaitsMore = !loads.all().isEmpty();
+        }
     }
 
     /** Called for each batch that has been read for the task. */
     void onRead(SourceBatch batch) {
+        if (loads.add(batch.records())) {
+            // As after a pause, the task continues when the new backlog has been scanned.
+            hold.onPaused();
+            hasLoad = true;
+            coversLoads = false;
+        }
         bytesSinceEnd = context.isReadToEnd(partition(), false) ? 0 : bytesSinceEnd + batch.bytes();
         if (bytesSinceEnd > BACKLOG_BYTES) {
             hold.onBacklog(batch.nextOffset());

@@ -17,6 +17,9 @@ public record LoadState(long number, long transactions, boolean isOpen) {
     /** The state of a source that has never had a load. */
     public static final LoadState NONE = new LoadState(0, 0, false);
 
+    /** A load is no longer awaited after its source has committed nothing for this time. */
+    public static final long MAX_STALL_MS = 300_000;
+
     /** Precedes the name of the source in a key. Version 0.2.0 ignores such keys. */
     public static final String KEY_PREFIX = "\tload\t";
 

@@ -1,0 +1,157 @@
+package io.splashdam.streams.engine.input;
+
+import io.splashdam.streams.engine.log.LoadLog;
+import io.splashdam.streams.engine.log.LoadState;
+import io.splashdam.streams.engine.log.LogAccessFailure;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.time.Load;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds out when the loads end for which the inputs of a thread wait (ADR 177).
+ *
+ * <p>Owned by the stream thread, which never waits for the log. One read at a time runs on another thread, and owns
+ * {@link #logs} and {@link #hasWarned}.
+ */
+final class LoadProgress {
+    private static final Logger log = LoggerFactory.getLogger(LoadProgress.class);
+
+    // Each read can require a new consumer. The pause is a quarter of the wait so far, within these bounds.
+    private static final long MIN_PAUSE_MS = 20;
+    private static final long MAX_PAUSE_MS = 1_000;
+
+    /** Any producer can invent the names of sources. Forgetting one only causes another read. */
+    static final int MAX_SOURCES = 1_024;
+
+    private final LogClient logClient;
+    private final Map<String, LoadLog> logs = new HashMap<>();
+
+    /** The greatest number of each source up to which no load has to be awaited. */
+    private final Map<Load.Origin, Long> endedNumbers = new HashMap<>();
+
+    private final Map<Load, Wait> waits = new HashMap<>();
+    private Executor executor = Runnable::run;
+    private Runnable wakeup = () -> {};
+    private @Nullable CompletableFuture<Map<Load, LoadState>> reading;
+    private long readMs;
+    private boolean hasAdvanced;
+    private boolean hasWarned;
+
+    private record Wait(LoadState state, long sinceMs, long progressMs) {}
+
+    LoadProgress(LogClient logClient) {
+        this.logClient = logClient;
+    }
+
+    void attach(Executor reader, Runnable onResult) {
+        executor = reader;
+        wakeup = onResult;
+    }
+
+    /** Returns the number of the latest load of a source that is known to have ended, or 0. */
+    long endedNumber(Load.Origin origin) {
+        return endedNumbers.getOrDefault(origin, 0L);
+    }
+
+    /** Takes the result of the last read, and begins another one if it is due. Returns true if a load has made progress. */
+    boolean poll(Set<Load> awaited, long nowMs) {
+        hasAdvanced = false;
+        waits.keySet().retainAll(awaited);
+        if (reading != null && reading.isDone()) {
+            finish(reading, nowMs);
+            reading = null;
+            readMs = nowMs;
+        }
+        for (Load load : awaited) {
+            if (load.number() > endedNumber(load.origin())) {
+                checkStall(load, waits.computeIfAbsent(load, any -> new Wait(LoadState.NONE, nowMs, nowMs)), nowMs);
+            }
+        }
+        waits.keySet().removeIf(load -> load.number() <= endedNumber(load.origin()));
+        if (reading == null && waits.values().stream().anyMatch(wait -> isDue(wait, nowMs))) {
+            Set<Load> asked = Set.copyOf(waits.keySet());
+            reading = CompletableFuture.supplyAsync(() -> read(asked), executor);
+            var unused = reading.whenComplete((result, failure) -> wakeup.run());
+        }
+        return hasAdvanced;
+    }
+
+    private void finish(CompletableFuture<Map<Load, LoadState>> done, long nowMs) {
+        try {
+            done.join().forEach((load, state) -> onState(load, state, nowMs));
+        } catch (CompletionException e) {
+            log.debug("The progress of loads cannot be read: {}", e.getMessage());
+        }
+    }
+
+    private void onState(Load load, LoadState state, long nowMs) {
+        setEnded(load.origin(), state.isOpen() ? state.number() - 1 : state.number());
+        Wait wait = waits.get(load);
+        if (wait != null && !wait.state.equals(state)) {
+            waits.put(load, new Wait(state, wait.sinceMs, nowMs));
+            hasAdvanced = true;
+        }
+    }
+
+    private void checkStall(Load load, Wait wait, long nowMs) {
+        if (nowMs - wait.progressMs >= LoadState.MAX_STALL_MS) {
+            log.warn(
+                    "Source {} of pipeline {} has not continued its load for {} s. Windows no longer wait for it, so its"
+                            + " remaining records can be late",
+                    load.origin().source(),
+                    load.origin().pipeline(),
+                    LoadState.MAX_STALL_MS / 1_000);
+            setEnded(load.origin(), load.number());
+        }
+    }
+
+    private void setEnded(Load.Origin origin, long number) {
+        if (endedNumbers.size() > MAX_SOURCES) {
+            endedNumbers.clear();
+        }
+        endedNumbers.merge(origin, number, Math::max);
+    }
+
+    private boolean isDue(Wait wait, long nowMs) {
+        long pauseMs = Math.max(MIN_PAUSE_MS, Math.min(MAX_PAUSE_MS, (nowMs - wait.sinceMs) / 4));
+        return Math.abs(nowMs - readMs) >= pauseMs;
+    }
+
+    private Map<Load, LoadState> read(Set<Load> asked) {
+        if (logs.size() > MAX_SOURCES) {
+            logs.clear();
+        }
+        Map<Load, LoadState> states = new HashMap<>();
+        asked.forEach(load -> states.put(load, read(load)));
+        return states;
+    }
+
+    /** An application that has no permission for the topic of the offsets must still run. */
+    private LoadState read(Load load) {
+        LoadLog loads = logs.computeIfAbsent(load.origin().pipeline(), id -> new LoadLog(logClient, id));
+        try {
+            loads.refresh();
+            return loads.state(load);
+        } catch (LogAccessFailure e) {
+            if (LogAccessFailure.isTimeout(e)) {
+                throw e;
+            }
+            if (!hasWarned) {
+                log.warn(
+                        "Windows cannot wait for the loads of source {}, so its records can be late: {}",
+                        load.origin().source(),
+                        e.getMessage());
+            }
+            hasWarned = true;
+            return new LoadState(load.number(), 0, false);
+        }
+    }
+}
