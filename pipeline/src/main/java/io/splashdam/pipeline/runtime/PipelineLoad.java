@@ -3,15 +3,18 @@ package io.splashdam.pipeline.runtime;
 import io.splashdam.streams.engine.app.CatchUp;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.ConnectorState;
+import io.splashdam.pipeline.ConnectorStatus;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.plugin.PluginWorker;
 import io.splashdam.pipeline.task.ConnectorHold;
+import io.splashdam.pipeline.task.StartLoad;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.ContinuedCatchUp;
 import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.commit.EndOffsetCheck;
+import io.splashdam.streams.engine.log.LoadState;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.ResetMarker;
 import io.splashdam.streams.engine.metrics.InputLags;
@@ -26,6 +29,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
@@ -44,11 +48,8 @@ final class PipelineLoad {
     private static final long END_OFFSETS_TIMEOUT_MS = 1_000;
     private static final long FIRST_REPORT_S = 30;
 
-    /** Limits the wait for a source that is unavailable or never idle, and for a table whose lag does not fall. */
+    /** Limits the wait for a table whose lag does not fall. */
     private static final long MAX_WAIT_S = 10;
-
-    /** Replaces that limit in the first load of a table, because a custom source may not report its backlog. */
-    private static final long MAX_FIRST_LOAD_S = 300;
 
     /** The lag of a whole application can rise while records pass from one stage to the next. */
     private static final long MAX_STALL_S = 60;
@@ -202,7 +203,9 @@ final class PipelineLoad {
                     .toList();
             for (ConnectorDefinition source : sources) {
                 List<Header> marks = marks(source.topic());
-                hold.release(source.name(), () -> hold.hasBeenIdle(source.name()) ? liveMarks(source.topic()) : marks);
+                hold.release(
+                        source.name(),
+                        () -> hold.startLoad(source.name()) == StartLoad.ENDED ? liveMarks(source.topic()) : marks);
             }
             awaitLoaded(sources);
             sources.forEach(source -> hold.release(source.name(), () -> liveMarks(source.topic())));
@@ -220,10 +223,13 @@ final class PipelineLoad {
     /** Reports each source as soon as it is loaded, because another process may be waiting for it and run the next one. */
     private void awaitLoaded(List<ConnectorDefinition> sources) throws InterruptedException {
         long startNs = System.nanoTime();
+        Map<String, SourceWait> waits = sources.stream()
+                .collect(Collectors.toMap(
+                        ConnectorDefinition::name, source -> new SourceWait(fillsNewTable(source.topic()), nowMs())));
         for (long reportS = FIRST_REPORT_S; ; run.pause()) {
             List<String> awaited = new ArrayList<>();
             for (ConnectorDefinition source : sources) {
-                if (hold.isLoaded(source.name()) || hasCopied(source, secondsSince(startNs))) {
+                if (hold.isLoaded(source.name()) || hasCopied(source, Objects.requireNonNull(waits.get(source.name())))) {
                     hold.setLoaded(source.name());
                 } else {
                     awaited.add(source + (state(source) == ConnectorState.STANDBY ? " in another process" : ""));
@@ -239,26 +245,29 @@ final class PipelineLoad {
         }
     }
 
-    private boolean hasCopied(ConnectorDefinition source, long waitedS) {
-        String topic = source.topic();
-        ConnectorState state = state(source);
-        boolean isCopy = plan.copies.contains(topic);
-        boolean isTable = plan.tables.contains(topic) && !isCopy;
-        if (state == ConnectorState.STANDBY) {
-            return false;
-        }
-        if (state == ConnectorState.EXHAUSTED || (isCopy && !hold.isLoading(source.name()))) {
+    private boolean hasCopied(ConnectorDefinition source, SourceWait wait) {
+        ConnectorStatus status = instance.connectors().status(source.name());
+        StartLoad load = hold.startLoad(source.name());
+        if (status.state() == ConnectorState.EXHAUSTED) {
             return true;
         }
         if (isEnding) {
-            return false;
+            // The copy of a topic never ends.
+            return plan.copies.contains(source.topic()) && load != StartLoad.OPEN;
         }
-        if (hold.isLoading(source.name())) {
-            boolean isNeeded = isTable || (plan.fillsTable(topic) && firstLoads.contains(topic));
-            return state != ConnectorState.RUNNING && !isNeeded && waitedS >= MAX_WAIT_S;
+        SourceWait.Result result = wait.next(status.state(), load, status.records() + status.rejected(), nowMs());
+        if (result == SourceWait.Result.STALLED) {
+            log.warn(
+                    "The applications no longer wait for {}, which has copied nothing for {} s. Joins can miss its rows,"
+                            + " and its records can be late",
+                    source,
+                    LoadState.MAX_STALL_MS / 1_000);
         }
-        return hold.hasBeenIdle(source.name())
-                || waitedS >= (isTable && firstLoads.contains(topic) ? MAX_FIRST_LOAD_S : MAX_WAIT_S);
+        return result != SourceWait.Result.WAIT;
+    }
+
+    private boolean fillsNewTable(String topic) {
+        return plan.tables.contains(topic) && firstLoads.contains(topic);
     }
 
     private ConnectorState state(ConnectorDefinition source) {
@@ -378,6 +387,10 @@ final class PipelineLoad {
 
     private Lifecycle lifecycle(PipelineApplication app) {
         return streams(app).unwrap(Lifecycle.class);
+    }
+
+    private static long nowMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
     private static long secondsSince(long startNs) {

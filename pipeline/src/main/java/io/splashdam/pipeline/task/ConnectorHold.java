@@ -61,14 +61,8 @@ public final class ConnectorHold {
         return task(name).isLoaded();
     }
 
-    /** Returns true if a source has at some time committed all its records, and found no more. */
-    public boolean hasBeenIdle(String name) {
-        return task(name).idlePolls() > 0;
-    }
-
-    /** Returns true until a source has committed the input that it found at its start. */
-    public boolean isLoading(String name) {
-        return task(name).isLoading();
+    public StartLoad startLoad(String name) {
+        return task(name).startLoad();
     }
 
     /** Returns a test for whether the sources that run in this process have committed what they can read now. */

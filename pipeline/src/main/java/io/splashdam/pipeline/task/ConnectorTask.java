@@ -112,9 +112,9 @@ public abstract class ConnectorTask implements Runnable {
     /** Copies the next records. Returns false if there was nothing to do. */
     abstract boolean work() throws IOException;
 
-    /** Returns true until a source has committed the input that it found at its start. Thread-safe. */
-    boolean isLoading() {
-        return false;
+    /** Called by any thread. */
+    StartLoad startLoad() {
+        return StartLoad.ENDED;
     }
 
     /** Returns true if the source has ended and all its records are committed. */
@@ -300,7 +300,7 @@ public abstract class ConnectorTask implements Runnable {
                 leaveElection();
                 state = ConnectorState.EXHAUSTED;
             } else if (!work() && shouldRun() && !isExhausted()) {
-                idlePolls.add(isLoading() ? 0 : 1);
+                idlePolls.add(startLoad() == StartLoad.OPEN ? 0 : 1);
                 park(settings.pollIntervalMs());
             }
             if (error != null && clock.millis() - openedMs - RECOVERY_MS > settings.commitIntervalMs()) {

@@ -57,7 +57,8 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
     private String topicId = "";
     private volatile Supplier<List<Header>> marks = List::of;
     private List<Header> pendingMarks = List.of();
-    private volatile boolean isLoading = true;
+    private volatile StartLoad startLoad = StartLoad.OPEN;
+    private boolean hasReportedLoad;
     private long pendingBytes;
     private long pendingRecords;
     private long pendingRejected;
@@ -155,25 +156,37 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         long before = pendingBytes;
         boolean hadChanged = offsets.hasChanged();
         if (open.hasBacklog()) {
-            loads.begin();
+            beginLoad();
         }
         open.poll(this, maxCommitBytes() - pendingBytes);
         boolean endsLoad = loads.onPolled(open.hasBacklog() && !open.isExhausted());
         boolean isAll = pendingBytes == before && hadChanged == offsets.hasChanged();
         if (pendingBytes == 0 && !offsets.hasChanged() && !endsLoad) {
-            isLoading &= open.hasBacklog();
+            updateStartLoad(open, true);
             return false;
         }
         if (isAll || endsLoad || isDue() || open.isExhausted()) {
             commit(open);
-            isLoading &= open.hasBacklog();
+            updateStartLoad(open, false);
         }
         return true;
     }
 
+    /** Called when all records that the source has passed on are committed. */
+    private void updateStartLoad(Source open, boolean isIdle) {
+        if (startLoad == StartLoad.ENDED) {
+            return;
+        }
+        if (open.hasBacklog()) {
+            startLoad = StartLoad.OPEN;
+        } else {
+            startLoad = hasReportedLoad || isIdle ? StartLoad.ENDED : StartLoad.UNREPORTED;
+        }
+    }
+
     @Override
-    boolean isLoading() {
-        return isLoading;
+    StartLoad startLoad() {
+        return startLoad;
     }
 
     private boolean isDue() {
@@ -223,6 +236,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
 
     @Override
     public void beginLoad() {
+        hasReportedLoad = true;
         loads.begin();
     }
 
