@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -47,7 +48,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs the first pipeline of the documentation with the orders of a year that are not sorted by time (ADR 177). */
 @Timeout(120)
@@ -87,7 +87,9 @@ class UnsortedFilesIT {
         UPDATES,
         FINAL,
         /** The orders pass an application without windows first. */
-        FORWARDED
+        FORWARDED,
+        /** The same, but only the second application extracts the event times. */
+        TIMED_LATER
     }
 
     @ParameterizedTest
@@ -105,7 +107,7 @@ class UnsortedFilesIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"FILE_FOR_EACH_SHOP, 4, UPDATES", "REVERSED, 1, FINAL", "REVERSED, 4, FORWARDED"})
+    @CsvSource({"FILE_FOR_EACH_SHOP, 4, UPDATES", "REVERSED, 1, FINAL", "REVERSED, 4, FORWARDED", "REVERSED, 4, TIMED_LATER"})
     void countsALoadOfManyTransactions(Layout layout, int partitions, Results results) throws Exception {
         drop(layout, ORDERS);
 
@@ -124,10 +126,10 @@ class UnsortedFilesIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"FILE_FOR_EACH_SHOP", "REVERSED"})
-    void serviceCountsFilesThatArriveLater(Layout layout) throws Exception {
+    @CsvSource({"FILE_FOR_EACH_SHOP, UPDATES", "REVERSED, UPDATES", "REVERSED, TIMED_LATER"})
+    void serviceCountsFilesThatArriveLater(Layout layout, Results results) throws Exception {
         var definition =
-                revenue(directory, 4, Results.UPDATES).source("orders", "orders", inbox(directory), SMALL_COMMITS);
+                revenue(directory, 4, results).source("orders", "orders", inbox(directory), SMALL_COMMITS);
         try (var log = Splashdam.open(directory.resolve("data"));
                 var pipeline = definition.build(Embedded.on(log))) {
             pipeline.start();
@@ -198,6 +200,7 @@ class UnsortedFilesIT {
         } finally {
             child.destroyForcibly();
         }
+        Files.writeString(directory.resolve("shops.csv"), "new,Bergen\n", StandardOpenOption.APPEND);
 
         expectAllAtEnd(revenue(directory, 4, Results.FINAL).source("orders", inbox(directory)));
     }
@@ -280,15 +283,18 @@ class UnsortedFilesIT {
         PipelineBuilder definition = Pipeline.builder("revenue")
                 .source("shops", FileTail.of(shops).as(CsvLines.of("id")))
                 .topic("orders", partitions);
-        if (results != Results.FORWARDED) {
+        if (results == Results.UPDATES || results == Results.FINAL) {
             return definition.application("daily", builder -> daily(builder, "orders", timed, results));
         }
+        var plain = Consumed.of(Order.class);
+        var first = results == Results.FORWARDED ? timed : plain;
+        var second = results == Results.FORWARDED ? plain : timed;
         return definition
                 .application(
                         "forward",
-                        builder -> builder.withTypes(Order.class).stream("orders", timed)
+                        builder -> builder.withTypes(Order.class).stream("orders", first)
                                 .to("checked"))
-                .application("daily", builder -> daily(builder, "checked", Consumed.of(Order.class), results));
+                .application("daily", builder -> daily(builder, "checked", second, results));
     }
 
     private static void daily(StreamsBuilder builder, String topic, Consumed<String, Order> orders, Results results) {

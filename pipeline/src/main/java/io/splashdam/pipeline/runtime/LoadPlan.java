@@ -53,6 +53,11 @@ public final class LoadPlan {
     private final List<String> timed;
 
     public LoadPlan(PipelineParts parts, boolean isEnding) {
+        this(parts, isEnding, List.of());
+    }
+
+    /** @param interrupted the topics whose sources have an open load */
+    LoadPlan(PipelineParts parts, boolean isEnding, List<String> interrupted) {
         paths = new RecordPaths(parts.applications());
         timed = parts.readers().keySet().stream()
                 .filter(topic -> paths.readers(topic).anyMatch(Step::hasEventTime))
@@ -83,6 +88,10 @@ public final class LoadPlan {
         if ((hasState && !copies.isEmpty()) || (hasTimedStream && (old.size() > 1 || (hasState && timed.size() > 1)))) {
             events.addAll(old);
         }
+        // Their readers process nothing before the end of that load, not even the rows of tables.
+        interrupted.stream()
+                .filter(topic -> paths.passed(topic).stream().anyMatch(Step::hasWindows))
+                .forEach(events::add);
         events.removeAll(rows);
         addOthers(parts);
         List<String> joined = parts.readers().keySet().stream()

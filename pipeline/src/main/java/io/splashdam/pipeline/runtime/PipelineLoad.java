@@ -14,6 +14,7 @@ import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.ContinuedCatchUp;
 import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.commit.EndOffsetCheck;
+import io.splashdam.streams.engine.log.LoadLog;
 import io.splashdam.streams.engine.log.LoadState;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.ResetMarker;
@@ -81,9 +82,24 @@ final class PipelineLoad {
         this.instance = instance;
         this.run = run;
         this.isEnding = isEnding;
-        this.plan = new LoadPlan(parts, isEnding);
+        this.plan = new LoadPlan(parts, isEnding, interruptedTopics(parts, instance.logClient()));
         this.hold = instance.connectors().unwrap(ConnectorHold.class);
         this.topics = Stream.concat(plan.rows.stream(), plan.events.stream()).toList();
+    }
+
+    private static List<String> interruptedTopics(PipelineParts parts, LogClient logClient) {
+        List<ConnectorDefinition> sources = parts.connectors().stream()
+                .filter(ConnectorDefinition::isSource)
+                .toList();
+        if (sources.isEmpty() || parts.applications().isEmpty()) {
+            return List.of();
+        }
+        LoadLog loads = new LoadLog(logClient, parts.id());
+        loads.refresh();
+        return sources.stream()
+                .filter(source -> loads.isOpen(source.name()))
+                .map(ConnectorDefinition::topic)
+                .toList();
     }
 
     /** Blocks until the pipeline can be {@linkplain PipelineInstance#release released}. */

@@ -1,8 +1,6 @@
 package io.splashdam.streams.engine.input;
 
-import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.time.Load;
-import io.splashdam.streams.engine.time.LoadHeader;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -16,16 +14,10 @@ final class AwaitedLoads {
     /** The greatest number of each source whose load had ended before the end of a scan was read. */
     private final Map<Load.Origin, Long> coveredNumbers = new HashMap<>();
 
-    /** Adds the new loads that the records name. Returns true if there is one. */
-    boolean add(RecordBatch records) {
-        boolean isAdded = false;
-        for (int row = 0; row < records.count() && awaited.size() < LoadProgress.MAX_SOURCES; row++) {
-            Load load = LoadHeader.load(records.headers(row));
-            if (load != null && load.number() > coveredNumbers.getOrDefault(load.origin(), 0L)) {
-                isAdded |= awaited.add(load);
-            }
-        }
-        return isAdded;
+    /** Adds a load that a record names. Returns false if it is known. */
+    boolean add(Load load) {
+        boolean isCovered = load.number() <= coveredNumbers.getOrDefault(load.origin(), 0L);
+        return !isCovered && awaited.size() < LoadProgress.MAX_SOURCES && awaited.add(load);
     }
 
     Set<Load> all() {

@@ -10,6 +10,7 @@ import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.metrics.DropCounts;
 import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.time.Load;
 import io.splashdam.streams.engine.time.Outliers;
 import io.splashdam.streams.engine.time.PartitionClock;
 import java.time.Instant;
@@ -50,6 +51,7 @@ public final class InputContext implements PartitionClock.WallClock {
     private final boolean limitsWaits;
     private @Nullable RecordSource source;
     private long nowMs;
+    private @Nullable Load latestLoad;
     private long nextRound = 1;
     private long futureRecords;
     private long reportedMs = -REPORT_INTERVAL_MS;
@@ -171,6 +173,15 @@ public final class InputContext implements PartitionClock.WallClock {
         return source == null
                 || maxTaskIdleMs < 0
                 || (isOrdered && knowsCurrentEnds() ? source.isAtEnd(partition) : source.isReadToEnd(partition));
+    }
+
+    void onLoad(Load load) {
+        latestLoad = load;
+    }
+
+    /** Returns the load that an ordered input has named last, or null. */
+    public @Nullable Load latestLoad() {
+        return latestLoad;
     }
 
     boolean canSeek() {

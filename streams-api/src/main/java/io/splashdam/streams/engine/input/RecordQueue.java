@@ -6,12 +6,15 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.operator.Origin;
+import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.task.TaskInput;
 import io.splashdam.streams.engine.time.CommitMetadata;
 import io.splashdam.streams.engine.time.InputOrder;
+import io.splashdam.streams.engine.time.Load;
+import io.splashdam.streams.engine.time.LoadHeader;
 import io.splashdam.streams.engine.time.MergeState;
 import io.splashdam.streams.engine.time.PartitionClock;
 import io.splashdam.streams.engine.time.Position;
@@ -300,6 +303,9 @@ public final class RecordQueue {
         }
         isDrained = false;
         hasChanged = true;
+        if (isOrdered() || scanned != null) {
+            findLoads(batch.records());
+        }
         if (order.refusesBlocks()) {
             PackedInput.expectNoBlocks(batch);
         }
@@ -319,6 +325,18 @@ public final class RecordQueue {
  }
  hasMoved |= batch.records().count() == 0;
         emptySinceMs = batch.records().count() > 0 ? NOT_EMPTY : emptySinceMs;
+    }
+
+    private void findLoads(RecordBatch records) {
+        for (int row = 0; row < records.count(); row++) {
+            Load load = LoadHeader.load(records.headers(row));
+            if (load != null) {
+                context.onLoad(load);
+            }
+            if (load != null && scanned != null) {
+                scanned.onLoad(load);
+            }
+        }
     }
 
     void recycle(SourceBatch batch) {

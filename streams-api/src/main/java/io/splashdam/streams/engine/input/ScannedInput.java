@@ -83,13 +83,26 @@ final class ScannedInput {
         return hold.neededScan() != InputHold.Scan.NONE && awaitedRound == 0 && !awaitsMore;
     }
 
+    /** Called when a record that names a load has been read for the task. */
+    void onLoad(Load load) {
+        if (hold.rule().hasProducers() && loads.add(load)) {
+            // As after a pause, the task continues when the new backlog has been scanned.
+            hold.onPaused();
+            hasLoad = true;
+            coversLoads = false;
+        }
+    }
+
     Set<Load> awaitedLoads() {
         return loads.all();
     }
 
     /** Lets the scan continue if a load has made progress or has ended. */
     void followLoads(LoadProgress progress, boolean hasAdvanced) {
-        if (loads.removeEnded(progress::endedNumber) || hasAdvanced) {
+        if (loads.removeEnded(progress::endedNumber)) {
+            awaitsMore = false;
+            awaitWriters();
+        } else if (hasAdvanced) {
             awaitsMore = false;
         }
     }
@@ -115,12 +128,6 @@ final class ScannedInput {
 
     /** Called for each batch that has been read for the task. */
     void onRead(SourceBatch batch) {
-        if (loads.add(batch.records())) {
-            // As after a pause, the task continues when the new backlog has been scanned.
-            hold.onPaused();
-            hasLoad = true;
-            coversLoads = false;
-        }
         bytesSinceEnd = context.isReadToEnd(partition(), false) ? 0 : bytesSinceEnd + batch.bytes();
         if (bytesSinceEnd > BACKLOG_BYTES) {
             hold.onBacklog(batch.nextOffset());

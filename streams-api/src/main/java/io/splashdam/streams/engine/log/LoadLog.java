@@ -54,6 +54,11 @@ public final class LoadLog {
         }
     }
 
+    /** Returns true if the latest load of a source has records, but no end. */
+    public boolean isOpen(String source) {
+        return bySource.getOrDefault(source, LoadState.NONE).isOpen();
+    }
+
     /**
      * Returns the state of a load, or of a later load of its source. A load that this log does not know has ended, as
      * when its records have been copied from another cluster.

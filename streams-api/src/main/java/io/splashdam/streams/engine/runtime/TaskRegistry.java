@@ -153,7 +153,8 @@ final class TaskRegistry {
                 new TaskOrder(
                         order(),
                         waiting(part),
-                        order().isOrdered(part.id()) ? context::isFuture : any -> false));
+                        order().isOrdered(part.id()) ? context::isFuture : any -> false,
+                        context::latestLoad));
         Task task = new TaskBuilder(topology, part, partition, environment).build(opened);
         tasks.put(task.id(), task);
         metrics.add(task, part, this::logTopic);

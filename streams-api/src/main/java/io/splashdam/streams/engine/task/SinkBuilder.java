@@ -113,6 +113,9 @@ final class SinkBuilder {
                     topology.isRepartition(topic)
                             ? PositionHeader.NO_WRITER
                             : order.part(part.id()).writer(partition));
+            if (!topology.isRepartition(topic)) {
+                operator.passLoads(new PassedLoad(environment.order().latestLoad()));
+            }
         } else if (order.namesWriters(topic)) {
             var writer = order.part(part.id());
             List<EventClock> clocks = part.sinks().stream()

@@ -1,19 +1,24 @@
 package io.splashdam.streams.engine.task;
 
 import io.splashdam.streams.engine.operator.WaitingRecords;
+import io.splashdam.streams.engine.time.Load;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.time.Sequencer;
 import io.splashdam.streams.engine.topology.Profile;
 import java.util.Map;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Says how a task keeps the order of its pipeline.
  *
  * @param waiting is shared by all tasks that exchange records in memory
  * @param isFuture returns true for a timestamp that must not advance the time
+ * @param latestLoad returns the load that the thread has last found in its input, or null
  */
-public record TaskOrder(OrderPlan plan, WaitingRecords waiting, LongPredicate isFuture) {
+public record TaskOrder(
+        OrderPlan plan, WaitingRecords waiting, LongPredicate isFuture, Supplier<@Nullable Load> latestLoad) {
     public Sequencer sequencer() {
         return waiting.sequencer();
     }
@@ -28,6 +33,6 @@ public record TaskOrder(OrderPlan plan, WaitingRecords waiting, LongPredicate is
 
     /** Returns the order of a task that takes its records as they come. */
     public static TaskOrder none() {
-        return new TaskOrder(OrderPlan.ARRIVAL, new WaitingRecords(false), any -> false);
+        return new TaskOrder(OrderPlan.ARRIVAL, new WaitingRecords(false), any -> false, () -> null);
     }
 }

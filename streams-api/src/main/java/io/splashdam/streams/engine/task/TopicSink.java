@@ -86,6 +86,7 @@ final class TopicSink implements Operator {
     private long writerInHeader = PositionHeader.NO_WRITER;
     private final ByteSink header = new ByteSink(0);
     private @Nullable WriterHeader writerHeader;
+    private @Nullable PassedLoad passedLoad;
     private int knownPartitions;
     private int predictions;
 
@@ -124,6 +125,10 @@ final class TopicSink implements Operator {
         sequencer = positions;
         stage = stageOfSink;
         writerInHeader = writer;
+    }
+
+    void passLoads(PassedLoad ofOutput) {
+        passedLoad = ofOutput;
     }
 
     void nameWriter(WriterHeader ofTask) {
@@ -236,6 +241,9 @@ final class TopicSink implements Operator {
     }
 
     private void append(int partition, Row in, Row out) {
+        if (passedLoad != null) {
+            out.setHeaders(passedLoad.addTo(out.headers(), predict(partition, out.key())));
+        }
         List<Header> added = writerHeader == null ? List.of() : writerHeader.of(predict(partition, out.key()));
         if (added.isEmpty()) {
             write(partition, in, out);

@@ -1,0 +1,44 @@
+package io.splashdam.streams.engine.task;
+
+import io.splashdam.streams.engine.time.Load;
+import io.splashdam.streams.engine.time.LoadHeader;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.Supplier;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Names the load that a thread reads once in each partition of an output. A later application that extracts event times
+ * can then wait for that load (ADR 177). Owned by the task's thread.
+ */
+final class PassedLoad {
+    private final Supplier<@Nullable Load> latestLoad;
+    private final BitSet namedPartitions = new BitSet();
+    private @Nullable Load named;
+
+    PassedLoad(Supplier<@Nullable Load> latestLoad) {
+        this.latestLoad = latestLoad;
+    }
+
+    /** Returns the headers for the next record of a partition, which is negative if it is unknown. */
+    List<Header> addTo(List<Header> headers, int partition) {
+        Load load = latestLoad.get();
+        if (load == null) {
+            return headers;
+        }
+        if (!load.equals(named)) {
+            named = load;
+            namedPartitions.clear();
+        }
+        int index = Math.max(0, partition + 1);
+        if (namedPartitions.get(index)) {
+            return headers;
+        }
+        namedPartitions.set(index);
+        List<Header> all = new ArrayList<>(headers);
+        all.add(0, LoadHeader.naming(load));
+        return all;
+    }
+}

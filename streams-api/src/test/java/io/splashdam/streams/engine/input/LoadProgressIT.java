@@ -1,0 +1,73 @@
+package io.splashdam.streams.engine.input;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.broker.Splashdam;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.log.CompactedTopic;
+import io.splashdam.streams.engine.log.LoadState;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.time.Load;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class LoadProgressIT {
+    private static final long MINUTE_MS = 60_000;
+    private static final Load LOAD = new Load(new Load.Origin("revenue", "orders"), 7);
+
+    private final Splashdam broker = Splashdam.inMemory();
+    private final LogClient logClient = Embedded.on(broker).unwrap(LogClient.class);
+    private final LoadProgress progress = new LoadProgress(logClient);
+
+    @AfterEach
+    void close() {
+        logClient.close();
+        broker.close();
+    }
+
+    @Test
+    void loadIsAwaitedUntilItsEndIsRecorded() {
+        record(new LoadState(7, 1, true));
+        assertThat(isAwaitedAt(1)).isTrue();
+
+        record(new LoadState(7, 2, false));
+        assertThat(isAwaitedAt(2)).isFalse();
+    }
+
+    @Test
+    void laterLoadShowsThatAnEarlierOneHasEnded() {
+        record(new LoadState(8, 1, true));
+
+        assertThat(isAwaitedAt(1)).isFalse();
+    }
+
+    @Test
+    void loadIsAwaitedForFiveMinutesAfterItsLastProgress() {
+        record(new LoadState(7, 1, true));
+        assertThat(isAwaitedAt(1)).isTrue();
+        record(new LoadState(7, 2, true));
+        assertThat(isAwaitedAt(5)).isTrue();
+
+        assertThat(isAwaitedAt(9)).isTrue();
+        assertThat(isAwaitedAt(10)).isFalse();
+    }
+
+    @Test
+    void loadOfAnotherClusterIsNotAwaited() {
+        assertThat(isAwaitedAt(1)).isFalse();
+    }
+
+    private void record(LoadState state) {
+        Map<String, String> entry = Map.of(LoadState.KEY_PREFIX + "orders", state.text());
+        CompactedTopic.write(logClient, "revenue", "revenue-connect-offsets", entry, 0);
+    }
+
+    /** The first poll begins a read, and the second takes its result. */
+    private boolean isAwaitedAt(long minute) {
+        progress.poll(Set.of(LOAD), minute * MINUTE_MS);
+        progress.poll(Set.of(LOAD), minute * MINUTE_MS);
+        return progress.endedNumber(LOAD.origin()) < LOAD.number();
+    }
+}
