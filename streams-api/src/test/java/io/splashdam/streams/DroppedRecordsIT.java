@@ -149,7 +149,7 @@ class DroppedRecordsIT {
                 .with("default.value.serde", Serdes.String())
                 .with("processing.exception.handler", "continue")
                 .with("create.missing.topics", true)
-.with("late.records.wait.ms", 0)
+                .with("late.records.wait.ms", 0)
                 .with("exchange", exchange);
         try (Splashdam splashdam = Splashdam.open(directory, Map.of("num.partitions", "2"));
                 var producer = new KafkaProducer<>(

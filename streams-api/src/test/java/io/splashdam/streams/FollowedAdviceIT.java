@@ -185,8 +185,8 @@ class FollowedAdviceIT {
     @ParameterizedTest
     @CsvSource({"false, 11", "true, 20"})
     void timeIsExtractedBeforeTheFirstRepartitioning(boolean isFollowed, int windows) throws Exception {
- rig.withoutWait();
- rig.client.createTopic("lines", 2, Map.of());
+        rig.withoutWait();
+        rig.client.createTopic("lines", 2, Map.of());
         for (int line = 0; line < 20; line++) {
             rig.lines.writeByKey("lines", line % 2 == 0 ? "a" : "d", "" + line * 3_600_000, 1);
         }

@@ -225,7 +225,7 @@ class FutureTimestampIT {
     void disorderOfAStreamIsAWarningIfItLastsAndExceedsTheGracePeriod(int records, int graceMinutes, boolean warns)
             throws Exception {
         timeMs = 0;
- rig.withoutWait();
+        rig.withoutWait();
         writeOutlier("orders", 50);
         try (var orders = TopicWriter.of(rig.splashdam, "orders", Serdes.String(), Serdes.String())) {
             for (int i = 0; i < records; i++) {

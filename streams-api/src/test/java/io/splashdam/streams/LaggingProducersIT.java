@@ -1,7 +1,5 @@
 package io.splashdam.streams;
 
-import org.apache.kafka.common.utils.Bytes;
-import io.splashdam.streams.state.WindowStore;
 import static io.splashdam.streams.Rig.catchUp;
 import static io.splashdam.streams.Rig.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -19,6 +17,7 @@ import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.state.KeyValueIterator;
 import io.splashdam.streams.state.QueryableStoreTypes;
 import io.splashdam.streams.state.ReadOnlyWindowStore;
+import io.splashdam.streams.state.WindowStore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -28,6 +27,7 @@ import java.util.function.Consumer;
 import java.util.function.IntBinaryOperator;
 import java.util.function.ToIntFunction;
 import java.util.zip.CRC32;
+import org.apache.kafka.common.utils.Bytes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -148,7 +148,10 @@ class LaggingProducersIT {
         ReadOnlyWindowStore<String, Long> store =
                 app.store(StoreQueryParameters.fromNameAndType("counts", QueryableStoreTypes.windowStore()));
         try (KeyValueIterator<Windowed<String>, Long> windows = store.all()) {
-            assertThat(windows).toIterable().isNotEmpty().allMatch(each -> each.key.window().end() > firstMs);
+            assertThat(windows)
+                    .toIterable()
+                    .isNotEmpty()
+                    .allMatch(each -> each.key.window().end() > firstMs);
         }
     }
 
@@ -162,7 +165,8 @@ class LaggingProducersIT {
                             .groupByKey()
                     : events.peek((key, value) -> received.incrementAndGet()).groupByKey();
             var table = grouped.windowedBy(TimeWindows.ofSizeAndGrace(Duration.ofSeconds(5), Duration.ofSeconds(1)))
-                    .count(Materialized.<String, Long, WindowStore<Bytes, byte[]>>as("counts").withCachingDisabled());
+                    .count(Materialized.<String, Long, WindowStore<Bytes, byte[]>>as("counts")
+                            .withCachingDisabled());
             (isFinal ? table.suppress(Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded())) : table)
                     .toStream()
                     .foreach(counts::put);

@@ -72,7 +72,7 @@ class MergedUpdatesIT {
     @EnumSource(names = {"EMBEDDED", "MEMBER"})
     void windowsThatAWatermarkExpiresBeforeTheCommitKeepTheirLastUpdates(Mode mode) {
         rig.withoutWait();
- List.of(1, 2, 3, 1_000_001, 1_000_002, 4, 2_000_001).forEach(timeMs -> write("x", timeMs));
+        List.of(1, 2, 3, 1_000_001, 1_000_002, 4, 2_000_001).forEach(timeMs -> write("x", timeMs));
 
         runInOneCommit(
                 mode,

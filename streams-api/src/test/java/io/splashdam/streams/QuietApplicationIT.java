@@ -102,8 +102,9 @@ class QuietApplicationIT {
     @EnumSource(names = {"EMBEDDED", "MEMBER"})
     @Tag("soak")
     void windowBehindAnOwnTopicOutlastsTheRetentionOfAQuietOffset(Mode mode) throws Exception {
-        try (Rig rig =
-                new Rig(temp, Map.of("offsets.retention.minutes", "1", "offsets.retention.check.interval.ms", "20")).withoutWait()) {
+        try (Rig rig = new Rig(
+                        temp, Map.of("offsets.retention.minutes", "1", "offsets.retention.check.interval.ms", "20"))
+                .withoutWait()) {
             rig.client.createTopic("events", 2, Map.of());
             rig.client.createTopic("own", 2, Map.of());
             rig.lines.writeByKey("events", "d", "event", 1);

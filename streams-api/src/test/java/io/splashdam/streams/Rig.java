@@ -34,7 +34,7 @@ final class Rig implements AutoCloseable {
     private final Path temp;
     private final List<KafkaStreams> started = new ArrayList<>();
     private String bootstrap;
- private boolean holdsInputs = true;
+    private boolean holdsInputs = true;
 
     /** The ways in which an application uses the broker. */
     enum Mode {
@@ -96,9 +96,9 @@ final class Rig implements AutoCloseable {
         settings.put("fetch.max.wait.ms", 20);
         settings.put("retry.backoff.ms", 10);
         if (!holdsInputs) {
- settings.put("late.records.wait.ms", 0);
- }
- for (int i = 0; i < more.length; i += 2) {
+            settings.put("late.records.wait.ms", 0);
+        }
+        for (int i = 0; i < more.length; i += 2) {
             settings.put(more[i], more[i + 1]);
         }
         return settings;

@@ -1,6 +1,5 @@
 package io.splashdam.streams;
 
-import java.time.Instant;
 import static io.splashdam.streams.Rig.catchUp;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,6 +22,7 @@ import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.state.Stores;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class UnsortedInputIT {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final long FIRST_MS = Instant.parse("2026-03-02T00:00:00Z").toEpochMilli();
- private static final List<String> TOPICS = List.of("rides", "payments", "prices");
+    private static final List<String> TOPICS = List.of("rides", "payments", "prices");
 
     @TempDir
     Path temp;
@@ -166,7 +166,8 @@ class UnsortedInputIT {
     private List<String> resultsWithoutHolds(List<Event> sorted) throws InterruptedException {
         try (Rig rig = rig("sorted")) {
             append(rig, sorted);
-            List<String> results = end(rig, rig.start(Mode.EMBEDDED, builder -> operators(builder, false), "late.records.wait.ms", 0));
+            List<String> results =
+                    end(rig, rig.start(Mode.EMBEDDED, builder -> operators(builder, false), "late.records.wait.ms", 0));
             assertThat(results).hasSizeGreaterThan(1_000);
             return results;
         }
@@ -193,7 +194,7 @@ class UnsortedInputIT {
                     .to("out");
 
             List<String> results = end(rig, rig.start(Mode.EMBEDDED, topology));
- assertThat(results).hasSize(count);
+            assertThat(results).hasSize(count);
             assertThat(committedBeforeLast).hasValueGreaterThan(count / 2);
         }
     }

@@ -22,9 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Orders are joined with prices. The value of each record is its month in 2025, which is also its event time. */
 class UnsortedJoinsIT {
-    private static final TimestampExtractor MONTH = (record, previousMs) -> record.value() == null
-            ? record.timestamp()
-            : startOf(Integer.parseInt((String) record.value()));
+    private static final TimestampExtractor MONTH = (record, previousMs) ->
+            record.value() == null ? record.timestamp() : startOf(Integer.parseInt((String) record.value()));
 
     private Rig rig;
 
@@ -81,7 +80,7 @@ class UnsortedJoinsIT {
     @Test
     void orderThatMissesAnExpiredPriceIsReported() throws Exception {
         write("prices", "tea 1", "rum 11");
- write("orders", "tea 12", "tea 3");
+        write("orders", "tea 12", "tea 3");
 
         expectOneReport(join(Materialized.<String, String, KeyValueStore<Bytes, byte[]>>as("prices")
                 .withTtl(Duration.ofDays(180))));
@@ -119,6 +118,9 @@ class UnsortedJoinsIT {
     }
 
     private static long startOf(int month) {
-        return LocalDate.of(2025, month, 1).atStartOfDay().toInstant(ZoneOffset.UTC).toEpochMilli();
+        return LocalDate.of(2025, month, 1)
+                .atStartOfDay()
+                .toInstant(ZoneOffset.UTC)
+                .toEpochMilli();
     }
 }

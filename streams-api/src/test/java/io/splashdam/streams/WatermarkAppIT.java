@@ -68,7 +68,7 @@ class WatermarkAppIT {
         StreamsConfig config = StreamsConfig.of("windows")
                 .with("state.dir", temp.resolve("state"))
                 .with("late.records.wait.ms", 0)
-.with("commit.interval.ms", 20)
+                .with("commit.interval.ms", 20)
                 .with("exchange.buffer.bytes", "1mb")
                 .with("exchange", exchange.name());
         return new KafkaStreams(closedCounts(), config, Embedded.on(splashdam));

@@ -104,7 +104,7 @@ public final class RunCommand implements Callable<Integer> {
             names = "--backfill",
             description =
                     "Like --exit-at-end, but no window closes before the end. Use it while a producer loads unsorted"
- + " history. Existing input and sources need no backfill.")
+                            + " history. Existing input and sources need no backfill.")
     boolean isBackfill;
 
     @Option(
@@ -183,7 +183,6 @@ public final class RunCommand implements Callable<Integer> {
 
         if (isBackfill) {
             options.put("backfill", "true");
-            
         }
         if (!classpath.isEmpty()) {
             options.put("classpath", String.join(File.pathSeparator, classpath));

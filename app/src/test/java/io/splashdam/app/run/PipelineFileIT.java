@@ -77,21 +77,22 @@ class PipelineFileIT {
     @Test
     void runThatDropsManyLateRecordsFailsAndNamesTheRemedy() throws IOException {
         List<String> rows = appendSnapshot();
+        String file = TestPipelines.file(temp, "a>minutes:raw:result");
+        String data = temp.resolve("data").toString();
 
-        CommandRun run = run("a>minutes:raw:result");
+        CommandRun run =
+                CommandRun.of("run", file, "--embedded", data, "--exit-at-end", "--set", "late.records.wait.ms=0");
 
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.out()).containsPattern("READ +WRITTEN +SAVED +DROPPED\nsums-a +50 +1 +0 +49\n");
         assertThat(run.err())
-                .contains("49 of 50", "within 30 days", "grace period of 90 days", "snapshot", "--backfill");
+                .contains("49 of 50", "within 30 days", "grace period of 90 days", "in any order", "reset");
 
-        String file = TestPipelines.file(temp, "a>minutes:raw:result");
-        String data = temp.resolve("data").toString();
         assertThat(CommandRun.of("reset", file, "--embedded", data, "--execute").exitCode())
                 .isZero();
         // The reset leaves the target of the sink to the user.
         Files.move(temp.resolve("out"), temp.resolve("incomplete"));
-        CommandRun again = CommandRun.of("run", file, "--embedded", data, "--backfill");
+        CommandRun again = CommandRun.of("run", file, "--embedded", data, "--exit-at-end");
         assertThat(again.exitCode()).as(again.err()).isZero();
         assertThat(TestPipelines.results(temp)).containsExactlyInAnyOrderElementsOf(rows);
     }

@@ -232,7 +232,8 @@ final class TailSource implements Source {
         boolean isFollowed = current != null && current.reader.equals(reader);
         OpenFile opened = new OpenFile(pending.remove(), reader);
         if (!isFollowed) {
-            opened.loadEnd = reader.file().isGzip() ? Long.MAX_VALUE : reader.file().storedBytes();
+            opened.loadEnd =
+                    reader.file().isGzip() ? Long.MAX_VALUE : reader.file().storedBytes();
         }
         current = opened;
         // The beginning of the active file may be a header that it has again after it was copied and truncated. The

@@ -107,7 +107,12 @@ class UnsortedFilesIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"FILE_FOR_EACH_SHOP, 4, UPDATES", "REVERSED, 1, FINAL", "REVERSED, 4, FORWARDED", "REVERSED, 4, TIMED_LATER"})
+    @CsvSource({
+        "FILE_FOR_EACH_SHOP, 4, UPDATES",
+        "REVERSED, 1, FINAL",
+        "REVERSED, 4, FORWARDED",
+        "REVERSED, 4, TIMED_LATER"
+    })
     void countsALoadOfManyTransactions(Layout layout, int partitions, Results results) throws Exception {
         drop(layout, ORDERS);
 
@@ -128,8 +133,7 @@ class UnsortedFilesIT {
     @ParameterizedTest
     @CsvSource({"FILE_FOR_EACH_SHOP, UPDATES", "REVERSED, UPDATES", "REVERSED, TIMED_LATER"})
     void serviceCountsFilesThatArriveLater(Layout layout, Results results) throws Exception {
-        var definition =
-                revenue(directory, 4, results).source("orders", "orders", inbox(directory), SMALL_COMMITS);
+        var definition = revenue(directory, 4, results).source("orders", "orders", inbox(directory), SMALL_COMMITS);
         try (var log = Splashdam.open(directory.resolve("data"));
                 var pipeline = definition.build(Embedded.on(log))) {
             pipeline.start();
@@ -178,7 +182,9 @@ class UnsortedFilesIT {
                                     .anyMatch(thread -> !thread.activeTasks().isEmpty()));
                     drop(Layout.REVERSED, ORDERS);
                     Awaitility.await().atMost(LIMIT).untilTrue(isStalled);
-                    Awaitility.await().during(Duration.ofSeconds(1)).until(() -> sums(log).isEmpty());
+                    Awaitility.await()
+                            .during(Duration.ofSeconds(1))
+                            .until(() -> sums(log).isEmpty());
                 }
 
                 awaitAll(log, two);
@@ -301,11 +307,15 @@ class UnsortedFilesIT {
         builder.withTypes(Shop.class, Order.class, Sale.class);
         var days = CalendarWindows.days(OSLO).withGrace(Duration.ofHours(2));
         var sums = builder.stream(topic, orders)
-                .join(builder.table("shops", Consumed.of(Shop.class)), (order, shop) -> new Sale(shop.city(), order.cents()))
+                .join(
+                        builder.table("shops", Consumed.of(Shop.class)),
+                        (order, shop) -> new Sale(shop.city(), order.cents()))
                 .groupBy((shop, sale) -> sale.city())
                 .windowedBy(days)
                 .aggregate(() -> 0L, (city, sale, sum) -> sum + sale.cents());
-        (results == Results.FINAL ? sums.suppress(Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded())) : sums)
+        (results == Results.FINAL
+                        ? sums.suppress(Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded()))
+                        : sums)
                 .toStream((city, cents) -> days.dateOf(city.window()) + " " + city.key())
                 .mapValues(cents -> Long.toString(cents))
                 .to("revenue");

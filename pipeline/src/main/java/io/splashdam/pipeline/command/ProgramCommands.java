@@ -82,8 +82,6 @@ public final class ProgramCommands {
         }
     }
 
-    
-
     /** Fails at once if nothing listens at the address. Only a service waits for its cluster. */
     private static void requireCluster(PipelineDefinition definition) {
         String bootstrap = definition.settings().bootstrap();
@@ -153,11 +151,11 @@ public final class ProgramCommands {
             keys.putIfAbsent("console", "off");
             Goal goal = closesWindows ? Goal.END : Goal.END_KEEPING_WINDOWS;
             if (isBackfill) {
- keys.put("backfill", "true");
- }
+                keys.put("backfill", "true");
+            }
 
             PipelineDefinition definition = program.define(keys, true);
-            
+
             requireCluster(definition);
             hasRunToEnd = new Runner(definition).run(goal, new ProgramReport(terminal, output.isJson(), opensPort));
             if (!hasRunToEnd) {

@@ -1,11 +1,11 @@
 package io.splashdam.pipeline.runtime;
 
-import io.splashdam.streams.engine.app.CatchUp;
 import io.splashdam.pipeline.ConnectRunner;
 import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.engine.app.CatchUp;
 import io.splashdam.streams.engine.app.ContinuedCatchUp;
 import io.splashdam.streams.engine.app.EndOfInput;
 import io.splashdam.streams.engine.app.Lifecycle;
@@ -127,7 +127,10 @@ final class PipelineEnd implements AutoCloseable {
             return connectors.isWritten(stages.get(index).sink());
         }
         return (index > 0 && stages.get(index - 1).app() == app)
-                || catchingUp.await(app.unwrap(Lifecycle.class), STEP_TIMEOUT, stateful.isEmpty() ? CatchUp.Goal.END_KEEPING_WINDOWS : CatchUp.Goal.END);
+                || catchingUp.await(
+                        app.unwrap(Lifecycle.class),
+                        STEP_TIMEOUT,
+                        stateful.isEmpty() ? CatchUp.Goal.END_KEEPING_WINDOWS : CatchUp.Goal.END);
     }
 
     /** Returns the end offsets of the topics between the stages. Live input from outside does not delay the end. */

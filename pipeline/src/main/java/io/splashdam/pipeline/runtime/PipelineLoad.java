@@ -1,6 +1,5 @@
 package io.splashdam.pipeline.runtime;
 
-import io.splashdam.streams.engine.app.CatchUp;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.ConnectorStatus;
@@ -11,6 +10,7 @@ import io.splashdam.pipeline.plugin.PluginWorker;
 import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.pipeline.task.StartLoad;
 import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.engine.app.CatchUp;
 import io.splashdam.streams.engine.app.ContinuedCatchUp;
 import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.commit.EndOffsetCheck;
@@ -245,7 +245,8 @@ final class PipelineLoad {
         for (long reportS = FIRST_REPORT_S; ; run.pause()) {
             List<String> awaited = new ArrayList<>();
             for (ConnectorDefinition source : sources) {
-                if (hold.isLoaded(source.name()) || hasCopied(source, Objects.requireNonNull(waits.get(source.name())))) {
+                if (hold.isLoaded(source.name())
+                        || hasCopied(source, Objects.requireNonNull(waits.get(source.name())))) {
                     hold.setLoaded(source.name());
                 } else {
                     awaited.add(source + (state(source) == ConnectorState.STANDBY ? " in another process" : ""));

@@ -75,7 +75,11 @@ final class RunTotals {
                         && source.topics().stream().noneMatch(topology::isRepartition));
         long written = received(app, node -> node instanceof SinkNode sink && !topology.isRepartition(sink.topic()));
         long deadLetters = dropped(app, cause -> cause == Cause.DEAD_LETTER);
-        long lost = dropped(app, cause -> cause != Cause.DEAD_LETTER && cause != Cause.LATE_FOR_SOME_WINDOWS && cause != Cause.LATE_FOR_TABLE);
+        long lost = dropped(
+                app,
+                cause -> cause != Cause.DEAD_LETTER
+                        && cause != Cause.LATE_FOR_SOME_WINDOWS
+                        && cause != Cause.LATE_FOR_TABLE);
         return new Counts(name, id(app), read, written, sum(app.savedRecords().stream()) + deadLetters, lost);
     }
 

@@ -34,7 +34,6 @@ public record Remedy(String tool, String program, String java) {
     /** Precedes {@code key=value}. */
     public static final Remedy SET = new Remedy("", "--set ", "");
 
-    public static final Remedy BACKFILL = new Remedy("run --backfill", "--backfill", "the setting backfill=true");
     public static final Remedy REREAD_SOURCES = flagOrJava("--reread-sources", "ResetOptions.rereadSources()");
 
     public static Remedy returnToSavepoint(String directory) {

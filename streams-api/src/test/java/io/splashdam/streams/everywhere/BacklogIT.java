@@ -368,7 +368,7 @@ class BacklogIT {
 
     @Test
     void warningAboutDroppedRecordsNamesTheOperators() throws Exception {
- settings.put("late.records.wait.ms", "0");
+        settings.put("late.records.wait.ms", "0");
         write("in", 1, 3, i -> new Input("k", "v", i == 0 ? 5_000 : 1));
         builder.<String, String>stream("in")
                 .groupByKey()

@@ -10,7 +10,6 @@ import io.splashdam.streams.engine.localstate.TaskDatabases;
 import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.HostTasks;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.monitor.AppMonitor;
 import io.splashdam.streams.engine.monitor.SlowFrames;
 import io.splashdam.streams.engine.monitor.StuckFunctions;
@@ -353,8 +352,6 @@ public final class AppThreads {
     boolean knowsAllPartitions() {
         return Objects.requireNonNull(topicWatch).knowsAllPartitions();
     }
-
-    
 
     /** See {@link TopicWatch#onMisplaced}. Thread-safe. */
     void onMisplaced(String source) {

@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.streams.engine.time.InputWait;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.engine.commit.EndOffsetCheck;
@@ -14,6 +13,7 @@ import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.task.CallMarks;
 import io.splashdam.streams.engine.time.CommitMetadata;
 import io.splashdam.streams.engine.time.HeldTimes;
+import io.splashdam.streams.engine.time.InputWait;
 import io.splashdam.streams.engine.time.MergeState;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.time.PipelineGraph.Part;
@@ -93,7 +93,10 @@ public record CatchUp(Lifecycle app) {
         boolean isTimed = resolved.hasWatermarks() || order.isTimed();
         Function<StreamThread, CountDownLatch> follow =
                 goal == Goal.PRESENT ? StreamThread::followWriters : StreamThread::endWaits;
-        if (isTimed && !(awaitWaits(goal, deadlineNs) && awaitThreads(follow, deadlineNs) && awaitCommitted(inputs, deadlineNs))) {
+        if (isTimed
+                && !(awaitWaits(goal, deadlineNs)
+                        && awaitThreads(follow, deadlineNs)
+                        && awaitCommitted(inputs, deadlineNs))) {
             return false;
         }
         EndOffsetCheck previous = null;
@@ -103,8 +106,7 @@ public record CatchUp(Lifecycle app) {
                 break;
             }
             if (!awaitCommitted(next, deadlineNs)
-                    || (isTimed
-                            && !(awaitThreads(follow, deadlineNs) && awaitCommitted(next, deadlineNs)))
+                    || (isTimed && !(awaitThreads(follow, deadlineNs) && awaitCommitted(next, deadlineNs)))
                     || (round >= hops && System.nanoTime() - deadlineNs > 0)) {
                 return false;
             }
@@ -223,8 +225,9 @@ public record CatchUp(Lifecycle app) {
     private boolean holdsLastRecords(Part writer, EndOffsetCheck inputs) {
         String id = writer.application().id();
         boolean holdsRecords = app.started().planned().order().isBehindHolders(writer);
- LogClient log = app.context().logClient();
-        return log.committedMetadata(id, inputs.partitions()).values().stream().anyMatch(committed -> isPending(committed, holdsRecords))
+        LogClient log = app.context().logClient();
+        return log.committedMetadata(id, inputs.partitions()).values().stream()
+                        .anyMatch(committed -> isPending(committed, holdsRecords))
                 && inputs.hasSameEnds(new EndOffsetCheck(id, writer.inputsInLog(), log));
     }
 
@@ -236,7 +239,9 @@ public record CatchUp(Lifecycle app) {
     private static boolean isPending(String committed, boolean holdsRecords) {
         CommitMetadata metadata = CommitMetadata.decode(committed);
         return CallMarks.of(metadata) != null
-                || (holdsRecords && MergeState.promisedBy(metadata).times().values().stream().anyMatch(time -> time.heldMs() != HeldTimes.NOTHING && time.passedMs() < 0));
+                || (holdsRecords
+                        && MergeState.promisedBy(metadata).times().values().stream()
+                                .anyMatch(time -> time.heldMs() != HeldTimes.NOTHING && time.passedMs() < 0));
     }
 
     private boolean awaitPlanned(long deadlineNs) throws InterruptedException {

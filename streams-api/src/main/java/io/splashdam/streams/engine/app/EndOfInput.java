@@ -4,7 +4,6 @@ import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.input.EndMarks;
 import io.splashdam.streams.engine.plan.GroupLayout;
 import io.splashdam.streams.engine.runtime.TaskEngine;
-import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
@@ -41,7 +40,6 @@ public final class EndOfInput {
     private static final long MIN_RESPONSE_WAIT_NS = 500_000_000;
 
     private final Lifecycle app;
-    
 
     private final List<Step> steps = new ArrayList<>();
 
@@ -76,7 +74,7 @@ public final class EndOfInput {
      */
     public EndOfInput(Lifecycle app, List<SubTopology> parts, Predicate<SinkNode> leadsToWindows) {
         this.app = app;
-        
+
         Upstream upstream = new Upstream(app.started().topology());
         List<String> awaited = upstream.delaysBeforeWindows(leadsToWindows);
         for (SubTopology part : upstream.writersFirst(parts)) {
@@ -87,8 +85,7 @@ public final class EndOfInput {
                         unawaited.add(node.name());
                     }
                     for (Predicate<TaskId> tasks : inTurns(part.id(), node.name())) {
-                        steps.add(new Step(
-                                tasks, node.name(), EndMarks.of(i + 1), awaited.contains(node.name())));
+                        steps.add(new Step(tasks, node.name(), EndMarks.of(i + 1), awaited.contains(node.name())));
                     }
                 }
             }

@@ -8,7 +8,6 @@ import io.splashdam.streams.engine.changes.Rescaling;
 import io.splashdam.streams.engine.changes.StateNames;
 import io.splashdam.streams.engine.localstate.StateDirectory;
 import io.splashdam.streams.engine.log.HostBroker;
-import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.metrics.ThreadState;
 import io.splashdam.streams.engine.monitor.StuckFunctions;
 import io.splashdam.streams.engine.plan.StartFailure;
@@ -302,8 +301,6 @@ public final class Lifecycle {
         public boolean knowsAllPartitions() {
             return started().knowsAllPartitions();
         }
-
-        
 
         @Override
         public void onMisplaced(MisplacedKey found) {

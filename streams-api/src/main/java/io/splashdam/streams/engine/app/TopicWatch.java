@@ -1,7 +1,6 @@
 package io.splashdam.streams.engine.app;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.changes.EarlierRuns;
 import io.splashdam.streams.engine.changes.Neighbors;
@@ -9,7 +8,6 @@ import io.splashdam.streams.engine.changes.SeparateApplications;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.RepartitionTopics;
-import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.ExecutionPlan;
 import io.splashdam.streams.engine.plan.GroupLayout;
@@ -19,9 +17,7 @@ import io.splashdam.streams.engine.plan.TaskCountChange;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.time.OrderPlan;
-import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -50,8 +46,6 @@ final class TopicWatch implements AutoCloseable {
 
     /** The time between two checks while a topic is missing, and the shortest time between two requested checks. */
     private static final long SHORT_INTERVAL_MS = 500;
-
-    
 
     private final Planning planning;
     private final AppSettings config;

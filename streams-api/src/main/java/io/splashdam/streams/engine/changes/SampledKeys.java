@@ -4,9 +4,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.changelog.ChangelogReader;
-import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.ExecutionPlan;
@@ -29,7 +27,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.zip.CRC32;
 import org.apache.kafka.common.serialization.Serde;
 
@@ -39,7 +36,6 @@ public final class SampledKeys implements KeyFacts {
     private static final int MAX_PARTITIONS = 8;
 
     private static final int RECORDS_PER_END = 500;
-    
 
     private final ProcessorTopology topology;
     private final EarlierRuns earlier;
@@ -52,8 +48,6 @@ public final class SampledKeys implements KeyFacts {
     private final Map<String, Boolean> misplacedEntries = new HashMap<>();
     private final Map<String, Boolean> sourceTopics = new HashMap<>();
     private final Set<String> reported = new HashSet<>();
-
-    
 
     /** @param hasPartitioner implements {@link #hasPartitioner} */
     public SampledKeys(
@@ -86,8 +80,6 @@ public final class SampledKeys implements KeyFacts {
         // The same producer has probably begun to write other inputs, which can then share one new plan.
         unread.values().removeIf(Sample.PLACED::equals);
     }
-
-    
 
     @Override
     public int tasks(StoreSpec store) {
@@ -194,14 +186,14 @@ public final class SampledKeys implements KeyFacts {
                 Map<TopicPartition, Long> starts = isUnread ? committed : Map.of();
                 Map<TopicPartition, Long> ends =
                         isUnread ? new StateReader(logClient, earlier.applicationId()).ends(topic) : committed;
-                
+
                 ends.entrySet().stream()
                         .filter(end -> end.getKey().topic().equals(topic)
                                 && end.getValue() > starts.getOrDefault(end.getKey(), 0L))
                         .limit(MAX_PARTITIONS)
                         .forEach(end -> read(end.getKey(), starts.getOrDefault(end.getKey(), 0L), end.getValue()));
             }
-            
+
             return !isMisplaced ? Sample.PLACED : fitting.isEmpty() ? Sample.CUSTOM : Sample.OTHER_HASH;
         }
 

@@ -62,7 +62,8 @@ public record TopologySummary(String id, StoreDefinition recorded) {
             fields.put("local", String.valueOf(order.part(number).application().isLocal()));
             fields.put("routes", String.valueOf(order.part(number).application().lineage()));
             fields.put(
-                    number + ".timed", String.valueOf(order.isTimed(number) && order.isBehindHolders(order.part(number))));
+                    number + ".timed",
+                    String.valueOf(order.isTimed(number) && order.isBehindHolders(order.part(number))));
             for (SinkNode sink : part.sinks()) {
                 if (order.namesWriters(sink.topic()) && !order.hasPositions(sink.topic())) {
                     marked.add(sink.topic());
@@ -167,7 +168,7 @@ public record TopologySummary(String id, StoreDefinition recorded) {
                 id,
                 ProcessorTopology.summary(parts, list("repartitions")),
                 Boolean.parseBoolean(recorded.get("local")),
- 0,
+                0,
                 recorded.get("routes").isEmpty() ? Lineage.NONE : Long.parseLong(recorded.get("routes")),
                 taskCounts,
                 Set.copyOf(list("marked")),

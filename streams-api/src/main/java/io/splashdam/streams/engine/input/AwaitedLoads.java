@@ -32,7 +32,8 @@ final class AwaitedLoads {
         if (coveredNumbers.size() > LoadProgress.MAX_SOURCES) {
             coveredNumbers.clear();
         }
-        awaited.forEach(load -> coveredNumbers.merge(load.origin(), endedNumbers.applyAsLong(load.origin()), Math::max));
+        awaited.forEach(
+                load -> coveredNumbers.merge(load.origin(), endedNumbers.applyAsLong(load.origin()), Math::max));
         return awaited.removeIf(load -> load.number() <= endedNumbers.applyAsLong(load.origin())) && awaited.isEmpty();
     }
 }

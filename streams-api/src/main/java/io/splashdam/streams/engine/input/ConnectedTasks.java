@@ -156,8 +156,8 @@ public final class ConnectedTasks {
             lane.queue().task().begin(lane.position(), lane.isTentative());
         }
         if (clock != null) {
- 
- clock.beforeRecord(lane.queue().clock(), lane.nextTimestampMs(), timeMs);
+
+            clock.beforeRecord(lane.queue().clock(), lane.nextTimestampMs(), timeMs);
         }
         if (hasSteps()) {
             interrupted = lane;
@@ -210,11 +210,11 @@ public final class ConnectedTasks {
     /** Must be called before {@link #next} if records or promises were added, or time has passed. */
     void refresh() {
         overtaken.removeIf(Lane::rejoin);
- // A lane may have had no position during the scan.
- blockedBy = awaitsScan ? null : blockedBy;
- awaitsScan = false;
- for (RecordQueue queue : queues) {
- awaitsScan |= queue.clock().awaitsScan();
+        // A lane may have had no position during the scan.
+        blockedBy = awaitsScan ? null : blockedBy;
+        awaitsScan = false;
+        for (RecordQueue queue : queues) {
+            awaitsScan |= queue.clock().awaitsScan();
             blockedBy = queue.takeChange() ? null : blockedBy;
         }
         if (blockedBy != null) {
@@ -258,7 +258,8 @@ public final class ConnectedTasks {
     boolean allowsWorkers() {
         return isExchanging
                 && !hasSeveralInputs
-                && (clock == null || clock.awaitsOnlyInputs()) && queues.stream().noneMatch(RecordQueue::isSplit);
+                && (clock == null || clock.awaitsOnlyInputs())
+                && queues.stream().noneMatch(RecordQueue::isSplit);
     }
 
     /**

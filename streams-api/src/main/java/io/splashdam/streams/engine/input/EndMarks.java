@@ -43,7 +43,7 @@ public final class EndMarks {
      * @param operator its place in the sub-topology, from 1
      */
     public static int of(int operator) {
- return MAX_OPERATORS + operator;
+        return MAX_OPERATORS + operator;
     }
 
     /** Returns the mark of an elected instance that has notified all operators. Its tasks behind exchanges have no offsets. */

@@ -1,8 +1,5 @@
 package io.splashdam.streams.engine.input;
 
-import java.util.Collection;
-import io.splashdam.streams.engine.time.Arrivals;
-import io.splashdam.streams.engine.time.InputWait;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.log.RecordSource;
@@ -10,11 +7,14 @@ import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.metrics.DropCounts;
 import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.time.Arrivals;
+import io.splashdam.streams.engine.time.InputWait;
 import io.splashdam.streams.engine.time.Load;
 import io.splashdam.streams.engine.time.Outliers;
 import io.splashdam.streams.engine.time.PartitionClock;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -58,12 +58,12 @@ public final class InputContext implements PartitionClock.WallClock {
 
     /** @param graceMs the longest grace period of the application, and so the disorder that it expects */
     public InputContext(EngineConfig config, long graceMs) {
- this.graceMs = graceMs;
- this.limitsWaits = config.maxOrderWaitMs() >= 0;
+        this.graceMs = graceMs;
+        this.limitsWaits = config.maxOrderWaitMs() >= 0;
         this.drops = config.metrics().drops();
         this.lags = config.metrics().meter().lags();
         this.maxTaskIdleMs = config.maxTaskIdleMs();
-        
+
         this.maxAheadMs = config.maxTimestampAheadMs();
     }
 
@@ -202,7 +202,7 @@ public final class InputContext implements PartitionClock.WallClock {
 
     /** Returns the number of a round that begins now. */
     long beginRound() {
-        
+
         return nextRound++;
     }
 

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.input;
 
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.log.SourceBatch;
@@ -16,7 +17,6 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import io.splashdam.broker.cluster.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.input;
 
-import io.splashdam.streams.engine.time.InputHold;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.TaskProgress;
@@ -43,9 +42,9 @@ final class Lane implements Merge.Input {
     private final boolean mayHaveLoadedRows;
 
     /** Null unless the partition holds time. */
- private final @Nullable ScannedInput scanned;
+    private final @Nullable ScannedInput scanned;
 
- private final Deque<Part> parts = new ArrayDeque<>();
+    private final Deque<Part> parts = new ArrayDeque<>();
     private final @Nullable PackedInput packed;
     private @Nullable OffloadedTask worker;
 
@@ -147,7 +146,7 @@ final class Lane implements Merge.Input {
         this.sharesInput = rule instanceof PositionRule.OfWriter;
         this.needsTimedPositions = rule.needsTimedPositions();
         this.packed = packed;
- this.scanned = queue.scannedInput();
+        this.scanned = queue.scannedInput();
         this.isStray = queue.order().isStray(writer);
         this.isTable = queue.order().kind() == InputOrder.Kind.TABLE;
         this.mayHaveLoadedRows =
@@ -302,13 +301,15 @@ final class Lane implements Merge.Input {
         long loadMs =
                 mayHaveLoadedRows ? LoadHeader.timeMs(part.batch().records().headers(index), isTable) : LoadHeader.NONE;
         boolean isLoaded = loadMs >= 0;
-        long orderedMs = scanned == null ? nextTimestampMs : scanned.onRecord(writer, Origin.blockOfRow(nextRow), nextTimestampMs);
- rule.locate(nextRow, isLoaded ? loadMs : orderedMs, isLoaded ? 0 : previousMs, timedPosition);
+        long orderedMs = scanned == null
+                ? nextTimestampMs
+                : scanned.onRecord(writer, Origin.blockOfRow(nextRow), nextTimestampMs);
+        rule.locate(nextRow, isLoaded ? loadMs : orderedMs, isLoaded ? 0 : previousMs, timedPosition);
         isTentative = isAheadOf(logicalTimeMs) && queue.isOrdered();
         if (isTentative) {
             lookAhead();
         }
-        
+
         if (clock != null) {
             clock.onRecord(round);
         }
@@ -446,7 +447,7 @@ final class Lane implements Merge.Input {
                 ? Position.FIRST
                 : clock != null
                         ? clock.promiseAt(addedOffset).lowerBound(ofRound)
-                        :  queue.hasNoMore(this) ? Position.LAST : Position.FIRST;
+                        : queue.hasNoMore(this) ? Position.LAST : Position.FIRST;
         // Records without a position that have been skipped must not be overtaken either.
         boolean isBound = rule.isMonotonic() && (!isStray || !queue.isSplit());
         // Like a promise, a writer's position covers only records that were there: old input may reach the writer
@@ -488,8 +489,6 @@ final class Lane implements Merge.Input {
         return nextTimestampMs;
     }
 
-    
-
     /** Processes the next record. Requires {@link #hasNext}. */
     void processNext() {
         Part part = Objects.requireNonNull(current);
@@ -504,7 +503,7 @@ final class Lane implements Merge.Input {
         }
         nextRow = part.row(index);
         untouchedRow = nextRow;
-        
+
         queue.onProcessed(part.batch().offset(processed), nextTimestampMs);
         if (index == part.to()) {
             remove(part);

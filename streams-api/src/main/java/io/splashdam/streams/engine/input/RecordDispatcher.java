@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.input;
 
-import io.splashdam.streams.engine.time.Arrivals;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.Fills;
 import io.splashdam.streams.engine.log.LogClient;
@@ -11,6 +10,7 @@ import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.task.LocalPartitions;
 import io.splashdam.streams.engine.task.Task;
+import io.splashdam.streams.engine.time.Arrivals;
 import io.splashdam.streams.engine.time.GroupClock;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.SubTopology;
@@ -82,7 +82,6 @@ public final class RecordDispatcher {
     /** The number of calls of {@link #advanceClocks}. */
     private long advances;
 
-
     /** The number of queues that have several lanes. */
     private long splitQueues;
 
@@ -108,7 +107,7 @@ public final class RecordDispatcher {
         this.context = context;
         this.writerProgress = new WriterProgress(plan, logClient, context);
         this.scanner = new InputScanner(config, logClient, context);
- this.waits = new InputWaits(config, plan.order());
+        this.waits = new InputWaits(config, plan.order());
         this.maxWaitingBytes = config.maxWaitingBytes();
         this.committedTimes = new CommittedTimes(logClient);
         this.timeSlice = timeSlice;
@@ -162,7 +161,7 @@ public final class RecordDispatcher {
                 .toList();
 
         scanner.setQueues(queues.values());
- splitQueues = queues.values().stream().filter(RecordQueue::isSplit).count();
+        splitQueues = queues.values().stream().filter(RecordQueue::isSplit).count();
     }
 
     private long maxSplitBytes() {
@@ -188,8 +187,8 @@ public final class RecordDispatcher {
     }
 
     /** Stops the workers and the scans. From now on, only the records for which workers have called functions are processed. */
- public void stopWorkers(OrderPlan order) {
- scanner.setQueues(List.of());
+    public void stopWorkers(OrderPlan order) {
+        scanner.setQueues(List.of());
         if (workers != null) {
             workers.close();
         }
@@ -280,9 +279,7 @@ public final class RecordDispatcher {
         if (areRoundsHeld) {
             return Long.MAX_VALUE;
         }
-        boolean isWaiting = awaited.values().stream()
-                .flatMap(List::stream)
-                .anyMatch(Lane::needsPromises);
+        boolean isWaiting = awaited.values().stream().flatMap(List::stream).anyMatch(Lane::needsPromises);
         return isWaiting || groups.stream().anyMatch(group -> group.followsWriters() || group.wantsRound())
                 ? writerProgress.dueInMs(wasSliceFull, isWaiting)
                 : Long.MAX_VALUE;
@@ -297,8 +294,8 @@ public final class RecordDispatcher {
     public boolean advanceClocks() {
         boolean hasForwarded = false;
         advances++;
- context.arrivals().forEach(each -> each.onWallClock(context.nowMs()));
- committedTimes.poll(tasks, context.nowMs());
+        context.arrivals().forEach(each -> each.onWallClock(context.nowMs()));
+        committedTimes.poll(tasks, context.nowMs());
         writerProgress.finish(queues.values());
         for (ConnectedTasks group : groups) {
             GroupClock clock = group.clock();
@@ -342,7 +339,8 @@ public final class RecordDispatcher {
 
     /** Returns a test that becomes true when the records that have arrived by now no longer delay output. */
     public BooleanSupplier checkWaits() {
-        List<BooleanSupplier> checks = context.arrivals().stream().map(Arrivals::checkWait).toList();
+        List<BooleanSupplier> checks =
+                context.arrivals().stream().map(Arrivals::checkWait).toList();
         return () -> isPaused || checks.stream().allMatch(BooleanSupplier::getAsBoolean);
     }
 
@@ -416,7 +414,8 @@ public final class RecordDispatcher {
         long timeoutMs = hasReadyGroup() ? 0 : SCAN_POLL_MS;
         timeSlice.begin();
         scanner.scan(timeoutMs, timeSlice::isOver);
-        // Otherwise the first records would meet the hold of a scan that has ended, and sorted input would depend on time slices.
+        // Otherwise the first records would meet the hold of a scan that has ended, and sorted input would depend on
+        // time slices.
         if (advanceClocks()) {
             groups.forEach(this::addOffsets);
         }

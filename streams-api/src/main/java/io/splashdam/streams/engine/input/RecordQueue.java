@@ -1,7 +1,5 @@
 package io.splashdam.streams.engine.input;
 
-import io.splashdam.streams.engine.time.InputHold;
-import io.splashdam.streams.engine.time.InputWait;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.metrics.InputLags;
@@ -12,7 +10,9 @@ import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.task.TaskInput;
 import io.splashdam.streams.engine.time.CommitMetadata;
+import io.splashdam.streams.engine.time.InputHold;
 import io.splashdam.streams.engine.time.InputOrder;
+import io.splashdam.streams.engine.time.InputWait;
 import io.splashdam.streams.engine.time.Load;
 import io.splashdam.streams.engine.time.LoadHeader;
 import io.splashdam.streams.engine.time.MergeState;
@@ -188,11 +188,11 @@ public final class RecordQueue {
     }
 
     @Nullable
- ScannedInput scannedInput() {
- return scanned;
- }
+    ScannedInput scannedInput() {
+        return scanned;
+    }
 
- boolean isSplit() {
+    boolean isSplit() {
         return isSplit;
     }
 
@@ -232,15 +232,15 @@ public final class RecordQueue {
             unpositioned.outliers().resume(committed);
         }
         if (scanned != null) {
- scanned.hold().startAt(offset, isResumed ? committed : CommitMetadata.NONE);
- }
- context.lags().advance(partition(), offset, InputLags.UNKNOWN_TIME);
+            scanned.hold().startAt(offset, isResumed ? committed : CommitMetadata.NONE);
+        }
+        context.lags().advance(partition(), offset, InputLags.UNKNOWN_TIME);
     }
 
     public CommitMetadata commitMetadata(long offset) {
         CommitMetadata metadata = clock.addEntries(task.commitMetadata(clock.partitionTimeMs()));
         metadata = scanned == null ? metadata : scanned.hold().addEntries(metadata, offset);
- metadata = endMark > 0 ? metadata.with(EndMarks.ENTRY, endMark) : metadata;
+        metadata = endMark > 0 ? metadata.with(EndMarks.ENTRY, endMark) : metadata;
         metadata = unpositioned == null ? metadata : unpositioned.outliers().addEntry(metadata);
         metadata = task.isTentative() ? metadata.with(MergeState.TENTATIVE, 1) : metadata;
         long baseRow = Origin.offsetOfRow(offset, 0);
@@ -321,9 +321,9 @@ public final class RecordQueue {
             lanes.addTo(lanes.of(PositionHeader.NO_WRITER), context.copy(batch, round));
         }
         if (scanned != null) {
- scanned.onRead(batch);
- }
- hasMoved |= batch.records().count() == 0;
+            scanned.onRead(batch);
+        }
+        hasMoved |= batch.records().count() == 0;
         emptySinceMs = batch.records().count() > 0 ? NOT_EMPTY : emptySinceMs;
     }
 
@@ -346,9 +346,9 @@ public final class RecordQueue {
     /** Passes the promises of a round to the lanes. */
     void onRound(long round, long endOffset, Map<Long, Promise> byWriter) {
         if (scanned != null) {
- scanned.onRound(byWriter.values());
- }
- roundEndOffset = endOffset;
+            scanned.onRound(byWriter.values());
+        }
+        roundEndOffset = endOffset;
         hasChanged = true;
         if (position() >= knownOffset) {
             knownOffset = endOffset;
@@ -481,9 +481,9 @@ public final class RecordQueue {
         InputProgress taken = progress;
         progress = new InputProgress();
         taken.advance(position());
- if (scanned != null) {
- scanned.hold().onPosition(position());
- }
+        if (scanned != null) {
+            scanned.hold().onPosition(position());
+        }
 
         endMark = isOfEarlierEnd && taken.count() > 0 ? 0 : endMark;
         context.lags().advance(partition(), position(), first.nextLogTimestampMs(taken.maxTimestampMs()));

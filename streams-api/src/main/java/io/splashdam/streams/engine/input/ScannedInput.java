@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.input;
 
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.task.TaskInput;
@@ -12,7 +13,6 @@ import io.splashdam.streams.engine.time.Promise;
 import io.splashdam.streams.engine.time.TimedPosition;
 import java.util.Collection;
 import java.util.Set;
-import io.splashdam.broker.cluster.TopicPartition;
 
 /**
  * Connects the {@link InputHold} of a partition with its queue and with the {@link InputScanner}.

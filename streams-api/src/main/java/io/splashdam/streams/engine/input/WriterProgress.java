@@ -96,10 +96,7 @@ final class WriterProgress {
 
     /** @param promises by topic and writer */
     private record Result(
-            long round,
-            int commitsHash,
-            Map<TopicPartition, Long> ends,
-            Map<String, Map<Long, Promise>> promises) {}
+            long round, int commitsHash, Map<TopicPartition, Long> ends, Map<String, Map<Long, Promise>> promises) {}
 
     WriterProgress(TaskPlan plan, LogClient logClient, InputContext context) {
         this.plan = plan;
@@ -143,8 +140,7 @@ final class WriterProgress {
     /** Begins a round for those of the queues that need promises. */
     void begin(Collection<RecordQueue> queues) {
         List<RecordQueue> asking = queues.stream()
-                .filter(queue ->
-                         queue.lanes().stream().anyMatch(Lane::needsPromises))
+                .filter(queue -> queue.lanes().stream().anyMatch(Lane::needsPromises))
                 .toList();
         Set<TopicPartition> own = asking.stream().map(RecordQueue::partition).collect(Collectors.toSet());
         Set<Merged> merged = asking.stream()
@@ -171,7 +167,7 @@ final class WriterProgress {
         endedMs = context.nowMs();
         try {
             Result result = done.join();
-            
+
             for (RecordQueue queue : queues) {
                 Long end = result.ends.get(queue.partition());
                 if (end != null) {
@@ -179,10 +175,9 @@ final class WriterProgress {
                             result.round,
                             end,
                             result.promises.getOrDefault(queue.partition().topic(), Map.of()));
-                    
                 }
             }
-            
+
             finishedRound = result.round;
             changedMs = result.commitsHash == lastCommitsHash ? changedMs : endedMs;
             lastCommitsHash = result.commitsHash;
@@ -194,8 +189,6 @@ final class WriterProgress {
             isFailing = true;
         }
     }
-
-    
 
     private Result read(long round, Set<TopicPartition> own, Set<Merged> merged, long nowMs) {
         if (!fills.areFinished(logClient)) {
@@ -246,7 +239,7 @@ final class WriterProgress {
         // A queue of a task that has arrived since then has other writers.
         Map<TopicPartition, Long> ownEnds = new HashMap<>();
         own.forEach(partition -> ownEnds.put(partition, ends.getOrDefault(partition, 0L)));
-        
+
         return new Result(round, read.hashCode(), ownEnds, promises);
     }
 

@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.metrics;
 
-import java.util.Set;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.DroppedRecords;
 import io.splashdam.streams.DroppedRecords.Cause;
@@ -12,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
@@ -26,7 +26,7 @@ public final class DropCounts {
 
     private static final Set<Cause> LOSSES = Set.of(Cause.LATE, Cause.LATE_PARTITION_BEHIND, Cause.LATE_FOR_TABLE);
 
- private final List<Entry> entries = new CopyOnWriteArrayList<>();
+    private final List<Entry> entries = new CopyOnWriteArrayList<>();
     private final Map<String, Lateness> lateness = new ConcurrentHashMap<>();
 
     /** The ends of the ranges that {@link #addDeleted} has counted. */

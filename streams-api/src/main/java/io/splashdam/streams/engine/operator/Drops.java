@@ -58,7 +58,11 @@ public final class Drops {
 
     /** Counts a record that is joined with a table which has changed since its timestamp. The record is not dropped. */
     public void addBehindTable(Row in, long changedMs) {
-        report(Cause.LATE_FOR_TABLE, in.origin(), in.timestampMs(), () -> ", after a change of the table at " + DropCounts.time(changedMs));
+        report(
+                Cause.LATE_FOR_TABLE,
+                in.origin(),
+                in.timestampMs(),
+                () -> ", after a change of the table at " + DropCounts.time(changedMs));
     }
 
     /** Counts a record that lacks the key or the value that the operator requires. */
@@ -100,7 +104,9 @@ public final class Drops {
     }
 
     private static String position(@Nullable Origin origin, long timestampMs) {
-        return origin == null ? position(null, 0, timestampMs) : position(origin.read(), origin.readOffset(), timestampMs);
+        return origin == null
+                ? position(null, 0, timestampMs)
+                : position(origin.read(), origin.readOffset(), timestampMs);
     }
 
     static String position(@Nullable TopicPartition read, long offset, long timestampMs) {

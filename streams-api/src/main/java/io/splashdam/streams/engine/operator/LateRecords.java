@@ -1,10 +1,10 @@
 package io.splashdam.streams.engine.operator;
 
-import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.metrics.DropCounts;
 import io.splashdam.streams.engine.metrics.Lateness;
+import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.engine.time.PartitionTimes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -59,13 +59,12 @@ public final class LateRecords {
     private @Nullable TopicPartition latestPartition;
     private long latestOffset;
 
-
     /** The windows up to this time were closed before the first record, usually by an earlier run. */
     private long closedAtStartMs = Long.MIN_VALUE;
 
     private LateRecords(OperatorContext context, boolean isForwarded, long graceMs) {
         this.drops = context.drops();
- this.clock = context.clock();
+        this.clock = context.clock();
         this.usesWatermarks = context.progress().usesWatermarks();
         this.isOrderOfTime = context.isOrderOfTime();
         this.output = context.output();
@@ -162,7 +161,7 @@ public final class LateRecords {
                 ? ""
                 : ". It has passed a repartition topic, which keeps the order of time only with exchange=packed and processing.order=time";
         // The partition from which the record came before the repartitioning is unknown.
- return window + time + order + ". If a producer lags, use Consumed.withWatermarks";
+        return window + time + order + ". If a producer lags, use Consumed.withWatermarks";
     }
 
     /** Names the record that has advanced the time, unless it was one of an earlier run, or of the other side of a join. */

@@ -59,8 +59,8 @@ public final class Draft {
     /** Returns how the other applications of its pipeline see this one. Empty if it does not keep the order. */
     public Optional<OrderPlan.Application> asMember(ExchangeMode exchange) {
         return semantics.keepsOrder(exchange, topology)
-                ? Optional.of(
-                        new OrderPlan.Application(semantics.applicationId(), topology, exchange == ExchangeMode.LOCAL, semantics.inputWaitMs()))
+                ? Optional.of(new OrderPlan.Application(
+                        semantics.applicationId(), topology, exchange == ExchangeMode.LOCAL, semantics.inputWaitMs()))
                 : Optional.empty();
     }
 

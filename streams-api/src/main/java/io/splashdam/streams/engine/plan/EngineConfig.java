@@ -116,8 +116,6 @@ public record EngineConfig(
         return number("timestamp.ahead.max.ms", DEFAULT_MAX_AHEAD_MS);
     }
 
-    
-
     /** Returns {@code exchange.buffer.bytes}: the memory of a thread for records that wait for other writers. 0 if it is not set. */
     public long maxWaitingBytes() {
         String key = "exchange.buffer.bytes";

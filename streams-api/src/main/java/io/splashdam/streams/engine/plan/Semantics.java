@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.plan;
 
-import io.splashdam.streams.engine.time.InputWait;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.task.TaskOrder;
+import io.splashdam.streams.engine.time.InputWait;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,8 @@ public record Semantics(
                 applicationId,
                 TaskOrder.isByTime(serdes.appConfigs()),
                 true,
-                ProcessingGuarantee.EXACTLY_ONCE, 0,
+                ProcessingGuarantee.EXACTLY_ONCE,
+                0,
                 exchange,
                 ExchangeMode.LOCAL,
                 false,
@@ -45,7 +46,8 @@ public record Semantics(
                 applicationId,
                 false,
                 true,
-                ProcessingGuarantee.EXACTLY_ONCE, 0,
+                ProcessingGuarantee.EXACTLY_ONCE,
+                0,
                 ExchangeMode.TOPIC,
                 ExchangeMode.TOPIC,
                 false,
@@ -54,7 +56,16 @@ public record Semantics(
 
     /** Returns a copy with another {@link #inputWaitMs}. */
     public Semantics withInputWait(long waitMs) {
-        return new Semantics(applicationId, isByTime, waitsForPartitions, guarantee, waitMs, exchange, defaultExchange, hasOwnPartitioner, serdes);
+        return new Semantics(
+                applicationId,
+                isByTime,
+                waitsForPartitions,
+                guarantee,
+                waitMs,
+                exchange,
+                defaultExchange,
+                hasOwnPartitioner,
+                serdes);
     }
 
     /** Returns true if a topology runs in the order of time, which watermarks imply. */

@@ -37,7 +37,8 @@ final class Validation {
         Semantics semantics = plan.semantics();
         if (semantics.inputWaitMs() == InputWait.UNLIMITED && !semantics.keepsOrder(plan.exchange(), plan.topology())) {
             throw new StartFailure("backfill=true requires processing.order=time, but application "
-                    + semantics.applicationId() + " has arrival, which exchange=topic and max.task.idle.ms=-1 imply too;"
+                    + semantics.applicationId()
+                    + " has arrival, which exchange=topic and max.task.idle.ms=-1 imply too;"
                     + " change one of these settings");
         }
     }

@@ -10,7 +10,6 @@ import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.metrics.ThreadMetrics;
 import java.time.InstantSource;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,7 +20,6 @@ import org.slf4j.LoggerFactory;
  * <p>Owned by the stream thread. It is replaced together with its engine.
  */
 final class PollLoop {
-    
 
     static final long MAX_WAIT_MS = 100;
 
@@ -37,7 +35,6 @@ final class PollLoop {
     private final InstantSource clock;
     private final ThreadMetrics metrics;
     private final BooleanSupplier knowsAllPartitions;
-    
 
     /** True if records have been read that may be later than those of a new partition. */
     private boolean isAwaitingPlan;
@@ -70,7 +67,7 @@ final class PollLoop {
         isPaused = isPausing.getAsBoolean();
         isHeld &= isPaused;
         dispatcher.holdRounds(isHeld);
- dispatcher.setPaused(isPaused);
+        dispatcher.setPaused(isPaused);
         metrics.begin();
         punctuate();
         boolean hasRead = poll();
@@ -105,7 +102,7 @@ final class PollLoop {
         int records = 0;
         for (; batch != null; batch = source.hasFetched() ? source.poll(0) : null) {
             records += batch.records().count();
-            
+
             engine.add(batch);
         }
         metrics.polled(records);

@@ -9,7 +9,6 @@ import io.splashdam.streams.engine.input.InputMemory;
 import io.splashdam.streams.engine.input.WorkLimit;
 import io.splashdam.streams.engine.input.WorkerPool;
 import io.splashdam.streams.engine.log.RecordSource;
-import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.engine.metrics.DropCounts;
 import io.splashdam.streams.engine.metrics.ThreadMetrics;
@@ -100,8 +99,6 @@ public final class StreamThread {
         default boolean knowsAllPartitions() {
             return true;
         }
-
-        
 
         /** Called when a source has read a key of another task. The next engine must have a plan that accepts the record. */
         default void onMisplaced(MisplacedKey found) {
@@ -299,8 +296,7 @@ public final class StreamThread {
     private void loop() {
         CommitSchedule schedule = new CommitSchedule(commitIntervalMs, idleCommitIntervalMs, clock.millis());
         requests.onNewEngine();
-        PollLoop pollLoop =
-                new PollLoop(tasks, schedule, clock, metrics, listener::knowsAllPartitions);
+        PollLoop pollLoop = new PollLoop(tasks, schedule, clock, metrics, listener::knowsAllPartitions);
         while (!isClosing && !((tasks.isOutdated() || engine.isOutdated()) && tasks.canCommit())) {
             startReadyTasks();
             countTasks();

@@ -272,8 +272,7 @@ final class TaskRegistry {
         Task task = Objects.requireNonNull(queues.get(known)).task();
         task.addTopic(known.topic(), topic);
         TopicPartition added = new TopicPartition(topic, known.partition());
-        var order =
-                new InputOrder(topic, added, InputOrder.Kind.STREAM, false, List.of(), 0, null, false, 0, 0, -1);
+        var order = new InputOrder(topic, added, InputOrder.Kind.STREAM, false, List.of(), 0, null, false, 0, 0, -1);
         queues.put(added, new RecordQueue(task, order, context, null));
     }
 

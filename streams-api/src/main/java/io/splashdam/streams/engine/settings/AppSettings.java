@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.settings;
 
-import io.splashdam.streams.engine.time.InputWait;
 import io.splashdam.streams.KafkaClientSupplier;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.log.HostBroker;
@@ -11,6 +10,7 @@ import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.plan.Semantics;
 import io.splashdam.streams.engine.stores.StoreSettings;
 import io.splashdam.streams.engine.task.DefaultSerdes;
+import io.splashdam.streams.engine.time.InputWait;
 import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Profile;

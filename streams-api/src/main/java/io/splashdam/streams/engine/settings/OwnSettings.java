@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.settings;
 
-import io.splashdam.streams.engine.time.InputWait;
 import static org.apache.kafka.common.config.ConfigDef.Range.atLeast;
 
 import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.time.InputWait;
 import io.splashdam.streams.engine.topology.Profile;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Type;
@@ -55,9 +55,10 @@ final class OwnSettings extends SettingTable {
                         "If an operator drops a greater share of its records as [late](../guides/late-records.md), the console shows a finding,"
                                 + " and `run --exit-at-end` fails.");
         define("late.records.wait.ms", Type.LONG, InputWait.AUTOMATIC, atLeast(-1))
-                .means("How long windows [wait for records](../guides/time.md#when-a-window-closes) that are still on their way."
-                        + " With -1, it is 2 seconds if time triggers output, such as final results, and otherwise 2 minutes."
-                        + " With 0, only the grace period decides, also in a backlog. The test driver has 0.");
+                .means(
+                        "How long windows [wait for records](../guides/time.md#when-a-window-closes) that are still on their way."
+                                + " With -1, it is 2 seconds if time triggers output, such as final results, and otherwise 2 minutes."
+                                + " With 0, only the grace period decides, also in a backlog. The test driver has 0.");
         define("ordered.topics", Type.LIST, "")
                 .means(
                         "Output topics that keep the [exact order](../guides/chains.md#declared-writers) for separately started applications."

@@ -337,7 +337,8 @@ public final class TaskBuilder {
         RecordFormat format =
                 formats.of(source.name(), topic, keySerde, copiesValues ? Serdes.ByteArray() : source.valueSerde());
         List<TaskInput.Processor> processors = new ArrayList<>();
-        boolean hasOwnTimes = !taskProgress.usesWatermarks() && (!stages.calls().isEmpty() || order.isBehindHolders(part.id()));
+        boolean hasOwnTimes =
+                !taskProgress.usesWatermarks() && (!stages.calls().isEmpty() || order.isBehindHolders(part.id()));
         for (TopologyNode node : part.nodes()) {
             if (hasOwnTimes
                     && node instanceof ProcessorNode own
@@ -390,7 +391,7 @@ public final class TaskBuilder {
                             .time()
                             .setClock(taskProgress.clock().ofStore(name, node.name())));
         }
-        
+
         if (order.catchesUp(part.id(), node)) {
             String name = topology.storedName(node.stores().get(0));
             taskProgress.clock().of(node.name()).keepPostponed(taskProgress.operatorTimes(), name);

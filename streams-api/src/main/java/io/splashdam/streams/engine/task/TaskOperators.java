@@ -26,10 +26,7 @@ final class TaskOperators {
 
     private final Map<String, Operator> operators;
     private final TaskMeter meter;
- private final TaskClock clock;
-
-    
-
+    private final TaskClock clock;
 
     /** The result of {@link TaskMeter#calls} when the waiting results were counted. */
     private long countedCalls = -1;
@@ -38,8 +35,7 @@ final class TaskOperators {
 
         this.operators = operators;
         this.meter = meter;
- this.clock = clock;
-        
+        this.clock = clock;
     }
 
     /** Calls an operator between records. Those without state have nothing to do then, and may be running on a worker. */

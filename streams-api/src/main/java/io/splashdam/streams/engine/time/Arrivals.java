@@ -82,7 +82,8 @@ public final class Arrivals {
     void onRecord(long timestampMs, boolean isArrival) {
         boolean hasChanged = hasEnded;
         hasEnded = false;
-        // A record holds the time that the topic had before it, if that is older. Otherwise the first record would not wait.
+        // A record holds the time that the topic had before it, if that is older. Otherwise the first record would not
+        // wait.
         long holdMs = Math.min(timestampMs, newestMs);
         if (isArrival && holdMs < oldestOfStepMs && timestampMs > passedMs) {
             oldestOfStepMs = holdMs;
@@ -136,11 +137,11 @@ public final class Arrivals {
         hasEnded = true;
         oldest.clear();
         oldestOfStepMs = NOTHING;
- update();
- return wasHolding;
- }
+        update();
+        return wasHolding;
+    }
 
- private void update() {
+    private void update() {
         long limitMs = limitMs();
         if (isUnlimited() && !hasEnded) {
             heldMs = NONE;

@@ -77,8 +77,6 @@ public final class EventClock {
     /** The last watermark that the operator has received. */
     long timeMs = WatermarkInput.NONE;
 
-    
-
     /** The greatest timestamp that has not advanced stream time, because records were held before the node. */
     long postponedMs = WatermarkInput.NONE;
 

@@ -75,15 +75,16 @@ public final class GroupClock {
         this.mayWait = mayWait;
         this.upstreamFirst = List.copyOf(tasks.keySet());
         this.inputs = inputs;
- this.written = inputs.stream().filter(PartitionClock::hasWriters).toList();
- this.awaitsOnlyInputs = tasks.values().stream().noneMatch(part -> plan.isBehindHolders(part.id()));
+        this.written = inputs.stream().filter(PartitionClock::hasWriters).toList();
+        this.awaitsOnlyInputs = tasks.values().stream().noneMatch(part -> plan.isBehindHolders(part.id()));
         this.drainExchanges = drainExchanges;
         inputs.forEach(input -> input.setReaderTime(this::latestTimestampMs));
         tasks.forEach((task, part) -> {
             task.clock().holders().forEach(holders::add);
             task.afterCalls(() -> advance(WatermarkInput.NONE));
             part.sinks().stream()
-                    .filter(sink -> awaitsOnlyInputs ? plan.hasPositions(sink.topic()) : plan.namesWriters(sink.topic()))
+                    .filter(sink ->
+                            awaitsOnlyInputs ? plan.hasPositions(sink.topic()) : plan.namesWriters(sink.topic()))
                     .forEach(sink -> outputs.add(new Output(
                             WriterTime.key(logTopic.apply(sink.topic())),
                             task,
@@ -269,8 +270,8 @@ public final class GroupClock {
 
     /** Returns true if only inputs hold time, so that stateless tasks need no clock. */
     public boolean awaitsOnlyInputs() {
- return awaitsOnlyInputs;
- }
+        return awaitsOnlyInputs;
+    }
 
     /** Returns true if later tasks need a commit to learn the time of these. */
     public boolean hasUncommitted(long nowMs) {

@@ -44,8 +44,10 @@ final class InputHoldPlan {
                     .forEach(node -> graceMs.merge(node, ofLastMs, Math::min));
         }
         // The scan of a joined table finds the rows that are out of order.
-        List<Node> tables = observers.nodes()
-                .filter(node -> node.part().application().waitMs() != 0 && observers.joinsEventTimes(node.part(), node.name()))
+        List<Node> tables = observers
+                .nodes()
+                .filter(node ->
+                        node.part().application().waitMs() != 0 && observers.joinsEventTimes(node.part(), node.name()))
                 .flatMap(observers::writersOfStores)
                 .toList();
         Reachable.from(tables, this::withSameTimestamps).forEach(node -> graceMs.put(node, 0L));
@@ -96,11 +98,13 @@ final class InputHoldPlan {
     /** Returns the nodes that have watermarks or hold records, and all nodes that may wait for them. */
     private Set<Node> behindHolders(PipelineGraph graph) {
         Map<Node, List<Node>> followers = new HashMap<>();
-        observers.nodes().forEach(node -> Stream.concat(Stream.of(node), usersOfStores(node))
-                .flatMap(observers::before)
-                .forEach(earlier -> followers
-                        .computeIfAbsent(earlier, any -> new ArrayList<>())
-                        .add(node)));
+        observers
+                .nodes()
+                .forEach(node -> Stream.concat(Stream.of(node), usersOfStores(node))
+                        .flatMap(observers::before)
+                        .forEach(earlier -> followers
+                                .computeIfAbsent(earlier, any -> new ArrayList<>())
+                                .add(node)));
         List<Part> withWatermarks = graph.parts().stream()
                 .filter(part -> graph.watermarkBoundMs(part) >= 0)
                 .toList();
@@ -171,6 +175,7 @@ final class InputHoldPlan {
                 !isOfPipeline || extracts,
                 isOfPipeline && extracts,
                 part.subTopology().isSender() && source.watermarks() == null,
- part.application().topology().isReadAsTable(part.subTopology(), source) && !observers.isBeforeWindows(part, source.name()));
+                part.application().topology().isReadAsTable(part.subTopology(), source)
+                        && !observers.isBeforeWindows(part, source.name()));
     }
 }

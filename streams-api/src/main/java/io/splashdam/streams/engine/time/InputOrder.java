@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.time;
 
-import org.jspecify.annotations.Nullable;
 import io.splashdam.broker.cluster.TopicPartition;
 import java.util.List;
 import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Describes a partition that a task reads, and how its records are ordered.

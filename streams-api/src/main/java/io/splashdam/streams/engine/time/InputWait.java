@@ -17,7 +17,8 @@ public record InputWait(
         boolean delaysOutput,
         boolean hasProducers,
         boolean awaitsWriters,
-        boolean isExchanged, boolean readsRowsEarly) {
+        boolean isExchanged,
+        boolean readsRowsEarly) {
     /** The value of {@code late.records.wait.ms} with which the planner chooses the wait. */
     public static final long AUTOMATIC = -1;
 

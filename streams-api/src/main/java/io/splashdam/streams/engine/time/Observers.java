@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.time;
 
-import java.util.Objects;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.time.OrderPlan.Application;
@@ -18,6 +17,7 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -248,8 +248,11 @@ final class Observers {
      */
     boolean joinsEventTimes(Part part, String name) {
         Node join = new Node(part, name);
-        List<Node> tables = writersOfStores(join).filter(each -> !each.equals(join)).toList();
-        return is(join, OperatorKind.STREAM_TABLE_JOIN) && !tables.isEmpty() && !hasVersions(join)
+        List<Node> tables =
+                writersOfStores(join).filter(each -> !each.equals(join)).toList();
+        return is(join, OperatorKind.STREAM_TABLE_JOIN)
+                && !tables.isEmpty()
+                && !hasVersions(join)
                 && tables.stream().allMatch(table -> is(table, OperatorKind.TABLE_SOURCE) && hasEventTimes(table))
                 && Reachable.from(before(join).toList(), this::before).stream()
                         .noneMatch(each -> is(each, OperatorKind.DELAY) || releasesByEventTime(each));

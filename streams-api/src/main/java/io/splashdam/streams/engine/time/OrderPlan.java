@@ -1,10 +1,7 @@
 package io.splashdam.streams.engine.time;
 
-import org.jspecify.annotations.Nullable;
 import io.splashdam.state.StoreShape;
 import io.splashdam.streams.engine.time.PipelineGraph.Part;
-import io.splashdam.streams.engine.topology.KeyRoute;
-import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SourceNode;
@@ -23,6 +20,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Says where one application has to keep the order of its pipeline (ADR 97). Topics have their names in its topology.
@@ -65,7 +63,9 @@ public final class OrderPlan {
     public record Application(
             String id,
             ProcessorTopology topology,
-            boolean isLocal, long waitMs, long lineage,
+            boolean isLocal,
+            long waitMs,
+            long lineage,
             Map<Integer, Integer> taskCounts,
             Set<String> marked,
             Set<String> claimed) {
@@ -179,7 +179,9 @@ public final class OrderPlan {
                 topology,
                 all,
                 exchanges,
-                !isSequenced && !isBehindHolders && exchanges.size() <= 1
+                !isSequenced
+                        && !isBehindHolders
+                        && exchanges.size() <= 1
                         && all.stream().noneMatch(SubTopology::hasExpiry));
         for (SubTopology part : all) {
             stages.put(part.id(), calls);
@@ -193,8 +195,8 @@ public final class OrderPlan {
                 timed.add(part.id());
             }
             if (isBehindHolders) {
- behindHolders.add(part.id());
- }
+                behindHolders.add(part.id());
+            }
         }
     }
 
@@ -249,8 +251,6 @@ public final class OrderPlan {
                 || part.subTopology().nodes().stream().anyMatch(node -> observers.holdsStreamTime(part, node));
     }
 
-    
-
     /** Returns true if a node advances to its postponed stream time as soon as the holds before it end (ADR 123). */
     public boolean catchesUp(int subTopology, TopologyNode node) {
         return isTimed(subTopology)
@@ -264,10 +264,10 @@ public final class OrderPlan {
     }
 
     InputHoldPlan inputHolds() {
- return inputHolds;
- }
+        return inputHolds;
+    }
 
- Observers observers() {
+    Observers observers() {
         return observers;
     }
 
@@ -313,7 +313,8 @@ public final class OrderPlan {
 
     /** Returns how the partitions of a topic hold time for a source, or null if they do not. */
     public @Nullable InputWait inputWait(int subTopology, SourceNode source, String topic) {
-        return isTimed(subTopology) && !part(subTopology).application().topology().isRepartition(topic)
+        return isTimed(subTopology)
+                        && !part(subTopology).application().topology().isRepartition(topic)
                 ? inputHolds.of(part(subTopology), source, awaitedWriters(topic))
                 : null;
     }

@@ -76,8 +76,11 @@ public final class PartitionClock {
     public PartitionClock(
             InputOrder order,
             int subTopology,
-            @Nullable Watermarks watermarks, @Nullable InputHold inputHold, WallClock wallClock, BooleanSupplier isEmpty) {
- this.inputHold = inputHold;
+            @Nullable Watermarks watermarks,
+            @Nullable InputHold inputHold,
+            WallClock wallClock,
+            BooleanSupplier isEmpty) {
+        this.inputHold = inputHold;
         this.order = order;
         this.subTopology = subTopology;
         this.wallClock = wallClock;
@@ -103,9 +106,9 @@ public final class PartitionClock {
             task.addPassed(source, passed::reachedMs);
         }
         if (inputHold != null) {
- task.addHold(source, this::inputHeldMs, () -> !awaitsScan());
- }
- if (plan.passesWatermarks(order.topic())) {
+            task.addHold(source, this::inputHeldMs, () -> !awaitsScan());
+        }
+        if (plan.passesWatermarks(order.topic())) {
             task.addInput(writers);
         }
     }

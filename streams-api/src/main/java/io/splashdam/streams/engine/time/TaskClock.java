@@ -96,7 +96,9 @@ public final class TaskClock {
             boolean isAwaited,
             boolean passesTime,
             @Nullable DelayedHold passed,
-            boolean hasTime, boolean waits, boolean passesHolds) {}
+            boolean hasTime,
+            boolean waits,
+            boolean passesHolds) {}
 
     /** A watermark or a hold that a commit stores together with waiting records. */
     public record PassedTime(String name, LongSupplier read, LongConsumer resume) {}
@@ -154,7 +156,8 @@ public final class TaskClock {
         Map<Integer, Stage> byNumber = new TreeMap<>();
         for (EventClock clock : ordered) {
             ProcessorNode node = nodes.get(clock.node) instanceof ProcessorNode processor ? processor : null;
-            boolean isAwaited = node != null && (usesWatermarks || plan.observers().holdsStreamTime(plan.part(part.id()), node));
+            boolean isAwaited =
+                    node != null && (usesWatermarks || plan.observers().holdsStreamTime(plan.part(part.id()), node));
             boolean catchesUp = node != null && plan.catchesUp(part.id(), node);
             boolean passesTime = plan.observers().releasesToWindows(plan.part(part.id()), clock.node);
             if (passesTime && !usesWatermarks && plan.observers().isBeforeWindows(plan.part(part.id()), clock.node)) {
@@ -188,7 +191,10 @@ public final class TaskClock {
                     (isAwaited || catchesUp) && isObserved ? sequencer.new DelayedHold() : null,
                     isAwaited,
                     passesTime,
-                    catchesUp ? sequencer.new DelayedHold() : null, hasTime, waits, passesHolds));
+                    catchesUp ? sequencer.new DelayedHold() : null,
+                    hasTime,
+                    waits,
+                    passesHolds));
         }
         stages.addAll(byNumber.values());
     }

@@ -161,10 +161,13 @@ public final class UpstreamProgress {
             boolean isRepartition = writer.application().isRepartition(topic);
             long progressMs = isRepartition ? WatermarkInput.NONE : progressMs(writer, topic, reader);
             List<Task> ofWriter = tasksOf(writer);
-            // The repartition topics of a writer without times can have only the holds of its own inputs, which readers do not need.
- List<String> inputs = plan.commitsTimes(writer)
+            // The repartition topics of a writer without times can have only the holds of its own inputs, which readers
+            // do not need.
+            List<String> inputs = plan.commitsTimes(writer)
                     ? plan.observers().inputsBefore(writer, topic).toList()
-                    : writer.inputs().stream().filter(input -> !writer.application().isRepartition(input)).toList();
+                    : writer.inputs().stream()
+                            .filter(input -> !writer.application().isRepartition(input))
+                            .toList();
             for (int number = 0; number < ofWriter.size(); number++) {
                 Promise own = ofWriter.get(number).promise.and(ofCycle);
                 long heldMs = Math.min(common.heldMs(), ofCycle.time().heldMs());

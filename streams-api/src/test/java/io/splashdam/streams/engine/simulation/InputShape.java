@@ -58,7 +58,8 @@ record InputShape(Order order, long epochMs, long waitMs) {
         for (SourceRecord record : sorted) {
             (pipeline.inputs().get(record.partition().topic()) == Pipeline.Kind.TABLE ? rows : events).add(record);
         }
-        Comparator<SourceRecord> byKey = Comparator.comparing(record -> record.message().keyText());
+        Comparator<SourceRecord> byKey =
+                Comparator.comparing(record -> record.message().keyText());
         switch (order) {
             case SHUFFLED -> Collections.shuffle(events, random);
             case REVERSED -> Collections.reverse(events);

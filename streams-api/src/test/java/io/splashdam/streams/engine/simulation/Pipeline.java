@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.simulation;
 
-import java.util.concurrent.atomic.AtomicLong;
 import io.splashdam.streams.engine.changes.Neighbors;
 import io.splashdam.streams.engine.plan.Draft;
 import io.splashdam.streams.engine.plan.ExchangeMode;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serde;
@@ -42,7 +42,8 @@ record Pipeline(
         Map<String, Kind> outputs,
         List<String> description,
         MovedKeys moved,
-        Announcements announcements, AtomicLong inputWaitMs) {
+        Announcements announcements,
+        AtomicLong inputWaitMs) {
     /** The application that copies {@link #RAW} to {@link #TIMED}. */
     static final String LOADER = "loader";
 
@@ -74,7 +75,8 @@ record Pipeline(
                 new TreeMap<>(),
                 new ArrayList<>(),
                 new MovedKeys(),
-                new Announcements(), new AtomicLong());
+                new Announcements(),
+                new AtomicLong());
     }
 
     static DefaultSerdes serdes(Serde<String> values, Map<String, Object> settings) {
@@ -135,7 +137,9 @@ record Pipeline(
         return Planner.layOut(
                 applications.get(id),
                 Semantics.embedded(
-                        id, exchanges.getOrDefault(id, ExchangeMode.PACKED), serdes(Serdes.String(), Map.of())).withInputWait(inputWaitMs.get()), moved.catalog(id, this));
+                                id, exchanges.getOrDefault(id, ExchangeMode.PACKED), serdes(Serdes.String(), Map.of()))
+                        .withInputWait(inputWaitMs.get()),
+                moved.catalog(id, this));
     }
 
     /** Returns false if the start of an application is refused. */

@@ -60,7 +60,7 @@ final class RandomHolds {
     private final OpenCalls calls;
     private final InstantSource clock;
     private final InputShape shape;
- private final int partitions;
+    private final int partitions;
     private final int disorderMs;
     private final boolean isLive;
     private final boolean switchesToArrival;
@@ -92,7 +92,7 @@ final class RandomHolds {
     }
 
     private RandomHolds(Random random, OpenCalls calls, InstantSource clock, InputShape shape) {
- this.shape = shape;
+        this.shape = shape;
         this.random = random;
         this.calls = calls;
         this.clock = clock;
@@ -136,7 +136,8 @@ final class RandomHolds {
         pipeline.outputs().put(LATE, Pipeline.Kind.STREAM);
         pipeline.outputs().keySet().forEach(topic -> pipeline.partitions().put(topic, 1));
         finishApplication();
-        List<SourceRecord> input = new ArrayList<>(RandomInput.of(pipeline, random, isLive, disorderMs, shape.epochMs()));
+        List<SourceRecord> input =
+                new ArrayList<>(RandomInput.of(pipeline, random, isLive, disorderMs, shape.epochMs()));
         Results expected = new Results(
                 Map.of(LATE, List.of(), RESULTS, loop.apply(input).sorted().toList()));
         long endMs = shape.epochMs() + InputShape.SPAN_MS;
@@ -150,8 +151,8 @@ final class RandomHolds {
         }
         input.sort(pipeline.orderOfPositions());
         pipeline.inputWaitMs().set(shape.waitMs(isLive));
- describe(shape.toString());
- return new Scenario(pipeline, shape.arrange(input, pipeline, random), isLive, switchesToArrival, expected);
+        describe(shape.toString());
+        return new Scenario(pipeline, shape.arrange(input, pipeline, random), isLive, switchesToArrival, expected);
     }
 
     /** A join refuses a key that belongs to another partition. */

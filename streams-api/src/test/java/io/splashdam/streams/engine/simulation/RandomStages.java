@@ -46,7 +46,7 @@ final class RandomStages {
     private final Random random;
     private final OpenCalls calls;
     private final InputShape shape;
- private final int partitions;
+    private final int partitions;
     private final int disorderMs;
     private final boolean hasWatermarks;
     private StreamsBuilder builder = new StreamsBuilder();
@@ -54,7 +54,7 @@ final class RandomStages {
     private Function<List<SourceRecord>, List<Message>> loop;
 
     RandomStages(Random random, OpenCalls calls, InputShape shape) {
- this.shape = shape;
+        this.shape = shape;
         this.random = random;
         this.calls = calls;
         this.partitions = 1 + random.nextInt(4);
@@ -88,14 +88,20 @@ final class RandomStages {
         finishApplication();
 
         boolean isLive = random.nextBoolean();
-        List<SourceRecord> input = new ArrayList<>(RandomInput.of(pipeline, random, isLive, disorderMs, shape.epochMs()));
+        List<SourceRecord> input =
+                new ArrayList<>(RandomInput.of(pipeline, random, isLive, disorderMs, shape.epochMs()));
         List<String> expected = Results.records(loop.apply(input)).sorted().toList();
         mark(input, shape.epochMs() + 1_000, disorderMs > 0 ? partitions : 0);
         mark(input, shape.epochMs() + InputShape.SPAN_MS, ending);
         input.sort(pipeline.orderOfPositions());
         pipeline.inputWaitMs().set(shape.waitMs(isLive));
- describe(shape.toString());
- return new Scenario(pipeline, shape.arrange(input, pipeline, random), isLive, false, new Results(Map.of(LATE, List.of(), "results", expected)));
+        describe(shape.toString());
+        return new Scenario(
+                pipeline,
+                shape.arrange(input, pipeline, random),
+                isLive,
+                false,
+                new Results(Map.of(LATE, List.of(), "results", expected)));
     }
 
     private void mark(List<SourceRecord> input, long timeMs, int count) {

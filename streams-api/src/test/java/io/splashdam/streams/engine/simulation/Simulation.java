@@ -25,9 +25,9 @@ final class Simulation {
     private static final int QUIET_STEPS = 40;
 
     /** All tasks are running after so many steps. */
- private static final int START_STEPS = 300;
+    private static final int START_STEPS = 300;
 
- private static final int MAX_STEPS = 100_000;
+    private static final int MAX_STEPS = 100_000;
 
     /** From this seed on, all pipelines have held records and joins with shared tables. */
     static final long FIRST_SEED_WITH_TABLES = 10_000_000;
@@ -40,9 +40,9 @@ final class Simulation {
     static final long FIRST_SEED_WITH_FOREIGN_KEYS = 5_000_000;
 
     /** The million seeds from this one have inputs that hold time, with real dates and in any {@linkplain InputShape order}. */
- static final long FIRST_SEED_WITH_INPUT_HOLDS = 400_000_000;
+    static final long FIRST_SEED_WITH_INPUT_HOLDS = 400_000_000;
 
- /** The million seeds from this one are those of {@link RandomSwitch}. */
+    /** The million seeds from this one are those of {@link RandomSwitch}. */
     static final long FIRST_SEED_OF_SWITCHES = 600_000_000;
 
     /** The million seeds from this one have {@link MovedKeys}. */
@@ -89,8 +89,8 @@ final class Simulation {
         } else if (seed / 1_000_000 == FIRST_SEED_OF_SWITCHES / 1_000_000) {
             scenario = RandomSwitch.scenario(random);
         } else if (seed / 1_000_000 == FIRST_SEED_WITH_INPUT_HOLDS / 1_000_000) {
- scenario = scenarioWithInputHolds(clock);
- } else if (seed >= FIRST_SEED_OF_DIAMONDS) {
+            scenario = scenarioWithInputHolds(clock);
+        } else if (seed >= FIRST_SEED_OF_DIAMONDS) {
             scenario = DiamondsTest.scenario(random, calls);
         } else if (seed < 0 && seed % 2 == 0) {
             scenario = RandomItems.scenario(random, Item.Kind.number(seed / 2));
@@ -226,7 +226,7 @@ final class Simulation {
             // Idle operators wait for a minute.
             nowMs += pipeline.description().contains(RandomStages.IDLE) && quietSteps > QUIET_STEPS ? 500 : 0;
             nowMs += pipeline.inputWaitMs().get() != 0 && quietSteps > QUIET_STEPS ? 200 : 0;
- nowMs += hasHungWriter && quietSteps > QUIET_STEPS ? 10_000 : 0;
+            nowMs += hasHungWriter && quietSteps > QUIET_STEPS ? 10_000 : 0;
             long before = log.changes();
             step();
             quietSteps = log.changes() == before ? quietSteps + 1 : 0;

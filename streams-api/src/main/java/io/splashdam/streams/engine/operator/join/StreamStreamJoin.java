@@ -209,7 +209,7 @@ public final class StreamStreamJoin implements Operator {
 
     @Override
     public long nextClosingMs() {
- if (waiting == null) {
+        if (waiting == null) {
             return Long.MAX_VALUE;
         }
         try (WaitingRecords.Cursor cursor = waiting.cursor(time.scanFromMs())) {

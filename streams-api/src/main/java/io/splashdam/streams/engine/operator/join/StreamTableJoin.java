@@ -1,7 +1,5 @@
 package io.splashdam.streams.engine.operator.join;
 
-import io.splashdam.streams.engine.operator.TaskProgress;
-import io.splashdam.streams.engine.operator.table.LastDeletion;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
@@ -11,6 +9,8 @@ import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.operator.table.LastDeletion;
 import io.splashdam.streams.engine.operator.table.TableHistory;
 import io.splashdam.streams.engine.operator.table.TableView;
 import io.splashdam.streams.engine.topology.OperatorKind;
@@ -62,7 +62,9 @@ public final class StreamTableJoin implements Operator {
         this.early = new EarlyRecords(stores, drops);
         this.histories = keyOf == null ? TableHistory.of(context, table) : List.of();
         this.deletions = keyOf == null && context.reportsOlderRecords()
-                ? table.stores().stream().map(store -> LastDeletion.of(context, store)).toList()
+                ? table.stores().stream()
+                        .map(store -> LastDeletion.of(context, store))
+                        .toList()
                 : List.of();
         this.keyOf = keyOf;
         this.isLeft = isLeft;
@@ -100,7 +102,8 @@ public final class StreamTableJoin implements Operator {
             drops.addExpiredWindow(in);
             return;
         }
-        TableView.Found row = key.isNull() ? TableView.Found.NOTHING : table.find(key, TableView.Version.AS_OF, in.timestampMs());
+        TableView.Found row =
+                key.isNull() ? TableView.Found.NOTHING : table.find(key, TableView.Version.AS_OF, in.timestampMs());
         Object other = row.value().get();
         if (!deletions.isEmpty() && !key.isNull()) {
             reportIfOlder(in, row);

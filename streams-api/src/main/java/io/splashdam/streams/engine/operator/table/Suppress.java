@@ -250,7 +250,7 @@ public final class Suppress implements Operator {
      */
     private void enforceLimits() {
         releaseEarly();
-        
+
         if (plan.isShutDownWhenFull() && isOverfull() && !clock.awaitsHeld()) {
             throw new StreamsException(
                     ("The buffer of %s is full: it holds %d records (limit %d) and %d bytes (limit %d)."

@@ -56,7 +56,7 @@ public final class TableState {
     private final @Nullable TableHistory history;
 
     private final LastDeletion lastDeletion;
- private final Codec<?> keySerde;
+    private final Codec<?> keySerde;
     private final StoreValues values;
     private final Output output;
     private final Drops drops;
@@ -80,7 +80,7 @@ public final class TableState {
                 this.store.spec().shape().kind() == StoreShape.Kind.VERSIONED ? new VersionedStore(this.store) : null;
         this.history = versions == null ? null : TableHistory.of(context, this.store);
         this.lastDeletion = LastDeletion.of(context, store.name());
- this.keySerde = context.keyCodec(store.name(), store.keySerde());
+        this.keySerde = context.keyCodec(store.name(), store.keySerde());
         this.values = new StoreValues(this.store, context.valueCodec(store.name(), store.valueSerde()));
         this.output = context.output();
         this.drops = context.drops();
@@ -196,7 +196,7 @@ public final class TableState {
             validToMs = putVersion(versions, slot, next, timestampMs);
         } else if (next.isNull()) {
             store.delete(slot);
- lastDeletion.onDeleted(timestampMs);
+            lastDeletion.onDeleted(timestampMs);
         } else if (next.hasBytes(values.codec())) {
             values.put(slot, next.bytes(), next.at(), next.length(), timestampMs);
         } else {
@@ -235,7 +235,7 @@ public final class TableState {
         Field old = oldValue(slot, null);
         store.delete(slot);
         lastDeletion.onDeleted(expiryMs);
- cached.onExpiry(slot);
+        cached.onExpiry(slot);
         if (!isCaching) {
             output.forward(new Row(copyOfKey(slot), Field.NULL, old, expiryMs, List.of(), null, false));
         }

@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.operator.table;
 
-import java.util.Objects;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.store.Expiry;
@@ -14,6 +13,7 @@ import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.streams.engine.stores.SharedStore;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
