@@ -355,13 +355,19 @@ final class PipelineLoad {
         await(app, MAX_WAIT_S, () -> read.isEmpty() ? 0 : lag(app, read));
     }
 
-    /** Waits while the remainder falls. A task may wait for a held source, for example with {@code max.task.idle.ms}. */
+    /**
+     * Waits while the remainder falls, or while tasks scan their backlog. A task may wait for a held source, for example
+     * with {@code max.task.idle.ms}.
+     */
     private void await(PipelineApplication app, long maxStallS, Remainder remainder) throws InterruptedException {
         long lowest = Long.MAX_VALUE;
+        long lastScanned = 0;
         long progressNs = 0;
         for (long left = remainder.records(); left > 0; left = remainder.records()) {
-            if (left < lowest) {
-                lowest = left;
+            long scanned = scannedRecords();
+            if (left < lowest || scanned > lastScanned) {
+                lowest = Math.min(lowest, left);
+                lastScanned = scanned;
                 progressNs = System.nanoTime();
             } else if (secondsSince(progressNs) >= maxStallS) {
                 log.warn("The tables of {} are still {} records behind, so joins may miss these rows", app, left);
@@ -369,6 +375,13 @@ final class PipelineLoad {
             }
             run.pause();
         }
+    }
+
+    private long scannedRecords() {
+        return parts.applications().stream()
+                .map(app -> lifecycle(app).context().metrics().meter().lags())
+                .mapToLong(InputLags::scannedRecords)
+                .sum();
     }
 
     /** Returns the number of unprocessed records. The tasks of other processes show their progress only in commits. */

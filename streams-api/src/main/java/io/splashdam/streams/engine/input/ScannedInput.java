@@ -158,6 +158,9 @@ final class ScannedInput {
             }
         }
         hold.onScannedTo(batch.nextOffset());
+        if (hold.neededScan() == InputHold.Scan.FIRST) {
+            context.lags().onScanned(records.count());
+        }
     }
 
     private boolean advancesTime(long timestampMs) {

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +29,7 @@ public final class InputLags {
     private static final Logger log = LoggerFactory.getLogger(InputLags.class);
 
     private final Map<TopicPartition, InputLag> inputs = new ConcurrentHashMap<>();
+    private final LongAdder scannedRecords = new LongAdder();
     private CompletableFuture<?> request = CompletableFuture.completedFuture(true);
     private long requestedNs;
     private volatile Ends ends = new Ends(Map.of(), 0);
@@ -44,6 +46,15 @@ public final class InputLags {
             lag.advance(nextOffset, timestampMs);
             return lag;
         });
+    }
+
+    /** Counts records whose timestamps have been read while their task waits. No lag falls during such a scan. */
+    public void onScanned(int records) {
+        scannedRecords.add(records);
+    }
+
+    public long scannedRecords() {
+        return scannedRecords.sum();
     }
 
     /** Called when a partition is no longer read. */
