@@ -28,10 +28,11 @@ public record DroppedRecords(String operator, String label, Cause cause, long co
 
         /**
          * A table with event times had already passed the timestamp of the record. The record was not dropped, but was joined with a later
-         * row, or may have missed a row that was deleted or has expired.
+         * row, or may have missed a row that was deleted or has expired. Or the record is a row of that table, and came after a newer row or
+         * event of its key.
          */
         LATE_FOR_TABLE(
-                "were older than the state of their table",
+                "were out of order for a join with a table",
                 "An unversioned table has only its latest rows. For the row of each event's time, give it a versioned store:"
                         + " Materialized.as(Stores.persistentVersionedKeyValueStore(name, history))"),
 

@@ -116,6 +116,8 @@ class OrderDifferencesIT {
         Properties settings = rig.settings(
                 "processing.order",
                 order,
+                "late.records.wait.ms",
+                0,
                 "exchange",
                 example.equals("localExchange") ? "local" : "packed",
                 "commit.interval.ms",

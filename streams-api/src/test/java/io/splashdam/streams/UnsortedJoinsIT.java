@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.processor.TimestampExtractor;
 import io.splashdam.streams.state.KeyValueStore;
 import io.splashdam.streams.state.Stores;
@@ -50,14 +52,52 @@ class UnsortedJoinsIT {
     }
 
     @Test
-    void tableWithOneRowForEachKeyMayBeUnsorted() throws Exception {
-        write("prices", "tea 11", "rum 1");
+    void rowThatComesAfterItsOrderIsReported() throws Exception {
+        write("prices", "tea 1", "tea 11", "rum 1");
         write("orders", "rum 2", "tea 12");
+
+        expectOneReport(join(Materialized.as("prices")), "prices, partition 0, offset 2");
+    }
+
+    @Test
+    void rowThatReplacesANewerRowIsReported() throws Exception {
+        write("prices", "tea 11", "tea 1");
+        write("orders", "tea 12");
+
+        expectOneReport(join(Materialized.as("prices")), "prices, partition 0, offset 1");
+    }
+
+    @Test
+    void oldRowThatNoOrderHasMissedChangesNothing() throws Exception {
+        write("prices", "tea 1", "tea 6", "tea 11", "rum 1");
+        write("orders", "tea 2", "tea 7", "rum 12");
 
         KafkaStreams app = join(Materialized.as("prices"));
 
-        assertThat(rig.lines.values("out")).containsExactly("rum 2: 1", "tea 12: 11");
+        assertThat(rig.lines.values("out")).containsExactly("tea 2: 1", "tea 7: 6", "rum 12: 1");
         assertThat(app.droppedRecords()).isEmpty();
+    }
+
+    @Test
+    void versionedTableDelaysFinalResultsOnlyByTheShortWait() throws Exception {
+        KafkaStreams app = rig.start(
+                Mode.EMBEDDED,
+                builder -> builder.<String, String>stream("orders", Consumed.with(MONTH))
+                        .join(builder.table("prices", Consumed.with(MONTH), versioned()), (order, price) -> price)
+                        .groupByKey()
+                        .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofDays(1)))
+                        .emitStrategy(EmitStrategy.onWindowClose())
+                        .count()
+                        .toStream((product, count) -> product.key())
+                        .mapValues(count -> Long.toString(count))
+                        .to("out"));
+        catchUp(app);
+
+        write("prices", "tea 1");
+        write("orders", "tea 2", "tea 3");
+        catchUp(app);
+
+        assertThat(rig.lines.values("out")).containsExactly("1");
     }
 
     @Test
@@ -65,7 +105,7 @@ class UnsortedJoinsIT {
         write("prices", "tea 1", "tea 11");
         write("orders", "tea 12", "tea 3");
 
-        expectOneReport(join(Materialized.as("prices")));
+        expectOneReport(join(Materialized.as("prices")), "orders, partition 0, offset 1");
     }
 
     @Test
@@ -74,7 +114,7 @@ class UnsortedJoinsIT {
         rig.lines.writeByKey("prices", "tea", null, startOf(11));
         write("orders", "tea 12", "tea 3");
 
-        expectOneReport(join(Materialized.as("prices")));
+        expectOneReport(join(Materialized.as("prices")), "orders, partition 0, offset 1");
     }
 
     @Test
@@ -83,7 +123,7 @@ class UnsortedJoinsIT {
         write("orders", "tea 12", "tea 3");
 
         expectOneReport(join(Materialized.<String, String, KeyValueStore<Bytes, byte[]>>as("prices")
-                .withTtl(Duration.ofDays(180))));
+                .withTtl(Duration.ofDays(180))), "orders, partition 0, offset 1");
     }
 
     private static Materialized<String, String, KeyValueStore<Bytes, byte[]>> versioned() {
@@ -103,11 +143,11 @@ class UnsortedJoinsIT {
         return app;
     }
 
-    private static void expectOneReport(KafkaStreams app) {
+    private static void expectOneReport(KafkaStreams app, String place) {
         assertThat(app.droppedRecords()).singleElement().satisfies(report -> {
             assertThat(report.cause()).isEqualTo(Cause.LATE_FOR_TABLE);
             assertThat(report.count()).isEqualTo(1);
-            assertThat(report.toString()).contains("topic orders, partition 0, offset 1", "versioned");
+            assertThat(report.toString()).contains("topic " + place, "versioned");
         });
     }
 

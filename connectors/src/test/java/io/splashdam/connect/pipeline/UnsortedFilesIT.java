@@ -143,6 +143,23 @@ class UnsortedFilesIT {
         }
     }
 
+    @Test
+    void serviceCountsASecondFileForTheSameDays() throws Exception {
+        var definition = revenue(directory, 4, Results.UPDATES).source("orders", inbox(directory));
+        try (var log = Splashdam.open(directory.resolve("data"));
+                var pipeline = definition.build(Embedded.on(log))) {
+            pipeline.start();
+            assertThat(pipeline.awaitCaughtUp(LIMIT)).isTrue();
+
+            for (String name : List.of("first", "second")) {
+                Path file = Files.writeString(directory.resolve(name), HEADER + text(lines(Layout.FILE_FOR_EACH_SHOP, 100)));
+                Files.move(file, directory.resolve("inbox").resolve(name));
+
+                awaitAll(log, pipeline);
+            }
+        }
+    }
+
     /** The new lines fit into one transaction. */
     @Test
     void serviceCountsALargeAdditionToAFile() throws Exception {

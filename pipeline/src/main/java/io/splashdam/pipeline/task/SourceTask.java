@@ -256,7 +256,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         row.key().wrapBytes(record.key());
         row.value().wrapBytes(record.value());
         long timestampMs = record.timestampMs() < 0 ? clock.millis() : record.timestampMs();
-        Header loadName = loads.header(partition);
+        Header loadName = loads.header(partition, startLoad != StartLoad.ENDED);
         RuntimeException refusal = output.refusal(row.reuse(timestampMs, headersOf(record, loadName), null));
         addPending(
                 (long) Math.max(0, row.key().length()) + Math.max(0, row.value().length()));

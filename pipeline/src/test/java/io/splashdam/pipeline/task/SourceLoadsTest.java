@@ -56,7 +56,7 @@ class SourceLoadsTest {
 
     /** Returns true if the record names a load. */
     private boolean add(int partition) {
-        boolean isNamed = loads.header(partition) != null;
+        boolean isNamed = loads.header(partition, true) != null;
         if (isNamed) {
             loads.onNamed(partition);
         }

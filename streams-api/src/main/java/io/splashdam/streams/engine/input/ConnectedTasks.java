@@ -156,7 +156,6 @@ public final class ConnectedTasks {
             lane.queue().task().begin(lane.position(), lane.isTentative());
         }
         if (clock != null) {
-
             clock.beforeRecord(lane.queue().clock(), lane.nextTimestampMs(), timeMs);
         }
         if (hasSteps()) {

@@ -294,7 +294,10 @@ public final class RecordDispatcher {
     public boolean advanceClocks() {
         boolean hasForwarded = false;
         advances++;
-        context.arrivals().forEach(each -> each.onWallClock(context.nowMs()));
+        if (!context.arrivals().isEmpty()) {
+ queues.values().forEach(RecordQueue::reportQueued);
+}
+ context.arrivals().forEach(each -> each.onWallClock(context.nowMs()));
         committedTimes.poll(tasks, context.nowMs());
         writerProgress.finish(queues.values());
         for (ConnectedTasks group : groups) {

@@ -450,6 +450,15 @@ public final class RecordQueue {
         return true;
     }
 
+    /** Tells the hold about the records that have been fetched, but not read. */
+    void reportQueued() {
+        if (scanned != null && !isDrained) {
+            for (Lane lane : lanes.all()) {
+                scanned.hold().onQueued(lane.queuedMs());
+            }
+        }
+    }
+
     /** Called by a lane for each record that it passes to the task. */
     void onProcessed(long offset, long timestampMs) {
         clock.onProcessed(offset, timestampMs);

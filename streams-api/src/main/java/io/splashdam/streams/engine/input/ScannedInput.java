@@ -86,8 +86,11 @@ final class ScannedInput {
     /** Called when a record that names a load has been read for the task. */
     void onLoad(Load load) {
         if (hold.rule().hasProducers() && loads.add(load)) {
-            // As after a pause, the task continues when the new backlog has been scanned.
-            hold.onPaused();
+            if (load.isAtStart()) {
+                hold.onPaused();
+            } else {
+                hold.onLoad();
+            }
             hasLoad = true;
             coversLoads = false;
         }

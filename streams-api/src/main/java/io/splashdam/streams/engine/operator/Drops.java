@@ -65,6 +65,19 @@ public final class Drops {
                 () -> ", after a change of the table at " + DropCounts.time(changedMs));
     }
 
+    /**
+     * Counts a row of a joined table that comes too late for some events. The row is not dropped.
+     *
+     * @param other what has preceded it: a row or an event
+     */
+    public void addRowBehind(Row in, String other, long otherMs) {
+        report(
+                Cause.LATE_FOR_TABLE,
+                in.origin(),
+                in.timestampMs(),
+                () -> ", a row that came after the " + other + " of " + DropCounts.time(otherMs));
+    }
+
     /** Counts a record that lacks the key or the value that the operator requires. */
     public void addIncomplete(Row in) {
         add(!in.key().isNull() && in.value().isNull() ? Cause.NULL_VALUE : Cause.NULL_KEY, in);

@@ -20,7 +20,6 @@ import org.slf4j.LoggerFactory;
  * <p>Owned by the stream thread. It is replaced together with its engine.
  */
 final class PollLoop {
-
     static final long MAX_WAIT_MS = 100;
 
     private static final Logger log = LoggerFactory.getLogger(PollLoop.class);
@@ -102,7 +101,6 @@ final class PollLoop {
         int records = 0;
         for (; batch != null; batch = source.hasFetched() ? source.poll(0) : null) {
             records += batch.records().count();
-
             engine.add(batch);
         }
         metrics.polled(records);

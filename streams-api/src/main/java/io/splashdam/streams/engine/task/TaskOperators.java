@@ -32,7 +32,6 @@ final class TaskOperators {
     private long countedCalls = -1;
 
     TaskOperators(Map<String, Operator> operators, TaskMeter meter, TaskClock clock) {
-
         this.operators = operators;
         this.meter = meter;
         this.clock = clock;

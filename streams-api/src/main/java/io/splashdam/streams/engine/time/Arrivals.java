@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
  *   time           -   -   3   3   8   9
  * </pre>
  *
- * <p>A record does not count if the time of the topic had passed it two minutes ago. Otherwise a producer with a wrong clock would
+ * <p>A record does not count if the topic already had a newer one two minutes ago. Otherwise a producer with a wrong clock would
  * keep all windows open.
  *
  * <p>Pure. Owned by the stream thread, whose partitions of the topic share one instance. Otherwise a lagging producer would hold
@@ -36,13 +36,18 @@ public final class Arrivals {
     /** The oldest time that the records of each step within the wait hold. */
     private final Deque<Sample> oldest = new ArrayDeque<>();
 
-    /** The times that the topic has reached in the last two minutes. */
+    /** The newest timestamps that the topic has had in the last two minutes. */
     private final Deque<Sample> reached = new ArrayDeque<>();
 
     private long nowMs;
 
     /** The time for which the thread has been reading. Unlike the wall clock, it has no jumps. */
     private long elapsedMs;
+
+    /** The wall-clock time up to which all fetched records have been read. */
+    private long readUpToMs;
+
+    private long queuedSinceMs = Long.MAX_VALUE;
 
     private long stepBeganMs;
     private long oldestOfStepMs = NOTHING;
@@ -61,6 +66,7 @@ public final class Arrivals {
         this.wait = wait;
         this.stepMs = Math.max(1, Math.min(wait.waitMs(), InputWait.LONG_MS) / STEPS);
         this.nowMs = nowMs;
+        this.readUpToMs = nowMs;
         update();
     }
 
@@ -69,7 +75,7 @@ public final class Arrivals {
         newestMs = Math.max(newestMs, partitionTimeMs);
         oldestOfStepMs = Math.min(oldestOfStepMs, committedOldestMs);
         if (reached.isEmpty()) {
-            passedMs = Math.max(passedMs, Math.min(partitionTimeMs, committedOldestMs - 1));
+            passedMs = Math.max(passedMs, Math.min(Math.min(partitionTimeMs, limitMs()), committedOldestMs - 1));
         }
         update();
     }
@@ -77,7 +83,7 @@ public final class Arrivals {
     /**
      * Called before a record is processed.
      *
-     * @param isArrival false if the record was in the log when a {@linkplain InputHold first scan} read it
+     * @param isArrival false if the record existed at the start
      */
     void onRecord(long timestampMs, boolean isArrival) {
         boolean hasChanged = hasEnded;
@@ -98,9 +104,17 @@ public final class Arrivals {
         }
     }
 
+    /** Says since when the next record of a partition has been queued. The records behind it are unknown, so the wait passes only up to then. */
+    void onQueued(long sinceMs) {
+        queuedSinceMs = Math.min(queuedSinceMs, sinceMs);
+    }
+
     /** Lets the wait pass. Called between two polls, unless the thread is paused. */
     public void onWallClock(long wallClockMs) {
-        elapsedMs += Math.max(0, Math.min(MAX_GAP_MS, wallClockMs - nowMs));
+        long readMs = Math.min(wallClockMs, queuedSinceMs);
+        elapsedMs += Math.max(0, Math.min(MAX_GAP_MS, readMs - readUpToMs));
+        readUpToMs = readMs;
+        queuedSinceMs = Long.MAX_VALUE;
         nowMs = wallClockMs;
         if (elapsedMs - stepBeganMs >= stepMs) {
             endStep();
@@ -121,8 +135,8 @@ public final class Arrivals {
             oldest.add(new Sample(oldestOfStepMs, elapsedMs));
         }
         oldestOfStepMs = NOTHING;
-        if (Math.min(newestMs, heldMs) > reachedMs) {
-            reachedMs = Math.min(newestMs, heldMs);
+        if (Math.min(newestMs, nowMs) > reachedMs) {
+            reachedMs = Math.min(newestMs, nowMs);
             reached.add(new Sample(reachedMs, elapsedMs));
         }
     }

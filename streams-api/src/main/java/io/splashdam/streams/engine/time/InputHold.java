@@ -43,8 +43,11 @@ public final class InputHold {
     /** The records before this offset have been scanned. */
     private long scannedOffset;
 
-    /** The records from this offset on were not in the log at the end of the first scan. */
+    /** The records from this offset on did not exist when the task or its pipeline started. */
     private long firstArrivalOffset;
+
+    /** True if the first scan reads what existed at a start, and not a later load. */
+    private boolean scansExisting = true;
 
     /** The greatest scanned timestamp of each writer. Each writer has an order of its own. */
     private final Map<Long, long[]> scannedMs = new HashMap<>();
@@ -123,6 +126,12 @@ public final class InputHold {
 
     /** Called while the thread is paused. Records that arrive meanwhile are a backlog. */
     public void onPaused() {
+        onLoad();
+        scansExisting = true;
+    }
+
+    /** Called for a load that a running source has found. It is scanned like a backlog, but more files may be on their way. */
+    public void onLoad() {
         scan = Scan.FIRST;
         scanHeldMs = NONE;
     }
@@ -165,7 +174,8 @@ public final class InputHold {
     }
 
     public void onScanEnded() {
-        if (scan == Scan.FIRST) {
+        if (scansExisting) {
+            scansExisting = false;
             firstArrivalOffset = scannedOffset;
             if (wait.isExchanged() && position >= scannedOffset) {
                 // The task may have started between the batches that a producer sends to different partitions.
@@ -177,7 +187,7 @@ public final class InputHold {
     }
 
     /**
-     * Returns the time by which a record is ordered. In an unsorted table, a row of December may precede a row of January. Both are then
+     * Returns the time by which a record is ordered. In an unsorted versioned table, a row of December may precede a row of January. Both are then
      * read in January, so that the events of January find their row.
      */
     public long orderedMs(long offset, long timestampMs) {
@@ -193,6 +203,11 @@ public final class InputHold {
             // Without the inserted exchange, the windows of this partition would wait for it.
             activeUntilMs = arrivals.elapsedMs() + InputWait.LONG_MS;
         }
+    }
+
+    /** See {@link Arrivals#onQueued}. */
+    public void onQueued(long sinceMs) {
+        arrivals.onQueued(sinceMs);
     }
 
     /** Called when all records before an offset have been processed, and their results have left the exchanges in memory. */

@@ -43,20 +43,12 @@ final class InputHoldPlan {
             Reachable.from(List.of(last), this::withSameTimestamps)
                     .forEach(node -> graceMs.merge(node, ofLastMs, Math::min));
         }
-        // The scan of a joined table finds the rows that are out of order.
-        List<Node> tables = observers
-                .nodes()
-                .filter(node ->
-                        node.part().application().waitMs() != 0 && observers.joinsEventTimes(node.part(), node.name()))
-                .flatMap(observers::writersOfStores)
-                .toList();
-        Reachable.from(tables, this::withSameTimestamps).forEach(node -> graceMs.put(node, 0L));
         waiting.addAll(closing);
         if (!graceMs.isEmpty()) {
             waiting.addAll(behindHolders(graph));
         }
         this.beforeTimedOutput =
-                Reachable.from(waiting.stream().filter(this::hasTimedOutput).toList(), this::withSameTimestamps);
+                Reachable.from(waiting.stream().filter(this::hasTimedOutput).toList(), node -> Stream.concat(withSameTimestamps(node), observers.writersOfStores(node)));
     }
 
     /** Returns true for the DSL's operators with windows, sessions or versions, and for those that wait until they close. */

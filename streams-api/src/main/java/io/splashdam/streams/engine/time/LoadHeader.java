@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * is no version of a {@link PositionHeader}, so these records have no writer.
  *
  * <pre>
- *   splashdam.position   -3:1  number:8  pipeline TAB source      the first header of a record
+ *   splashdam.position   kind:1  number:8  pipeline TAB source    the first header of a record
  *   splashdam.position   readers:1  logical-time:8                the last header
  * </pre>
  */
@@ -23,7 +23,8 @@ public final class LoadHeader {
 
     private static final byte FOR_TABLES = -1;
     private static final byte FOR_ALL = -2;
-    private static final byte NAME = -3;
+    private static final byte NAME_AT_START = -3;
+    private static final byte NAME_OF_LATER = -4;
     private static final int BYTES = 1 + Long.BYTES;
 
     private LoadHeader() {}
@@ -32,7 +33,7 @@ public final class LoadHeader {
     public static Header naming(Load load) {
         byte[] origin = (load.origin().pipeline() + "\t" + load.origin().source()).getBytes(UTF_8);
         ByteBuffer value = ByteBuffer.allocate(BYTES + origin.length)
-                .put(NAME)
+                .put(load.isAtStart() ? NAME_AT_START : NAME_OF_LATER)
                 .putLong(load.number())
                 .put(origin);
         return new RecordHeader(PositionHeader.KEY, value.array());
@@ -44,7 +45,7 @@ public final class LoadHeader {
             return null;
         }
         byte[] value = headers.get(0).value();
-        if (value == null || value.length <= BYTES || value[0] != NAME) {
+        if (value == null || value.length <= BYTES || (value[0] != NAME_AT_START && value[0] != NAME_OF_LATER)) {
             return null;
         }
         String origin = new String(value, BYTES, value.length - BYTES, UTF_8);
@@ -54,7 +55,7 @@ public final class LoadHeader {
         }
         return new Load(
                 new Load.Origin(origin.substring(0, tab), origin.substring(tab + 1)),
-                ByteBuffer.wrap(value).getLong(1));
+                ByteBuffer.wrap(value).getLong(1), value[0] == NAME_AT_START);
     }
 
     /** @param isOnlyForTables true if streams that read the same topic keep the order of its timestamps */

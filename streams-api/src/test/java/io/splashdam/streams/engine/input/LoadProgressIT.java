@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class LoadProgressIT {
     private static final long MINUTE_MS = 60_000;
-    private static final Load LOAD = new Load(new Load.Origin("revenue", "orders"), 7);
+    private static final Load LOAD = new Load(new Load.Origin("revenue", "orders"), 7, true);
 
     private final Splashdam broker = Splashdam.inMemory();
     private final LogClient logClient = Embedded.on(broker).unwrap(LogClient.class);

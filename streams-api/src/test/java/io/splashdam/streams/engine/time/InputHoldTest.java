@@ -84,6 +84,39 @@ class InputHoldTest {
     }
 
     @Test
+    void producerWhoseClockRunsIn1970HoldsTimeForTwoMinutes() {
+        start(CommitMetadata.NONE);
+
+        run(122_000 + AFTER_WAIT_MS, timeMs -> {
+            process(timeMs);
+            process(timeMs - START_MS);
+        });
+
+        assertThat(hold.heldMs()).isGreaterThan(nowMs - AFTER_WAIT_MS);
+    }
+
+    @Test
+    void waitDoesNotPassWhileFetchedRecordsCannotBeRead() {
+        start(CommitMetadata.NONE);
+        process(YESTERDAY_MS);
+        long queuedMs = nowMs;
+
+        run(10_000, any -> hold.onQueued(queuedMs));
+
+        assertThat(hold.heldMs()).isNegative();
+    }
+
+    @Test
+    void waitPassesWhileTheQueueMoves() {
+        start(CommitMetadata.NONE);
+        process(YESTERDAY_MS);
+
+        run(500 + AFTER_WAIT_MS, timeMs -> hold.onQueued(timeMs - 400));
+
+        assertThat(hold.heldMs()).isEqualTo(NOTHING);
+    }
+
+    @Test
     void oldRecordAfterARestartHoldsNothing() {
         start(CommitMetadata.NONE);
         run(5_000, this::process);

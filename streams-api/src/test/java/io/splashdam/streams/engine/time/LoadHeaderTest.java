@@ -8,7 +8,7 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.junit.jupiter.api.Test;
 
 class LoadHeaderTest {
-    private static final Load LOAD = new Load(new Load.Origin("revenue", "orders"), 7);
+    private static final Load LOAD = new Load(new Load.Origin("revenue", "orders"), 7, false);
 
     @Test
     void rowHasALoadAndATimeThatTopologiesDoNotSee() {

@@ -10,6 +10,7 @@ import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.operator.table.JoinedEvents;
 import io.splashdam.streams.engine.operator.table.LastDeletion;
 import io.splashdam.streams.engine.operator.table.TableHistory;
 import io.splashdam.streams.engine.operator.table.TableView;
@@ -37,6 +38,9 @@ public final class StreamTableJoin implements Operator {
     /** One for each store of the table. Empty unless records are reported that are older than the state of the table. */
     private final List<LastDeletion> deletions;
 
+    /** Has the same size as {@link #deletions}. */
+    private final List<JoinedEvents> events;
+
     private final boolean isLeft;
     private final Joiner joiner;
 
@@ -61,11 +65,9 @@ public final class StreamTableJoin implements Operator {
                 keyOf == null ? table.stores().stream().map(context::store).toList() : List.of();
         this.early = new EarlyRecords(stores, drops);
         this.histories = keyOf == null ? TableHistory.of(context, table) : List.of();
-        this.deletions = keyOf == null && context.reportsOlderRecords()
-                ? table.stores().stream()
-                        .map(store -> LastDeletion.of(context, store))
-                        .toList()
-                : List.of();
+        List<String> timed = keyOf == null && context.reportsOlderRecords() ? List.copyOf(table.stores()) : List.of();
+        this.deletions = timed.stream().map(store -> LastDeletion.of(context, store)).toList();
+        this.events = timed.stream().map(store -> JoinedEvents.ofJoin(context, store)).toList();
         this.keyOf = keyOf;
         this.isLeft = isLeft;
         this.joiner = joiner;
@@ -107,6 +109,7 @@ public final class StreamTableJoin implements Operator {
         Object other = row.value().get();
         if (!deletions.isEmpty() && !key.isNull()) {
             reportIfOlder(in, row);
+            events.forEach(each -> each.add(key, in.timestampMs()));
         }
         if (other == null && !key.isNull() && isBeforeHistory(in.timestampMs())) {
             drops.addBeforeHistory(in);

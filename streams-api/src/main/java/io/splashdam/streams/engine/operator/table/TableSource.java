@@ -57,6 +57,7 @@ public final class TableSource implements Operator {
     public void process(Row in) {
         int slot = state.slot(in, false);
         if (slot != TableState.DROPPED) {
+            state.reportIfOutOfOrder(slot, in);
             Field old = isOfChanges ? state.oldValue(in) : state.oldValue(slot, null);
             state.update(slot, in, in.value(), old, in.timestampMs());
         }

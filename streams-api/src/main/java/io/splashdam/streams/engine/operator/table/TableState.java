@@ -56,6 +56,7 @@ public final class TableState {
     private final @Nullable TableHistory history;
 
     private final LastDeletion lastDeletion;
+    private final JoinedEvents joinedEvents;
     private final Codec<?> keySerde;
     private final StoreValues values;
     private final Output output;
@@ -81,6 +82,7 @@ public final class TableState {
         this.history = versions == null ? null : TableHistory.of(context, this.store);
         this.lastDeletion = LastDeletion.of(context, store.name());
         this.keySerde = context.keyCodec(store.name(), store.keySerde());
+        this.joinedEvents = JoinedEvents.ofTable(context, store.name(), keySerde);
         this.values = new StoreValues(this.store, context.valueCodec(store.name(), store.valueSerde()));
         this.output = context.output();
         this.drops = context.drops();
@@ -149,6 +151,19 @@ public final class TableState {
             }
         }
         return slot;
+    }
+
+    /** Reports a row that follows a newer row, if its key has already had a newer row or an event that needed it. */
+    void reportIfOutOfOrder(int slot, Row in) {
+        if (in.timestampMs() < streamTimeMs && joinedEvents.hasJoin()) {
+            long rowMs = timestampMs(slot, in.timestampMs());
+            long eventMs = joinedEvents.newestMs(in.key());
+            if (rowMs > in.timestampMs()) {
+                drops.addRowBehind(in, "row", rowMs);
+            } else if (eventMs >= in.timestampMs()) {
+                drops.addRowBehind(in, "event", eventMs);
+            }
+        }
     }
 
     /** Returns the timestamp of a slot's value, or {@code otherwise} if it has no value. */
