@@ -77,10 +77,12 @@ final class Checks {
         Scenario scenario = prepare(new RandomScenarios(seed).unversionedJoin());
         try (var log = openLog()) {
             List<DroppedRecords> reports = runToEnd(scenario, log);
-            var difference = Difference.between(Sql.results(scenario), scenario.output().read(log));
+            var difference =
+                    Difference.between(Sql.results(scenario), scenario.output().read(log));
 
             assertThat(reports).allMatch(report -> report.cause() == DroppedRecords.Cause.LATE_FOR_TABLE);
-            assertThat(difference.unexpected().size()).isEqualTo(difference.missing().size());
+            assertThat(difference.unexpected().size())
+                    .isEqualTo(difference.missing().size());
             assertThat(count(reports))
                     .as("the reports, when of the results %s", difference)
                     .isGreaterThanOrEqualTo(difference.missing().size());
@@ -148,7 +150,11 @@ final class Checks {
     private static List<String> savedIds(Splashdam log) {
         List<String> ids = new ArrayList<>();
         TopicReader.forEach(
-                log, Windowing.LATE_TOPIC, Serdes.String(), JsonSerde.of(Event.class), (shop, event) -> ids.add(event.id()));
+                log,
+                Windowing.LATE_TOPIC,
+                Serdes.String(),
+                JsonSerde.of(Event.class),
+                (shop, event) -> ids.add(event.id()));
         return ids;
     }
 
@@ -158,8 +164,7 @@ final class Checks {
     }
 
     /** Runs a pipeline that may fail at its end because of late records, and returns its reports. */
-    private List<DroppedRecords> runToEnd(Scenario scenario, Splashdam log)
-            throws InterruptedException {
+    private List<DroppedRecords> runToEnd(Scenario scenario, Splashdam log) throws InterruptedException {
         try (Pipeline pipeline = scenario.pipeline(directory).build(Embedded.on(log))) {
             try {
                 pipeline.runToEnd();

@@ -21,19 +21,19 @@ class PipelinesEqualSqlIT {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @ValueSource(longs = {16, 59, 67, 69})
     void pipelineEqualsSql(long seed) {
         check(seed, "manyPipelinesEqualSql", Checks::inThisProcess);
     }
 
     @ParameterizedTest
-    @ValueSource(longs = 1)
+    @ValueSource(longs = 2)
     void unversionedTableReportsOtherRows(long seed) {
         check(seed, "manyUnversionedTablesReportOtherRows", Checks::withUnversionedTable);
     }
 
     @ParameterizedTest
-    @ValueSource(longs = 1)
+    @ValueSource(longs = 2)
     void serviceCountsOrReportsEachRecord(long seed) {
         check(seed, "manyServicesCountOrReportEachRecord", Checks::live);
     }

@@ -65,7 +65,8 @@ record Windowing(Kind kind, Duration size, Duration grace, Emit emit, boolean sa
     private Windows<?> fixedWindows() {
         return switch (kind) {
             case TUMBLING -> TimeWindows.ofSizeAndGrace(size, grace);
-            case HOPPING -> TimeWindows.ofSizeAndGrace(size.multipliedBy(2), grace).advanceBy(size);
+            case HOPPING ->
+                TimeWindows.ofSizeAndGrace(size.multipliedBy(2), grace).advanceBy(size);
             case DAYS -> CalendarWindows.days(OSLO).withGrace(grace);
             case WEEKS -> CalendarWindows.weeks(OSLO).withGrace(grace);
             case MONTHS -> CalendarWindows.months(OSLO).withGrace(grace);
@@ -82,7 +83,8 @@ record Windowing(Kind kind, Duration size, Duration grace, Emit emit, boolean sa
         Window window = key.window();
         String period = switch (kind) {
             case TUMBLING, HOPPING -> Long.toString(window.start());
-            case DAYS, WEEKS, MONTHS -> window.startTime().atZone(OSLO).toLocalDate().toString();
+            case DAYS, WEEKS, MONTHS ->
+                window.startTime().atZone(OSLO).toLocalDate().toString();
             case SESSIONS -> window.start() + "-" + window.end();
         };
         return key.key() + "@" + period;
