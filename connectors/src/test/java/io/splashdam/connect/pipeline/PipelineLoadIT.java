@@ -106,6 +106,27 @@ class PipelineLoadIT {
     }
 
     @Test
+    void serviceWaitsForASourceWhoseTimesALaterApplicationExtracts() throws Exception {
+        Path inbox = Files.createDirectory(directory.resolve("inbox"));
+        Path refunds = Files.writeString(directory.resolve("refunds.csv"), "id,at,note\n");
+        append(Files.writeString(inbox.resolve("orders.csv"), "id,at,note\n"), 0, 100);
+        append(refunds, 0, 100);
+        Consumer<StreamsBuilder> forward =
+                builder -> builder.withTypes(Event.class).stream("raw", Consumed.of(Event.class))
+                        .to("orders");
+
+        expectMatches(
+                ORDERS / 100,
+                Pipeline.builder("books")
+                        .source(
+                                "raw",
+                                DirectoryWatch.of(inbox).withSettleMs(3_000).as(CsvLines.of("id")))
+                        .source("refunds", FileTail.of(refunds).as(CsvLines.of("id")))
+                        .application("forward", forward)
+                        .application("match", PipelineLoadIT::match));
+    }
+
+    @Test
     void serviceFillsATableFromADirectoryFirst() throws Exception {
         var events = Consumed.of(Event.class);
         expectAllMatchesWithDirectory(

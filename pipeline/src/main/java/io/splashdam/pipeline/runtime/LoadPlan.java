@@ -79,7 +79,7 @@ public final class LoadPlan {
         }
         // The source that commits first would close the windows of the others.
         List<String> old = written.stream()
-                .filter(topic -> timed.contains(topic) || copies.contains(topic))
+                .filter(topic -> getsEventTimes(topic) || copies.contains(topic))
                 .toList();
         boolean hasState = parts.applications().stream()
                 .anyMatch(app -> !app.topology().storeNames().isEmpty());
@@ -107,6 +107,11 @@ public final class LoadPlan {
                 && joined.stream()
                         .filter(otherInputs::contains)
                         .allMatch(topic -> own.contains(topic) && timed.contains(topic) && !copies.contains(topic));
+    }
+
+    /** Returns true if an application extracts event times from the events of a topic, even behind another topic. */
+    private boolean getsEventTimes(String topic) {
+        return !rows.contains(topic) && paths.passed(topic).stream().anyMatch(Step::hasEventTime);
     }
 
     private static boolean isOutput(PipelineParts parts, String topic) {
