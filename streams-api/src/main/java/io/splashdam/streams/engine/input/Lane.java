@@ -521,8 +521,10 @@ final class Lane implements Merge.Input {
         if (position.timeMs() > logicalTimeMs) {
             outliers.onAdvance(offset, position.timeMs() == nextTimestampMs ? -behindMs : 0);
         } else if (outliers.onBehind(behindMs)) {
-            // An outlier in a table gives joins wrong rows, which nothing else reports.
-            boolean isSerious = isTable || (outliers.isLasting() && scanned == null);
+            // An outlier in an unversioned table gives joins wrong rows.
+            boolean isSerious = isTable
+                    ? scanned == null || !scanned.hold().rule().readsRowsEarly()
+                    : scanned == null && outliers.isLasting();
             queue.context().reportOutlier(queue.partition(), outliers.offset(), logicalTimeMs, behindMs, isSerious);
         }
     }
