@@ -265,6 +265,10 @@ class RandomBacklogIT {
         boolean isInterrupted = mode == Mode.CHANGED || mode == Mode.RESTARTED;
         List<Backlog.Entry> first = isInterrupted ? backlog.firstHalf() : backlog.input();
         boolean isOwnApi = mode != Mode.APACHE && mode != Mode.RELOCATED_OVER_TCP;
+        if (isOwnApi) {
+            // Otherwise windows would count the records that Kafka Streams drops as late.
+            settings.put("late.records.wait.ms", "0");
+        }
         try (BacklogBroker broker = new BacklogBroker(backlog, first, seed % 2 == 0 ? 10 : 5000, isOwnApi)) {
             BooleanSupplier isConsumed = broker::isConsumed;
             Map<String, List<String>> results;
