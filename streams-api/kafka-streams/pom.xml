@@ -84,6 +84,7 @@
                     <include>io/splashdam/broker/config/NumericSetting*</include>
                     <include>io/splashdam/broker/config/Unit*</include>
                     <include>io/splashdam/broker/console/*Report*</include>
+                    <include>io/splashdam/broker/console/WaitingResults*</include>
                     <include>io/splashdam/broker/failure/**</include>
                     <include>io/splashdam/broker/graph/**</include>
                     <include>io/splashdam/broker/observe/EventLine*</include>

@@ -52,6 +52,30 @@ class UnsortedJoinsIT {
     }
 
     @Test
+    void versionedTableReadsANewPriceInTimeAlthoughAnEarlierRunHasReadALaterOne() throws Exception {
+        write("prices", "tea 1", "rum 11");
+        write("orders", "tea 2");
+        join(versionedForAYear()).close();
+        write("prices", "tea 3");
+        write("orders", "tea 4");
+
+        join(versionedForAYear());
+
+        assertThat(rig.lines.values("out")).containsExactly("tea 2: 1", "tea 4: 3");
+    }
+
+    @Test
+    void rowBehindARowOfAnEarlierRunIsReported() throws Exception {
+        write("prices", "tea 1", "rum 11");
+        write("orders", "tea 2");
+        join(Materialized.as("prices")).close();
+        write("prices", "tea 3");
+        write("orders", "tea 4");
+
+        expectOneReport(join(Materialized.as("prices")), "prices, partition 0, offset 2");
+    }
+
+    @Test
     void rowThatComesAfterItsOrderIsReported() throws Exception {
         write("prices", "tea 1", "tea 11", "rum 1");
         write("orders", "rum 2", "tea 12");
@@ -128,6 +152,10 @@ class UnsortedJoinsIT {
 
     private static Materialized<String, String, KeyValueStore<Bytes, byte[]>> versioned() {
         return Materialized.as(Stores.persistentVersionedKeyValueStore("prices", Duration.ofDays(1)));
+    }
+
+    private static Materialized<String, String, KeyValueStore<Bytes, byte[]>> versionedForAYear() {
+        return Materialized.as(Stores.persistentVersionedKeyValueStore("prices", Duration.ofDays(365)));
     }
 
     private KafkaStreams join(Materialized<String, String, KeyValueStore<Bytes, byte[]>> store)

@@ -243,7 +243,8 @@ class JavaPipelineIT {
 
         try (Pipeline pipeline = sales().build(Embedded.on(splashdam))) {
             assertThatThrownBy(pipeline::runToEnd)
-                    .hasMessageContaining("). Their windows were already closed at the start. If a run to the end");
+                    .hasMessageContaining("). Their windows were already closed at the start. To count them, use")
+.hasMessageContaining("If a run to the end has closed");
             assertThat(pipeline.app("hours").droppedRecords().toString()).contains("runToEndKeepingWindows");
         }
     }
@@ -363,17 +364,17 @@ class JavaPipelineIT {
     }
 
     @Test
-    void lateRecordsFailARunButNotABackfill() throws Exception {
+    void unsortedInputFailsARunOnlyWithoutTheWait() throws Exception {
         appendOrders(0, 60);
-        Pipeline failed = sales().build(Embedded.on(splashdam));
-        try (failed) {
-            assertFails(failed::runToEnd, Reason.INCOMPLETE, "sales-hours");
+        Pipeline failed = sales().set("late.records.wait.ms", 0).build(Embedded.on(splashdam));
+ try (failed) {
+ assertFails(failed::runToEnd, Reason.INCOMPLETE, "sales-hours");
         }
         assertThat(failed.summary().application("hours").dropped()).isPositive();
         failed.reset();
         Files.move(temp.resolve("out"), temp.resolve("old"));
-        try (Pipeline pipeline = sales().set("backfill", true).build(Embedded.on(splashdam))) {
-            assertThat(pipeline.runToEnd().application("hours").dropped()).isZero();
+        try (Pipeline pipeline = sales().build(Embedded.on(splashdam))) {
+ assertThat(pipeline.runToEnd().application("hours").dropped()).isZero();
         }
     }
 

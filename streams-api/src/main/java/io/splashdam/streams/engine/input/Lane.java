@@ -41,6 +41,9 @@ final class Lane implements Merge.Input {
     private final boolean isTable;
     private final boolean mayHaveLoadedRows;
 
+    /** True for a versioned table. Its rows are not delayed by the newer rows before them, not even by those of an earlier run. */
+    private final boolean readsRowsEarly;
+
     /** Null unless the partition holds time. */
     private final @Nullable ScannedInput scanned;
 
@@ -147,6 +150,7 @@ final class Lane implements Merge.Input {
         this.needsTimedPositions = rule.needsTimedPositions();
         this.packed = packed;
         this.scanned = queue.scannedInput();
+        this.readsRowsEarly = scanned != null && scanned.hold().rule().readsRowsEarly();
         this.isStray = queue.order().isStray(writer);
         this.isTable = queue.order().kind() == InputOrder.Kind.TABLE;
         this.mayHaveLoadedRows =
@@ -304,7 +308,7 @@ final class Lane implements Merge.Input {
         long orderedMs = scanned == null
                 ? nextTimestampMs
                 : scanned.onRecord(writer, Origin.blockOfRow(nextRow), nextTimestampMs);
-        rule.locate(nextRow, isLoaded ? loadMs : orderedMs, isLoaded ? 0 : previousMs, timedPosition);
+        rule.locate(nextRow, isLoaded ? loadMs : orderedMs, isLoaded || readsRowsEarly ? 0 : previousMs, timedPosition);
         isTentative = isAheadOf(logicalTimeMs) && queue.isOrdered();
         if (isTentative) {
             lookAhead();
@@ -449,7 +453,7 @@ final class Lane implements Merge.Input {
                         ? clock.promiseAt(addedOffset).lowerBound(ofRound)
                         : queue.hasNoMore(this) ? Position.LAST : Position.FIRST;
         // Records without a position that have been skipped must not be overtaken either.
-        boolean isBound = rule.isMonotonic() && (!isStray || !queue.isSplit());
+        boolean isBound = rule.isMonotonic() && !readsRowsEarly && (!isStray || !queue.isSplit());
         // Like a promise, a writer's position covers only records that were there: old input may reach the writer
         // later.
         isBound &= !sharesInput || ofRound <= round;
@@ -523,7 +527,7 @@ final class Lane implements Merge.Input {
         } else if (outliers.onBehind(behindMs)) {
             // An outlier in an unversioned table gives joins wrong rows.
             boolean isSerious = isTable
-                    ? scanned == null || !scanned.hold().rule().readsRowsEarly()
+                    ? !readsRowsEarly
                     : scanned == null && outliers.isLasting();
             queue.context().reportOutlier(queue.partition(), outliers.offset(), logicalTimeMs, behindMs, isSerious);
         }

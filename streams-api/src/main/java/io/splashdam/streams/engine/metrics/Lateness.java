@@ -50,8 +50,10 @@ public final class Lateness {
             return "Use a longer grace period or history";
         }
         Limit needed = covering(total * KEPT_SHARE);
-        String earlier = "Their windows were already closed at the start. " + afterAnEnd() + ". Otherwise half";
-        return (closedAtStart.get() > total / 2 ? earlier : "Half") + " of them came within "
+        if (closedAtStart.get() > total / 2) {
+            return "Their windows were already closed at the start. " + afterEarlierRun() + ". Otherwise a grace period of " + needed.text + " would have kept 99.9 % of them";
+        }
+        return "Half of them came within "
                 + covering(total / 2.0).text + " after their window, and a grace period of "
                 + needed.text + " would have kept 99.9 % of them. "
                 + (needed.durationMs > DAY_MS
@@ -61,8 +63,8 @@ public final class Lateness {
     }
 
     /** No grace period helps after the end of the input, because that closes the last windows whatever their grace period is. */
-    public static String afterAnEnd() {
-        return "If a run to the end has closed them, reset the pipeline, and end its runs " + Remedy.KEEP_WINDOWS;
+    public static String afterEarlierRun() {
+        return "To count them, use " + Remedy.RESET_AND_LOSSES + ". If a run to the end has closed the windows, end later runs " + Remedy.KEEP_WINDOWS;
     }
 
     private Limit covering(double records) {

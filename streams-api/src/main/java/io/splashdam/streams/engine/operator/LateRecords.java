@@ -147,7 +147,7 @@ public final class LateRecords {
                 startMs == endMs ? "" : ", window " + DropCounts.time(startMs) + " to " + DropCounts.time(endMs);
         String time = (usesWatermarks ? ", watermark " : ", stream time ") + DropCounts.time(streamTimeMs);
         if (endMs <= closedAtStartMs) {
-            return window + time + ". Its windows were already closed at the start. " + Lateness.afterAnEnd();
+            return window + time + ". Its windows were already closed at the start. " + Lateness.afterEarlierRun();
         }
         time += describeLatest(streamTimeMs);
         if (ahead != null) {

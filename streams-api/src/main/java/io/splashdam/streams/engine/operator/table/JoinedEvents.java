@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JoinedEvents {
     private static final int SLOTS = 4_096;
+    private static final String NEWEST_ROW = " newest row";
 
     private final ByteSink buffer = new ByteSink(64);
     private @Nullable Codec<?> keySerde;
@@ -25,13 +26,20 @@ public final class JoinedEvents {
     /** The greatest timestamp of an event for each hash of a key. Empty unless a join reports its events. */
     private long[] newestMs = {};
 
+    /** The greatest timestamp of a row, also of earlier runs. */
+    private long newestRowMs = TaskProgress.NONE;
+
     private JoinedEvents() {}
 
     /** Returns the instance of a store for a join, which has to call {@link #add}. */
     public static JoinedEvents ofJoin(OperatorContext context, String store) {
         JoinedEvents events = shared(context, store);
-        events.newestMs = new long[SLOTS];
-        Arrays.fill(events.newestMs, TaskProgress.NONE);
+        if (!events.hasJoin()) {
+            events.newestMs = new long[SLOTS];
+            Arrays.fill(events.newestMs, TaskProgress.NONE);
+            String name = context.progress().storedName(context.store(store).name()) + NEWEST_ROW;
+            context.progress().operatorTimes().keepAside(name, () -> events.newestRowMs, events::isBehind);
+        }
         return events;
     }
 
@@ -49,6 +57,12 @@ public final class JoinedEvents {
     /** Returns true if a join reports its events. */
     boolean hasJoin() {
         return newestMs.length > 0;
+    }
+
+    /** Called for each row. Returns true if the table has had a newer one. */
+    boolean isBehind(long rowMs) {
+        newestRowMs = Math.max(newestRowMs, rowMs);
+        return rowMs < newestRowMs;
     }
 
     /** Called for each lookup of a key that is not null. */

@@ -155,7 +155,7 @@ public final class TableState {
 
     /** Reports a row that follows a newer row, if its key has already had a newer row or an event that needed it. */
     void reportIfOutOfOrder(int slot, Row in) {
-        if (in.timestampMs() < streamTimeMs && joinedEvents.hasJoin()) {
+        if (joinedEvents.hasJoin() && joinedEvents.isBehind(in.timestampMs())) {
             long rowMs = timestampMs(slot, in.timestampMs());
             long eventMs = joinedEvents.newestMs(in.key());
             if (rowMs > in.timestampMs()) {
