@@ -146,8 +146,10 @@ class UnsortedJoinsIT {
         write("prices", "tea 1", "rum 11");
         write("orders", "tea 12", "tea 3");
 
-        expectOneReport(join(Materialized.<String, String, KeyValueStore<Bytes, byte[]>>as("prices")
-                .withTtl(Duration.ofDays(180))), "orders, partition 0, offset 1");
+        expectOneReport(
+                join(Materialized.<String, String, KeyValueStore<Bytes, byte[]>>as("prices")
+                        .withTtl(Duration.ofDays(180))),
+                "orders, partition 0, offset 1");
     }
 
     private static Materialized<String, String, KeyValueStore<Bytes, byte[]>> versioned() {

@@ -83,8 +83,9 @@ final class Checks {
             assertThat(reports).allMatch(report -> report.cause() == DroppedRecords.Cause.LATE_FOR_TABLE);
             assertThat(difference.unexpected().size())
                     .isEqualTo(difference.missing().size());
-            boolean namesRow = reports.stream().anyMatch(report -> report.firstExample().contains("a row that came after"));
- assertThat(count(reports))
+            boolean namesRow =
+                    reports.stream().anyMatch(report -> report.firstExample().contains("a row that came after"));
+            assertThat(count(reports))
                     .as("the reports, when of the results %s", difference)
                     .isGreaterThanOrEqualTo(namesRow ? 1 : difference.missing().size());
             return difference.missing().size() + " other rows, " + count(reports) + " reported";

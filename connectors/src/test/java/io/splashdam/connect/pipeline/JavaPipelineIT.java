@@ -244,7 +244,7 @@ class JavaPipelineIT {
         try (Pipeline pipeline = sales().build(Embedded.on(splashdam))) {
             assertThatThrownBy(pipeline::runToEnd)
                     .hasMessageContaining("). Their windows were already closed at the start. To count them, use")
-.hasMessageContaining("If a run to the end has closed");
+                    .hasMessageContaining("If a run to the end has closed");
             assertThat(pipeline.app("hours").droppedRecords().toString()).contains("runToEndKeepingWindows");
         }
     }
@@ -367,14 +367,14 @@ class JavaPipelineIT {
     void unsortedInputFailsARunOnlyWithoutTheWait() throws Exception {
         appendOrders(0, 60);
         Pipeline failed = sales().set("late.records.wait.ms", 0).build(Embedded.on(splashdam));
- try (failed) {
- assertFails(failed::runToEnd, Reason.INCOMPLETE, "sales-hours");
+        try (failed) {
+            assertFails(failed::runToEnd, Reason.INCOMPLETE, "sales-hours");
         }
         assertThat(failed.summary().application("hours").dropped()).isPositive();
         failed.reset();
         Files.move(temp.resolve("out"), temp.resolve("old"));
         try (Pipeline pipeline = sales().build(Embedded.on(splashdam))) {
- assertThat(pipeline.runToEnd().application("hours").dropped()).isZero();
+            assertThat(pipeline.runToEnd().application("hours").dropped()).isZero();
         }
     }
 

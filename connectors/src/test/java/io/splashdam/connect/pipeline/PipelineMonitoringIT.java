@@ -89,7 +89,7 @@ class PipelineMonitoringIT {
                 .application("count", builder.build())
                 .sink("out", "out", FileSink.into(temp.resolve("out")))
                 .set("app.count.application.id", "words")
-.set("late.records.wait.ms", 0)
+                .set("late.records.wait.ms", 0)
                 .set("state.dir", temp.resolve("state"))
                 .set("default.key.serde", Serdes.String());
         try (Pipeline pipeline = words.build(Embedded.on(splashdam))) {

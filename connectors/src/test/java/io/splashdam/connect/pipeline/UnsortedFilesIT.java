@@ -152,7 +152,8 @@ class UnsortedFilesIT {
             assertThat(pipeline.awaitCaughtUp(LIMIT)).isTrue();
 
             for (String name : List.of("first", "second")) {
-                Path file = Files.writeString(directory.resolve(name), HEADER + text(lines(Layout.FILE_FOR_EACH_SHOP, 100)));
+                Path file = Files.writeString(
+                        directory.resolve(name), HEADER + text(lines(Layout.FILE_FOR_EACH_SHOP, 100)));
                 Files.move(file, directory.resolve("inbox").resolve(name));
 
                 awaitAll(log, pipeline);

@@ -526,9 +526,7 @@ final class Lane implements Merge.Input {
             outliers.onAdvance(offset, position.timeMs() == nextTimestampMs ? -behindMs : 0);
         } else if (outliers.onBehind(behindMs)) {
             // An outlier in an unversioned table gives joins wrong rows.
-            boolean isSerious = isTable
-                    ? !readsRowsEarly
-                    : scanned == null && outliers.isLasting();
+            boolean isSerious = isTable ? !readsRowsEarly : scanned == null && outliers.isLasting();
             queue.context().reportOutlier(queue.partition(), outliers.offset(), logicalTimeMs, behindMs, isSerious);
         }
     }

@@ -295,9 +295,9 @@ public final class RecordDispatcher {
         boolean hasForwarded = false;
         advances++;
         if (!context.arrivals().isEmpty()) {
- queues.values().forEach(RecordQueue::reportQueued);
-}
- context.arrivals().forEach(each -> each.onWallClock(context.nowMs()));
+            queues.values().forEach(RecordQueue::reportQueued);
+        }
+        context.arrivals().forEach(each -> each.onWallClock(context.nowMs()));
         committedTimes.poll(tasks, context.nowMs());
         writerProgress.finish(queues.values());
         for (ConnectedTasks group : groups) {

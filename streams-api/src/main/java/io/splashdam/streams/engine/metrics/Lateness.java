@@ -51,7 +51,8 @@ public final class Lateness {
         }
         Limit needed = covering(total * KEPT_SHARE);
         if (closedAtStart.get() > total / 2) {
-            return "Their windows were already closed at the start. " + afterEarlierRun() + ". Otherwise a grace period of " + needed.text + " would have kept 99.9 % of them";
+            return "Their windows were already closed at the start. " + afterEarlierRun()
+                    + ". Otherwise a grace period of " + needed.text + " would have kept 99.9 % of them";
         }
         return "Half of them came within "
                 + covering(total / 2.0).text + " after their window, and a grace period of "
@@ -64,7 +65,8 @@ public final class Lateness {
 
     /** No grace period helps after the end of the input, because that closes the last windows whatever their grace period is. */
     public static String afterEarlierRun() {
-        return "To count them, use " + Remedy.RESET_AND_LOSSES + ". If a run to the end has closed the windows, end later runs " + Remedy.KEEP_WINDOWS;
+        return "To count them, use " + Remedy.RESET_AND_LOSSES
+                + ". If a run to the end has closed the windows, end later runs " + Remedy.KEEP_WINDOWS;
     }
 
     private Limit covering(double records) {

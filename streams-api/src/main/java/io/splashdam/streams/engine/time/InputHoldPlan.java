@@ -47,8 +47,9 @@ final class InputHoldPlan {
         if (!graceMs.isEmpty()) {
             waiting.addAll(behindHolders(graph));
         }
-        this.beforeTimedOutput =
-                Reachable.from(waiting.stream().filter(this::hasTimedOutput).toList(), node -> Stream.concat(withSameTimestamps(node), observers.writersOfStores(node)));
+        this.beforeTimedOutput = Reachable.from(
+                waiting.stream().filter(this::hasTimedOutput).toList(),
+                node -> Stream.concat(withSameTimestamps(node), observers.writersOfStores(node)));
     }
 
     /** Returns true for the DSL's operators with windows, sessions or versions, and for those that wait until they close. */

@@ -55,7 +55,8 @@ public final class LoadHeader {
         }
         return new Load(
                 new Load.Origin(origin.substring(0, tab), origin.substring(tab + 1)),
-                ByteBuffer.wrap(value).getLong(1), value[0] == NAME_AT_START);
+                ByteBuffer.wrap(value).getLong(1),
+                value[0] == NAME_AT_START);
     }
 
     /** @param isOnlyForTables true if streams that read the same topic keep the order of its timestamps */

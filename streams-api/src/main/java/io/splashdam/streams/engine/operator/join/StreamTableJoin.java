@@ -66,8 +66,10 @@ public final class StreamTableJoin implements Operator {
         this.early = new EarlyRecords(stores, drops);
         this.histories = keyOf == null ? TableHistory.of(context, table) : List.of();
         List<String> timed = keyOf == null && context.reportsOlderRecords() ? List.copyOf(table.stores()) : List.of();
-        this.deletions = timed.stream().map(store -> LastDeletion.of(context, store)).toList();
-        this.events = timed.stream().map(store -> JoinedEvents.ofJoin(context, store)).toList();
+        this.deletions =
+                timed.stream().map(store -> LastDeletion.of(context, store)).toList();
+        this.events =
+                timed.stream().map(store -> JoinedEvents.ofJoin(context, store)).toList();
         this.keyOf = keyOf;
         this.isLeft = isLeft;
         this.joiner = joiner;

@@ -48,7 +48,8 @@ public final class Deduplicate implements Operator {
         found.clear();
         // While time is held, the store has many later segments. Only a late record is stored after its timestamp.
         long periodEndMs = timestampMs + Math.min(periodMs, Long.MAX_VALUE - timestampMs);
-        forwarded.find(key, 0, key.length, timestampMs - periodMs, Math.max(forwarded.streamTimeMs(), periodEndMs), found);
+        forwarded.find(
+                key, 0, key.length, timestampMs - periodMs, Math.max(forwarded.streamTimeMs(), periodEndMs), found);
         forwarded.entries().load();
         for (int i = 0; i < found.count(); i++) {
             byte[] earlier = forwarded.entries().copyOfValue(found.slot(i));
