@@ -34,7 +34,7 @@ class SamplesIT {
         run("pageviews");
         assertThat(lines())
                 .containsExactly(
-                        "2026-01-01T00:00:00Z /index  21", // includes the late visit, but not the one that was too late
+                        "2026-01-01T00:00:00Z /index  22", // includes the two visits that are out of order
                         "2026-01-01T00:00:00Z /shop  40",
                         "2026-01-01T00:01:00Z /index  20",
                         "2026-01-01T00:01:00Z /shop  40",

@@ -63,10 +63,7 @@ public final class PageViews implements Sample {
         }
     }
 
-    /**
-     * Writes a visit per second for three minutes. One late visit is still counted in its own minute, another one is
-     * too late and is dropped.
-     */
+    /** Writes a visit per second for three minutes. Two visits are out of order, and are still counted in their own minute. */
     private static void writeVisits(Splashdam splashdam) {
         long beginMs = Instant.parse("2026-01-01T00:00:00Z").toEpochMilli();
         try (var visits = TopicWriter.of(splashdam, VISITS, Serdes.String(), Serdes.String())) {
@@ -77,7 +74,7 @@ public final class PageViews implements Sample {
                     visits.write("late", "/index", beginMs + 59_000L);
                 }
             }
-            visits.write("too-late", "/index", beginMs);
+            visits.write("very-late", "/index", beginMs);
             // Advances stream time, which closes the third minute.
             visits.write("the-last", "/index", beginMs + 200_000L);
         }
