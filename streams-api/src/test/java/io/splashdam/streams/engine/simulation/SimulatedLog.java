@@ -28,6 +28,7 @@ final class SimulatedLog implements LogClient {
     private final List<Marker> markers = new ArrayList<>();
     private final List<SimulatedTransaction> transactions = new ArrayList<>();
     private long changes;
+    private long furtherReads;
 
     /** Ends a transaction in one partition, or in the offsets of its group. */
     record Marker(String group, Object transaction, Runnable write) {}
@@ -43,6 +44,15 @@ final class SimulatedLog implements LogClient {
 
     SimulatedPartition partition(TopicPartition partition) {
         return topics.get(partition.topic()).get(partition.partition());
+    }
+
+    void onReadFurther() {
+        furtherReads++;
+    }
+
+    /** Returns how often a source has read records for the first time. */
+    long furtherReads() {
+        return furtherReads;
     }
 
     /** Returns the committed records of a topic, one partition after the other. */

@@ -35,6 +35,9 @@ final class SimulatedSource implements RecordSource {
         long offset;
 
         long knownEnd = Long.MAX_VALUE;
+
+        /** The greatest offset so far, which a seek does not lower. */
+        long furthestOffset;
     }
 
     private record Fetched(TopicPartition partition, long nextOffset) {}
@@ -82,6 +85,10 @@ final class SimulatedSource implements RecordSource {
             }
         }
         batch.end(input.offset, bytes);
+        if (input.offset > input.furthestOffset) {
+            input.furthestOffset = input.offset;
+            log.onReadFurther();
+        }
         maxBatchBytes = Math.max(maxBatchBytes, records.sizeBytes());
         return batch;
     }

@@ -218,7 +218,9 @@ final class Simulation {
 
     private void runToRest(Results expected) {
         int quietSteps = 0;
-        for (int steps = 0; quietSteps < STALLED_STEPS; steps++) {
+        // A slow reader can need many steps to reach the end of a partition, and commits nothing meanwhile.
+        int stalledSteps = 0;
+        for (int steps = 0; stalledSteps < STALLED_STEPS; steps++) {
             if (steps == MAX_STEPS) {
                 throw new AssertionError(
                         "Expected the commits to end, but they go on; lagging: " + laggingPartitions());
@@ -228,8 +230,10 @@ final class Simulation {
             nowMs += pipeline.inputWaitMs().get() != 0 && quietSteps > QUIET_STEPS ? 200 : 0;
             nowMs += hasHungWriter && quietSteps > QUIET_STEPS ? 10_000 : 0;
             long before = log.changes();
+            long readsBefore = log.furtherReads();
             step();
             quietSteps = log.changes() == before ? quietSteps + 1 : 0;
+            stalledSteps = quietSteps > 0 && log.furtherReads() == readsBefore ? stalledSteps + 1 : 0;
             if (quietSteps == QUIET_STEPS
                     && laggingPartitions().isEmpty()
                     && results().equals(expected)) {
