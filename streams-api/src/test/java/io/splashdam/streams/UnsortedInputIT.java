@@ -31,6 +31,7 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -107,7 +108,7 @@ class UnsortedInputIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"EMBEDDED, false", "EMBEDDED, true", "MEMBER, false", "MEMBER, true"})
+    @CsvSource({"EMBEDDED, false", "MEMBER, true"})
     void orderOfABacklogDoesNotMatter(Mode mode, boolean hasWatermarks) throws Exception {
         List<Event> events = sortedEvents();
         List<String> expected = resultsWithoutHolds(events);
@@ -121,13 +122,14 @@ class UnsortedInputIT {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "EMBEDDED, false, true",
-        "EMBEDDED, false, false",
-        "EMBEDDED, true, false",
-        "MEMBER, true, true",
-        "MEMBER, false, false"
-    })
+    @CsvSource({"EMBEDDED, true", "MEMBER, false"})
+    @Tag("soak")
+    void orderOfABacklogDoesNotMatterInOtherDeployments(Mode mode, boolean hasWatermarks) throws Exception {
+        orderOfABacklogDoesNotMatter(mode, hasWatermarks);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EMBEDDED, true, false"})
     void backfillKeepsWindowsOpenAcrossRuns(Mode mode, boolean hasWatermarks, boolean endsInBackfill) throws Exception {
         List<Event> events = sortedEvents();
         List<String> expected = resultsWithoutHolds(events);
@@ -152,6 +154,14 @@ class UnsortedInputIT {
             assertThat(end(rig, rig.start(mode, topology, "backfill", endsInBackfill)))
                     .containsExactlyInAnyOrderElementsOf(expected);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EMBEDDED, false, true", "EMBEDDED, false, false", "MEMBER, true, true", "MEMBER, false, false"})
+    @Tag("soak")
+    void backfillKeepsWindowsOpenInOtherDeployments(Mode mode, boolean hasWatermarks, boolean endsInBackfill)
+            throws Exception {
+        backfillKeepsWindowsOpenAcrossRuns(mode, hasWatermarks, endsInBackfill);
     }
 
     private static List<Event> sortedEvents() {

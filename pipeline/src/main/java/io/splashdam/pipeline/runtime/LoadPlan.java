@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.common.header.Header;
 
 /** Decides which topics the sources and plugins of a pipeline fill first, and in which order (ADR 169). Immutable. */
 public final class LoadPlan {
@@ -35,14 +35,14 @@ public final class LoadPlan {
     /** The inputs that look up {@link #rows}, and whose unread records can be older than the start. */
     final Set<String> oldEvents = new TreeSet<>();
 
-    /** The inputs beside the {@link #rows} that only sources, plugins and producers write. */
-    final Set<String> otherInputs = new TreeSet<>();
+    /** The topics of sources, except the {@link #rows}. */
+    final Set<String> ofEventSources = new TreeSet<>();
 
-    /** The inputs that applications write, except those that contain nothing but the results of the {@link #rows}. */
-    final Set<String> otherOutputs = new TreeSet<>();
+    /** True if the applications can process the {@link #rows} before the {@link #events} are loaded, and get nothing else meanwhile. */
+    final boolean canReadRowsAlone;
 
-    /** True if only sources with event times look up the rows. Their events can be days old, so later rows can need marks too. */
-    final boolean marksLiveRows;
+    /** True if only sources with event times look up the rows. Their events can be days old, so later rows need marks too. */
+    final boolean marksLaterRows;
 
     /** The topics of all sources and plugins. */
     final List<String> written;
@@ -51,6 +51,7 @@ public final class LoadPlan {
     final RecordPaths paths;
     private final Map<String, Long> ranks = new HashMap<>();
     private final List<String> timed;
+    private final List<ConnectorDefinition> sources;
 
     public LoadPlan(PipelineParts parts, boolean isEnding) {
         this(parts, isEnding, List.of());
@@ -68,10 +69,10 @@ public final class LoadPlan {
                 .map(ConnectorDefinition::topic)
                 .filter(topic -> paths.readers(topic).findAny().isPresent())
                 .forEach(copies::add);
-        List<String> own = parts.connectors().stream()
+        sources = parts.connectors().stream()
                 .filter(ConnectorDefinition::isSource)
-                .map(ConnectorDefinition::topic)
                 .toList();
+        List<String> own = sources.stream().map(ConnectorDefinition::topic).toList();
         written = Stream.concat(own.stream(), ofPlugins.stream()).toList();
         written.forEach(topic -> addIfJoined(topic, isEnding));
         if (isEnding && !events.isEmpty()) {
@@ -93,7 +94,13 @@ public final class LoadPlan {
                 .filter(topic -> paths.passed(topic).stream().anyMatch(Step::hasWindows))
                 .forEach(events::add);
         events.removeAll(rows);
-        addOthers(parts);
+        own.stream().filter(topic -> !rows.contains(topic)).forEach(ofEventSources::add);
+        List<String> otherInputs = parts.readers().keySet().stream()
+                .filter(topic -> !rows.contains(topic) && !isOutput(parts, topic))
+                .toList();
+        canReadRowsAlone = interrupted.isEmpty()
+                && own.containsAll(otherInputs)
+                && events.stream().filter(this::fillsTable).noneMatch(table -> paths.mayLookUp(rows, table));
         List<String> joined = parts.readers().keySet().stream()
                 .filter(topic -> rows.stream().anyMatch(table -> paths.isLookedUp(table, topic)))
                 .toList();
@@ -102,8 +109,8 @@ public final class LoadPlan {
                         || copies.contains(topic)
                         || !(written.contains(topic) || isOutput(parts, topic)))
                 .forEach(oldEvents::add);
-        marksLiveRows = !oldEvents.isEmpty()
-                && rows.stream().allMatch(topic -> own.contains(topic) && delayMs(topic, Set.of()) != LoadHeader.NONE)
+        marksLaterRows = !oldEvents.isEmpty()
+                && rows.stream().allMatch(topic -> own.contains(topic) && canMark(topic, Set.of(topic)))
                 && joined.stream()
                         .filter(otherInputs::contains)
                         .allMatch(topic -> own.contains(topic) && timed.contains(topic) && !copies.contains(topic));
@@ -116,16 +123,6 @@ public final class LoadPlan {
 
     private static boolean isOutput(PipelineParts parts, String topic) {
         return parts.applications().stream().anyMatch(app -> app.writtenTopics().contains(topic));
-    }
-
-    private void addOthers(PipelineParts parts) {
-        parts.readers().keySet().stream()
-                .filter(topic -> !rows.contains(topic))
-                .forEach(topic -> (isOutput(parts, topic) ? otherOutputs : otherInputs).add(topic));
-        List<String> others = Stream.concat(otherInputs.stream(), written.stream())
-                .filter(topic -> !rows.contains(topic))
-                .toList();
-        otherOutputs.removeIf(topic -> paths.reach(rows, topic) && !paths.reach(others, topic));
     }
 
     private void addIfJoined(String topic, boolean isEnding) {
@@ -146,6 +143,17 @@ public final class LoadPlan {
         }
     }
 
+    /** Returns the {@link #rows} and the {@link #events}. */
+    List<String> awaited() {
+        return Stream.concat(rows.stream(), events.stream()).toList();
+    }
+
+    List<ConnectorDefinition> sourcesOf(Collection<String> topics) {
+        return sources.stream()
+                .filter(source -> topics.contains(source.topic()))
+                .toList();
+    }
+
     boolean fillsTable(String topic) {
         return ranks.containsKey(topic);
     }
@@ -159,9 +167,7 @@ public final class LoadPlan {
     public Set<String> reloadableRows(PipelineApplication app) {
         Set<String> own = new TreeSet<>(rows);
         own.removeIf(topic -> ofPlugins.contains(topic) || !paths.isLookedUpBy(topic, app));
-        return own.stream()
-                .filter(topic -> delayMs(topic, own) != LoadHeader.NONE)
-                .collect(Collectors.toSet());
+        return own.stream().filter(topic -> canMark(topic, own)).collect(Collectors.toSet());
     }
 
     /** Groups topics so that the rows of a table are written before the records that look them up. */
@@ -174,41 +180,41 @@ public final class LoadPlan {
                 .values();
     }
 
-    /**
-     * Returns the header that lets the rows of a topic count from a time, or none if they need their timestamps.
-     *
-     * @param earlier the topics whose rows all count from that time or before, so that these rows can look them up
-     * @param timeMs may be {@link LoadHeader#NONE}
-     */
-    List<Header> marks(String topic, Set<String> earlier, long timeMs) {
-        long delayMs = delayMs(topic, earlier);
-        return timeMs == LoadHeader.NONE || delayMs == LoadHeader.NONE
-                ? List.of()
-                : List.of(LoadHeader.of(timeMs + delayMs, tables.contains(topic)));
+    /** Returns true if the rows of a topic get a logical time, provided that only the rows of some topics can get one. */
+    boolean canMark(String topic, Set<String> marked) {
+        return timeMs(topic, each -> marked.contains(each) ? 0 : LoadHeader.NONE, each -> 0) != LoadHeader.NONE;
     }
 
-    /** Returns by how much a topic has to follow the rows that it looks up, or {@link LoadHeader#NONE} if it needs its timestamps. */
-    private long delayMs(String topic, Set<String> earlier) {
+    /**
+     * Returns the logical time for new rows of a topic, at which they follow all rows that they look up. Returns {@link
+     * LoadHeader#NONE} if they need their timestamps. Both functions may return that too.
+     *
+     * @param earliestMs returns the time that the new rows of a topic get if they look up nothing
+     * @param newestMs returns the greatest time of the existing rows of a topic
+     */
+    long timeMs(String topic, ToLongFunction<String> earliestMs, ToLongFunction<String> newestMs) {
         boolean isTable = tables.contains(topic);
         if (!rows.contains(topic)
                 || copies.contains(topic)
-                || (!isTable && paths.passed(topic).stream().anyMatch(Step::hasWindows))) {
+                || (!isTable && paths.passed(topic).stream().anyMatch(Step::needsOrderOfTimestamps))) {
             return LoadHeader.NONE;
         }
-        long delayMs = 0;
+        long timeMs = earliestMs.applyAsLong(topic);
         for (Step input : isTable ? List.<Step>of() : paths.lookedUp(topic)) {
-            long otherMs = earlier.stream()
+            long otherMs = rows.stream()
                     .filter(other -> input.reads(other) && (input.readsTable() || !tables.contains(other)))
                     .filter(other -> ranks.getOrDefault(other, 0L) > ranks.getOrDefault(topic, 0L))
-                    .mapToLong(other -> delayMs(other, earlier))
-                    .min()
+                    .mapToLong(other -> later(timeMs(other, earliestMs, newestMs), newestMs.applyAsLong(other)))
+                    .reduce(LoadPlan::later)
                     .orElse(LoadHeader.NONE);
-            if (otherMs == LoadHeader.NONE) {
-                return otherMs;
-            }
             // At equal times, tables precede streams.
-            delayMs = Math.max(delayMs, input.readsTable() ? otherMs : otherMs + 1);
+            timeMs = later(timeMs, input.readsTable() || otherMs == LoadHeader.NONE ? otherMs : otherMs + 1);
         }
-        return delayMs;
+        return timeMs;
+    }
+
+    /** Rows that keep their timestamps follow all others. */
+    private static long later(long oneMs, long otherMs) {
+        return oneMs == LoadHeader.NONE || otherMs == LoadHeader.NONE ? LoadHeader.NONE : Math.max(oneMs, otherMs);
     }
 }

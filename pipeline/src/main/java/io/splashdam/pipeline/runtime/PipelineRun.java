@@ -155,7 +155,7 @@ public final class PipelineRun implements AutoCloseable {
             startHeld(isEnding);
             awaitOpen();
             launcher.onOpen(servers.addresses() + worker);
-            new PipelineLoad(parts, instance, this, isEnding).run();
+            PipelineLoad.run(parts, instance, this, isEnding);
             instance.release();
             startPlugins(PluginWorker.Load.NONE);
         } catch (RuntimeException e) {

@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.runtime;
 
 import io.splashdam.pipeline.definition.PipelineApplication;
+import io.splashdam.streams.engine.task.TaskOrder;
 import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.Reachable;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -79,6 +81,16 @@ final class RecordPaths {
 
         boolean hasWindows() {
             return new Upstream(app.topology()).hasWindows(node);
+        }
+
+        /** Returns true for windows that no input holds open. A record that precedes an older one can be late there. */
+        boolean needsOrderOfTimestamps() {
+            Map<String, Object> settings = app.config().originals();
+            boolean holdsTime = TaskOrder.isByTime(settings)
+                    && !String.valueOf(settings.get("late.records.wait.ms"))
+                            .strip()
+                            .equals("0");
+            return hasWindows() && !holdsTime;
         }
     }
 

@@ -3,7 +3,8 @@
  *
  * <pre>
  *   PipelineRun: the steps ─► PipelineInstance: TopicPlan, ConnectRunner, KafkaStreams
- *                          └► PipelineLoad: follows the LoadPlan; PipelineEnd: drains each Stage in turn
+ *                          └► PipelineLoad: follows the LoadPlan, with RowTimes and TableWait
+ *                          └► PipelineEnd: drains each Stage in turn
  * </pre>
  */
 @NullMarked

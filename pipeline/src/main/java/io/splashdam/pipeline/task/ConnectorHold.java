@@ -39,16 +39,20 @@ public final class ConnectorHold {
         tasks.stream().filter(ConnectorTask::isSource).forEach(ConnectorTask::setLoaded);
     }
 
+    /** Ends a {@link #hold} for one source. */
+    public void release(String name) {
+        task(name).setHeld(false);
+    }
+
     /**
-     * Ends a {@link #hold} for one source.
+     * Declares that a held source copies rows.
      *
-     * @param marks returns the headers for the records without timestamps of each transaction, in the thread of the source
+     * @param marks returns the headers with the logical time of the rows of each transaction, in the thread of the source
      */
-    public void release(String name, Supplier<List<Header>> marks) {
+    public void markWith(String name, Supplier<List<Header>> marks) {
         if (task(name) instanceof SourceTask source) {
             source.markWith(marks);
         }
-        task(name).setHeld(false);
     }
 
     /** Lets the other processes of the pipeline stop waiting for a source that runs in this one. */

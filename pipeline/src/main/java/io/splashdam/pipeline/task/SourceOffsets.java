@@ -8,11 +8,13 @@ import io.splashdam.streams.engine.log.LoadState;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.task.Outputs;
+import io.splashdam.streams.engine.time.LoadHeader;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -29,6 +31,7 @@ import org.slf4j.LoggerFactory;
  *   key: connector TAB TAB                   value: the id of the topic that has received the records
  *   key: TAB id of a topic                   value: the name of this topic, which has been restored from a backup
  *   key: TAB "load" TAB connector            value: the {@link LoadState} of its latest load
+ *   key: TAB "rows" TAB connector            value: the greatest logical time of its rows, in ms (ADR 179)
  * </pre>
  *
  * A task reads the offsets after it has opened its transaction, which fences earlier instances. It writes them in the
@@ -42,18 +45,30 @@ public final class SourceOffsets {
     /** The source partition whose offset is the id of the target topic. */
     private static final String TARGET = "\t";
 
+    private static final String ROWS_PREFIX = "\trows\t";
+
     private final String topic;
     private final String prefix;
     private final String loadKey;
+    private final String rowsKey;
     private final Map<String, @Nullable String> changed = new LinkedHashMap<>();
     private final Set<String> restoredIds = new HashSet<>();
     private @Nullable String newTargetId;
     private LoadState load = LoadState.NONE;
 
+    /** The greatest logical time of the rows, including those of the open transaction. */
+    private long newestRowMs;
+
+    /** The same as the log has it, or {@link LoadHeader#NONE}. */
+    private long recordedRowMs;
+
+    private boolean hasRows;
+
     SourceOffsets(String applicationId, String connector) {
         this.topic = topicOf(applicationId);
         this.prefix = connector + "\t";
         this.loadKey = LoadState.KEY_PREFIX + connector;
+        this.rowsKey = ROWS_PREFIX + connector;
     }
 
     public static String topicOf(String applicationId) {
@@ -62,6 +77,22 @@ public final class SourceOffsets {
 
     static void createTopic(LogClient logClient, String applicationId) {
         logClient.createTopicIfAbsent(topicOf(applicationId), 1, TOPIC_CONFIG);
+    }
+
+    /** Returns the greatest logical time of the rows of some sources, or {@link LoadHeader#NONE} if one of them has recorded none. */
+    public static long newestRowMs(LogClient logClient, String applicationId, List<String> sources) {
+        String topic = topicOf(applicationId);
+        Map<String, String> entries =
+                logClient.partitionCount(topic) < 0 ? Map.of() : CompactedTopic.read(logClient, topic);
+        long newestMs = 0;
+        for (String source : sources) {
+            String timeMs = entries.get(ROWS_PREFIX + source);
+            if (timeMs == null) {
+                return LoadHeader.NONE;
+            }
+            newestMs = Math.max(newestMs, Long.parseLong(timeMs));
+        }
+        return newestMs;
     }
 
     /** Lets the sources of all pipelines keep their offsets for a topic that has a new id, but its old records. */
@@ -101,16 +132,18 @@ public final class SourceOffsets {
                 prefix.strip(),
                 target);
         valid.keySet().forEach(partition -> put(partition, null));
+        newestRowMs = 0;
         return Map.of();
     }
 
     /** Returns the offsets that this connector committed last, by source partition. */
-    Map<String, String> read(LogClient logClient, BooleanSupplier shouldWait) throws RetriableFailure {
+    Map<String, String> read(LogClient logClient, BooleanSupplier shouldWait, long nowMs) throws RetriableFailure {
         awaitOpenTransactions(logClient, shouldWait);
         changed.clear();
         Map<String, String> offsets = new LinkedHashMap<>();
         Map<String, String> entries = CompactedTopic.read(logClient, topic);
         load = LoadState.parse(entries.remove(loadKey));
+        recordedRowMs = Long.parseLong(Objects.requireNonNullElse(entries.remove(rowsKey), "" + LoadHeader.NONE));
         entries.forEach((key, offset) -> {
             if (key.startsWith(prefix)) {
                 offsets.put(key.substring(prefix.length()), offset);
@@ -118,7 +151,16 @@ public final class SourceOffsets {
                 restoredIds.add(key.substring(1));
             }
         });
+        // Rows of version 0.2.0 count from the time at which they were read, at the latest.
+        newestRowMs = recordedRowMs == LoadHeader.NONE && !offsets.isEmpty() ? nowMs : recordedRowMs;
+        hasRows = false;
         return offsets;
+    }
+
+    /** Notes the logical time of a row in the open transaction. */
+    void onRow(long timeMs) {
+        newestRowMs = Math.max(newestRowMs, timeMs);
+        hasRows = true;
     }
 
     /** Returns the state that the latest load of this connector had at the last {@link #read}. */
@@ -167,6 +209,10 @@ public final class SourceOffsets {
             newTargetId = null;
         }
         Outputs.TopicOutput output = outputs.topic(topic);
+        if (hasRows && newestRowMs != recordedRowMs) {
+            output.append(0, CompactedTopic.row(rowsKey, String.valueOf(newestRowMs), nowMs));
+            recordedRowMs = newestRowMs;
+        }
         Row row = Row.reusable();
         changed.forEach((partition, offset) -> {
             row.key().wrapBytes((prefix + partition).getBytes(StandardCharsets.UTF_8));

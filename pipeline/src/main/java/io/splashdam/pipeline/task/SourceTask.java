@@ -18,6 +18,7 @@ import io.splashdam.streams.engine.task.Outputs.TopicOutput;
 import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.streams.engine.task.TopicLimits;
 import io.splashdam.streams.engine.time.Load;
+import io.splashdam.streams.engine.time.LoadHeader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
@@ -56,7 +57,9 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
     private @Nullable Source source;
     private volatile String position = "";
     private String topicId = "";
-    private volatile Supplier<List<Header>> marks = List::of;
+    /** Null unless the source copies the rows of a joined table. */
+    private volatile @Nullable Supplier<List<Header>> marks;
+
     private List<Header> pendingMarks = List.of();
     private volatile StartLoad startLoad = StartLoad.OPEN;
     private boolean hasReportedLoad;
@@ -123,7 +126,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         transaction = opened;
         opened.open();
         // Read the offsets after the transaction is open: from then on, no other instance can change them.
-        Map<String, String> committed = offsets.read(logClient, this::shouldRun);
+        Map<String, String> committed = offsets.read(logClient, this::shouldRun, clock.millis());
         if (committed.isEmpty() && logClient.hasRecords(topic)) {
             log.warn(
                     "Source {} has no position and starts from its beginning, but topic {} is not empty. If the source"
@@ -275,6 +278,10 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
             return false;
         }
         output.append(partition, row);
+        if (marks != null) {
+            boolean isMarked = record.timestampMs() < 0 && !pendingMarks.isEmpty();
+            offsets.onRow(isMarked ? LoadHeader.timeMs(pendingMarks, true) : timestampMs);
+        }
         if (loadName != null) {
             loads.onNamed(partition);
         }
@@ -282,14 +289,15 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         return true;
     }
 
-    /** See {@link ConnectorHold#release(String, Supplier)}. */
+    /** See {@link ConnectorHold#markWith}. */
     void markWith(Supplier<List<Header>> next) {
         marks = next;
     }
 
     private List<Header> headersOf(SourceRecord record, @Nullable Header loadName) {
-        if (pendingRecords == 0) {
-            pendingMarks = marks.get();
+        Supplier<List<Header>> ofRows = marks;
+        if (pendingRecords == 0 && ofRows != null) {
+            pendingMarks = ofRows.get();
         }
         List<Header> ownMarks = record.timestampMs() < 0 ? pendingMarks : List.of();
         if (loadName == null && ownMarks.isEmpty()) {

@@ -27,9 +27,9 @@ class SourceOffsetsIT {
                 }
                 SourceOffsets offsets = new SourceOffsets("app", "own");
 
-                assertThatThrownBy(() -> offsets.read(log, () -> false)).isInstanceOf(RetriableFailure.class);
+                assertThatThrownBy(() -> offsets.read(log, () -> false, 0)).isInstanceOf(RetriableFailure.class);
                 other.abort();
-                assertThat(offsets.read(log, () -> true)).isEqualTo(Map.of("file", "7"));
+                assertThat(offsets.read(log, () -> true, 0)).isEqualTo(Map.of("file", "7"));
             } finally {
                 log.close();
             }

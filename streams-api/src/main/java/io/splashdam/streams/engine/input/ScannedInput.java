@@ -7,6 +7,7 @@ import io.splashdam.streams.engine.task.TaskInput;
 import io.splashdam.streams.engine.time.InputHold;
 import io.splashdam.streams.engine.time.InputOrder;
 import io.splashdam.streams.engine.time.Load;
+import io.splashdam.streams.engine.time.LoadHeader;
 import io.splashdam.streams.engine.time.Position;
 import io.splashdam.streams.engine.time.PositionHeader;
 import io.splashdam.streams.engine.time.Promise;
@@ -156,7 +157,13 @@ final class ScannedInput {
             long timestampMs = order.extractsTimestamps()
                     ? reader.extractTimestamp(records, index, partition(), offset, hold.scannedTimeMs(writer))
                     : records.timestampMs(index);
-            if (advancesTime(timestampMs)) {
+            if (!advancesTime(timestampMs)) {
+                continue;
+            }
+            if (!order.extractsTimestamps()
+                    && LoadHeader.timeMs(records.headers(index), order.kind() == InputOrder.Kind.TABLE) >= 0) {
+                hold.onScannedRow(offset, timestampMs);
+            } else {
                 hold.onScanned(writer, offset, timestampMs);
             }
         }

@@ -34,6 +34,10 @@ final class InputLag {
         timestampMs = recordTimestampMs < 0 || isRepartition ? timestampMs : recordTimestampMs;
     }
 
+    synchronized long nextOffset() {
+        return nextOffset;
+    }
+
     /** Returns the lag for an end offset that was measured at the given time. */
     synchronized InputLags.Lag measure(long endOffset, long measuredMs, long nowMs) {
         if (ends.size() == MAX_ENDS) {

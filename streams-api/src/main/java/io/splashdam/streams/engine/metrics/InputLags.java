@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -46,6 +47,12 @@ public final class InputLags {
             lag.advance(nextOffset, timestampMs);
             return lag;
         });
+    }
+
+    /** Returns the offset of the first unprocessed record of a partition, if it is read here. */
+    public OptionalLong nextOffset(TopicPartition partition) {
+        InputLag input = inputs.get(partition);
+        return input == null ? OptionalLong.empty() : OptionalLong.of(input.nextOffset());
     }
 
     /** Counts records whose timestamps have been read while their task waits. No lag falls during such a scan. */

@@ -168,6 +168,11 @@ public final class InputHold {
         }
     }
 
+    /** Called for each scanned row that is not ordered by its timestamp. Newer rows of other partitions can precede it. */
+    public void onScannedRow(long offset, long timestampMs) {
+        unread.add(offset, timestampMs);
+    }
+
     /** Called when all records before an offset have been scanned. */
     public void onScannedTo(long offset) {
         scannedOffset = offset;

@@ -1,0 +1,85 @@
+package io.splashdam.connect.pipeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.broker.Broker;
+import io.splashdam.broker.Splashdam;
+import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.embedded.TopicWriter;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.JoinWindows;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Has the files, topics and checks for tests of the start of a pipeline. */
+@Timeout(120)
+abstract class LoadFixture {
+    static final int ORDERS = 10_000;
+
+    @TempDir
+    Path directory;
+
+    record Event(Instant at) {}
+
+    static void write(Splashdam log, String topic, int step) {
+        write(log, topic, 0, step);
+    }
+
+    static void write(Splashdam log, String topic, int first, int step) {
+        Broker.of(log).client().createTopicIfAbsent(topic, 1, Map.of("retention.ms", "-1"));
+        try (var writer = TopicWriter.of(log, topic, Serdes.String(), Serdes.String())) {
+            for (int id = first; id < first + ORDERS; id += step) {
+                String event = "{\"at\":\"" + Instant.ofEpochSecond(id) + "\"}" + " ".repeat(1_000);
+                var unused = writer.write(String.valueOf(id), event, id * 1_000L);
+            }
+        }
+    }
+
+    void expectMatches(int count, PipelineBuilder definition) throws Exception {
+        expectMatches(count, definition, false);
+    }
+
+    void expectMatches(int count, PipelineBuilder definition, boolean isEnding) throws Exception {
+        try (var log = Splashdam.open(directory.resolve("data"));
+                var pipeline = definition.build(Embedded.on(log))) {
+            if (isEnding) {
+                pipeline.runToEnd();
+            } else {
+                pipeline.start();
+                assertThat(pipeline.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
+            }
+
+            assertThat(pipeline.app("match").droppedRecords()).isEmpty();
+            assertThat(pipeline.summary().application("match").written()).isEqualTo(count);
+        }
+    }
+
+    static void match(StreamsBuilder builder) {
+        match(builder, Consumed.of(Event.class).withEventTime(Event::at));
+    }
+
+    static void match(StreamsBuilder builder, Consumed<String, Event> events) {
+        var window = JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofSeconds(5));
+        builder.withTypes(Event.class).stream("orders", events)
+                .join(builder.stream("refunds", events), (order, refund) -> refund, window)
+                .to("matches");
+    }
+
+    static void append(Path file, int first, int step) throws IOException {
+        var lines = new StringBuilder();
+        for (int id = first; id < first + ORDERS; id += step) {
+            lines.append(id + "," + Instant.ofEpochSecond(id) + "," + "x".repeat(200) + "\n");
+        }
+        Files.writeString(file, lines, StandardOpenOption.APPEND);
+    }
+}
