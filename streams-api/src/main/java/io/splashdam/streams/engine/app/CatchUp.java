@@ -206,7 +206,7 @@ public record CatchUp(Lifecycle app) {
             String id = writer.application().id();
             EndOffsetCheck inputs = new EndOffsetCheck(id, writer.inputsInLog(), log);
             while (!inputs.isCommitted() || holdsLastRecords(writer, inputs)) {
-                if (stopped.among(Set.of(id)).contains(id)) {
+                if (stopped.among(Set.of(id), System.currentTimeMillis()).contains(id)) {
                     break;
                 }
                 if (hasStopped() || System.nanoTime() - deadlineNs > 0) {

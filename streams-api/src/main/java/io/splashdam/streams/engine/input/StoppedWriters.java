@@ -38,7 +38,7 @@ public final class StoppedWriters {
     }
 
     /** Asks the log which of some applications have stopped, and need not be awaited. */
-    public Set<String> among(Set<String> applicationIds) {
+    public Set<String> among(Set<String> applicationIds, long nowMs) {
         Set<String> stopped = new HashSet<>(applicationIds);
         stopped.removeIf(id -> !order.isFound(id));
         if (stopped.isEmpty() || parts.stream().anyMatch(this::ignoresHolds)) {
@@ -51,7 +51,7 @@ public final class StoppedWriters {
             log.debug("Cannot check for stopped writers", e);
             return Set.of();
         }
-        stopped.removeIf(id -> !renewals.hasStopped(id, System.currentTimeMillis()));
+        stopped.removeIf(id -> !renewals.hasStopped(id, nowMs));
         stopped.removeAll(writersOfTables());
         return stopped;
     }

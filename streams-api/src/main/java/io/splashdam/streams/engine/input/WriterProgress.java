@@ -232,7 +232,7 @@ final class WriterProgress {
         commits.replaceAll(
                 (input, commit) -> skipIfStalled(input, commit, ends.getOrDefault(input.partition(), 0L), nowMs));
         // A writer that is still stopped after the ends have been read has no new records before these ends.
-        stopped = stoppedWriters.among(mayHaveStopped(commits, ends, nowMs));
+        stopped = stoppedWriters.among(mayHaveStopped(commits, ends, nowMs), nowMs);
         upstream.advance(new UpstreamProgress.Round(round, commits, ends, stopped));
         Map<String, Map<Long, Promise>> promises = new HashMap<>();
         merged.forEach(each -> promises.put(each.topic, upstream.promises(each.topic, each.reader)));

@@ -54,20 +54,6 @@ public record Semantics(
                 serdes);
     }
 
-    /** Returns a copy with another {@link #inputWaitMs}. */
-    public Semantics withInputWait(long waitMs) {
-        return new Semantics(
-                applicationId,
-                isByTime,
-                waitsForPartitions,
-                guarantee,
-                waitMs,
-                exchange,
-                defaultExchange,
-                hasOwnPartitioner,
-                serdes);
-    }
-
     /** Returns true if a topology runs in the order of time, which watermarks imply. */
     public boolean keepsOrder(ExchangeMode used, ProcessorTopology topology) {
         return topology.hasWatermarks()

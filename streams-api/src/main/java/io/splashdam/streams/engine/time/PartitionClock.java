@@ -23,7 +23,7 @@ public final class PartitionClock {
     public static final String HELD = CommitMetadata.OF_INPUT + "held";
 
     /** The entry for the {@link Promise#stoppedMs} of the writers, if they have one. */
-    private static final String STOPPED = CommitMetadata.OF_INPUT + "stopped";
+    public static final String STOPPED = CommitMetadata.OF_INPUT + "stopped";
 
     // The entries of the ExtractedHold in the metadata.
     private static final String WRITTEN = CommitMetadata.OF_INPUT + "written";

@@ -159,6 +159,11 @@ public final class SimulatedThread {
         offsets.forEach(ports.source()::assign);
     }
 
+    /** Commits all work, as before an orderly stop. */
+    public void commit() {
+        engine.commitIfNeeded();
+    }
+
     /** Commits, and closes a task that has been revoked. */
     public void remove(TaskId id) {
         engine.commitIfNeeded();

@@ -38,6 +38,7 @@ final class Deployment {
     private TaskPlan plan;
     private GroupLayout layout;
     private Neighbors neighbors;
+    private boolean isStopped;
     private final List<Instance> instances = new ArrayList<>();
     private final List<TaskId> unassigned = new ArrayList<>();
 
@@ -98,6 +99,9 @@ final class Deployment {
 
     /** Lets the instances work, starts those that are down, and assigns tasks. Each of these happens only by chance. */
     void step() {
+        if (isStopped) {
+            return;
+        }
         calls.setCaller(application.id());
         for (Instance instance : instances) {
             if (instance.thread == null) {
@@ -217,6 +221,24 @@ final class Deployment {
         return application.id();
     }
 
+    /** Lets all instances commit and close. They stay down until {@link #resume}. */
+    void stop() {
+        Trace.print("%s stops", application.id());
+        calls.setCaller(application.id());
+        isStopped = true;
+        for (Instance instance : instances) {
+            if (instance.thread != null) {
+                instance.thread.commit();
+                shutDown(instance);
+            }
+        }
+    }
+
+    void resume() {
+        Trace.print("%s continues", application.id());
+        isStopped = false;
+    }
+
     void retire() {
         instances.stream().filter(instance -> instance.thread != null).forEach(this::crash);
     }
@@ -231,11 +253,15 @@ final class Deployment {
     private void crash(Instance instance) {
         Trace.print("%s: instance %s crashes", application.id(), instances.indexOf(instance));
         instance.transaction.decide(random.nextBoolean());
-        instance.thread.close();
-        instance.thread = null;
+        shutDown(instance);
         if (random.nextInt(3) == 0) {
             instance.disk.clear();
         }
+    }
+
+    private void shutDown(Instance instance) {
+        instance.thread.close();
+        instance.thread = null;
         unassigned.addAll(instance.tasks);
         instance.tasks.clear();
     }

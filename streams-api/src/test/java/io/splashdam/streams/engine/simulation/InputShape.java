@@ -37,7 +37,23 @@ record InputShape(Order order, long epochMs, long waitMs) {
     /** Returns input with real dates, which ends now or a year ago. */
     static InputShape random(Random random, long nowMs) {
         Order order = Order.values()[random.nextInt(Order.values().length)];
-        return new InputShape(order, nowMs - (random.nextBoolean() ? SPAN_MS : YEAR_MS), InputWait.AUTOMATIC);
+        return new InputShape(order, epochMs(random, nowMs), InputWait.AUTOMATIC);
+    }
+
+    /** Returns unsorted input for a {@link LoadingSource}, whose pauses exceed the short wait. */
+    static InputShape ofLoads(Random random, long nowMs) {
+        Order order = Order.values()[1 + random.nextInt(Order.values().length - 1)];
+        return new InputShape(
+                order, epochMs(random, nowMs), random.nextInt(4) == 0 ? InputWait.AUTOMATIC : InputWait.SHORT_MS);
+    }
+
+    /** Returns sorted input for {@link OrderlyStops}. Its wait is so short that it cannot replace the hold of a stop. */
+    static InputShape ofStops(Random random, long nowMs) {
+        return new InputShape(Order.OF_POSITIONS, epochMs(random, nowMs), 100);
+    }
+
+    private static long epochMs(Random random, long nowMs) {
+        return nowMs - (random.nextBoolean() ? SPAN_MS : YEAR_MS);
     }
 
     boolean isSorted() {

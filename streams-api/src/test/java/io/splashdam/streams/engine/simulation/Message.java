@@ -20,6 +20,10 @@ record Message(long timestampMs, byte[] key, byte[] value, List<Header> headers)
                 row.timestampMs(), row.key().copyOfBytes(), row.value().copyOfBytes(), List.copyOf(row.headers()));
     }
 
+    Message with(Header only) {
+        return new Message(timestampMs, key, value, List.of(only));
+    }
+
     String keyText() {
         return text(key);
     }

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.broker.process.Soak;
 import io.splashdam.broker.simulation.QuietLogging;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -165,7 +168,9 @@ class OrderSimulationTest {
         run(-SOAK_SEEDS / 4, SOAK_SEEDS / 4);
     }
 
-    private static void run(long firstSeed, int seeds) {
+    /** Returns the paths that any of the seeds has taken. */
+    private static Set<Path> run(long firstSeed, int seeds) {
+        Map<Path, Integer> paths = new EnumMap<>(Path.class);
         long results = 0;
         List<Long> failed = new ArrayList<>();
         for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
@@ -173,6 +178,7 @@ class OrderSimulationTest {
             try {
                 simulation = new Simulation(seed);
                 results += simulation.run();
+                simulation.paths().forEach(path -> paths.merge(path, 1, Integer::sum));
             } catch (RuntimeException | AssertionError e) {
                 String message = "Seed " + seed + " found: " + e + "\n" + simulation
                         + "\nRepeat with: mvn -pl streams-api -am test -Dtest=OrderSimulationTest"
@@ -185,7 +191,8 @@ class OrderSimulationTest {
             }
         }
         System.out.println(
-                seeds + " seeds from " + firstSeed + ", " + results + " equal results, " + failed.size() + " failed");
+                seeds + " seeds from " + firstSeed + ", " + results + " equal results, " + failed.size() + " failed, paths " + paths);
         assertThat(failed).isEmpty();
+        return paths.keySet();
     }
 }

@@ -6,6 +6,7 @@ import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.ExecutionPlan;
 import io.splashdam.streams.engine.plan.PlannedJoins;
 import io.splashdam.streams.engine.plan.Planner;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.plan.Semantics;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.plan.TaskPlan;
@@ -134,12 +135,17 @@ record Pipeline(
     }
 
     private Draft layOut(String id, Map<String, ExchangeMode> exchanges) {
-        return Planner.layOut(
-                applications.get(id),
-                Semantics.embedded(
-                                id, exchanges.getOrDefault(id, ExchangeMode.PACKED), serdes(Serdes.String(), Map.of()))
-                        .withInputWait(inputWaitMs.get()),
-                moved.catalog(id, this));
+        Semantics semantics = new Semantics(
+                id,
+                true,
+                true,
+                ProcessingGuarantee.EXACTLY_ONCE,
+                inputWaitMs.get(),
+                exchanges.getOrDefault(id, ExchangeMode.PACKED),
+                ExchangeMode.LOCAL,
+                false,
+                serdes(Serdes.String(), Map.of()));
+        return Planner.layOut(applications.get(id), semantics, moved.catalog(id, this));
     }
 
     /** Returns false if the start of an application is refused. */

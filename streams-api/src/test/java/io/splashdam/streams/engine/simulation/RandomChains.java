@@ -18,20 +18,22 @@ final class RandomChains {
     private final Random random;
     private final OpenCalls calls;
     private final InstantSource clock;
+    private final InputShape shape;
 
-    private RandomChains(Random random, OpenCalls calls, InstantSource clock) {
+    private RandomChains(Random random, OpenCalls calls, InstantSource clock, InputShape shape) {
         this.random = random;
         this.calls = calls;
         this.clock = clock;
+        this.shape = shape;
     }
 
-    static Scenario scenario(Random random, OpenCalls calls, InstantSource clock) {
+    static Scenario scenario(Random random, OpenCalls calls, InstantSource clock, InputShape shape) {
         int kind = random.nextInt(4);
         while (true) {
             Scenario found = switch (kind) {
-                case 0 -> RandomHolds.scenario(random, calls, clock, InputShape.WITHOUT_HOLDS);
-                case 1 -> new RandomStages(random, calls, InputShape.WITHOUT_HOLDS).scenario();
-                default -> new RandomChains(random, calls, clock).generate();
+                case 0 -> RandomHolds.scenario(random, calls, clock, shape);
+                case 1 -> new RandomStages(random, calls, shape).scenario();
+                default -> new RandomChains(random, calls, clock, shape).generate();
             };
             Pipeline made = found.pipeline();
             // Windows and watermarks of another application do not advance a writer or partition without records.
@@ -82,7 +84,8 @@ final class RandomChains {
         add("reader", builder, true);
         pipeline.outputs().put("results", Pipeline.Kind.TABLE);
         boolean isLive = random.nextBoolean();
-        List<SourceRecord> input = RandomInput.of(pipeline, random, isLive, 0);
+        List<SourceRecord> input = RandomInput.of(pipeline, random, isLive, 0, shape.epochMs());
+        pipeline.inputWaitMs().set(shape.waitMs(isLive));
         List<Message> all = input.stream()
                 .map(SourceRecord::message)
                 .map(each -> Message.of(each.timestampMs(), Values.key(each.valueText(), 0), each.valueText()))

@@ -27,6 +27,7 @@ final class SimulatedLog implements LogClient {
     private final Map<String, Map<TopicPartition, String>> metadata = new HashMap<>();
     private final List<Marker> markers = new ArrayList<>();
     private final List<SimulatedTransaction> transactions = new ArrayList<>();
+    private final Map<String, Long> endRequests = new HashMap<>();
     private long changes;
     private long furtherReads;
 
@@ -186,7 +187,13 @@ final class SimulatedLog implements LogClient {
         commitMeanwhile();
         Map<TopicPartition, Long> ends = new HashMap<>();
         partitions.forEach(each -> ends.put(each, partition(each).logEndOffset()));
+        partitions.forEach(each -> endRequests.merge(each.topic(), 1L, Long::sum));
         return ends;
+    }
+
+    /** Returns how often the end of a partition of a topic has been requested. */
+    long endRequests(String topic) {
+        return endRequests.getOrDefault(topic, 0L);
     }
 
     @Override

@@ -52,11 +52,14 @@ final class SimulatedTransaction implements OutputTransaction {
 
             @Override
             public void append(int partition, Row serialized) {
-                Message message = Message.of(serialized);
-                next.unsent.add(Map.entry(new TopicPartition(topic, partition), message));
-                next.bytes += message.sizeBytes();
+                SimulatedTransaction.this.append(new TopicPartition(topic, partition), Message.of(serialized));
             }
         };
+    }
+
+    void append(TopicPartition partition, Message message) {
+        next.unsent.add(Map.entry(partition, message));
+        next.bytes += message.sizeBytes();
     }
 
     @Override

@@ -10,6 +10,11 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.EnumSet;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import java.util.SplittableRandom;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
@@ -42,6 +47,12 @@ final class Simulation {
     /** The million seeds from this one have inputs that hold time, with real dates and in any {@linkplain InputShape order}. */
     static final long FIRST_SEED_WITH_INPUT_HOLDS = 400_000_000;
 
+    /** The million seeds from this one get their input from a {@link LoadingSource}. */
+    static final long FIRST_SEED_OF_LOADS = 410_000_000;
+
+    /** The million seeds from this one have {@link RandomChains} with {@link OrderlyStops}. */
+    static final long FIRST_SEED_OF_STOPS = 420_000_000;
+
     /** The million seeds from this one are those of {@link RandomSwitch}. */
     static final long FIRST_SEED_OF_SWITCHES = 600_000_000;
 
@@ -58,6 +69,9 @@ final class Simulation {
     private final Pipeline pipeline;
     private final List<Deployment> deployments = new ArrayList<>();
     private final List<Deployment> unstarted = new ArrayList<>();
+    private final Set<Path> paths = EnumSet.noneOf(Path.class);
+    private final boolean hasLoads;
+    private final Disruption disruption;
 
     /** A fault happens in one of so many steps, or never if this is 0. */
     private final int faultInterval;
@@ -82,19 +96,32 @@ final class Simulation {
         // The first numbers of generators with neighbouring seeds are similar.
         random = new Random(new SplittableRandom(seed).nextLong());
         InstantSource clock = () -> Instant.ofEpochMilli(nowMs);
-        if (seed / 1_000_000 == FIRST_SEED_OF_MOVED_KEYS / 1_000_000) {
+        hasLoads = isAmong(seed, FIRST_SEED_OF_LOADS);
+        boolean hasStops = isAmong(seed, FIRST_SEED_OF_STOPS);
+        if (hasLoads) {
+            // A load promises the results of a backlog.
+            InputShape shape = InputShape.ofLoads(random, nowMs);
+            scenario = first(() -> scenarioWithInputHolds(clock, shape), each -> !each.isLive());
+        } else if (hasStops) {
+            InputShape shape = InputShape.ofStops(random, nowMs);
+            scenario = first(
+                    () -> RandomChains.scenario(random, calls, clock, shape),
+                    each -> !each.switchesToArrival() && each.pipeline().announcements().retiring.isEmpty());
+        } else if (isAmong(seed, FIRST_SEED_OF_MOVED_KEYS)) {
             scenario = RandomPipeline.scenarioWithMovedKeys(random, calls);
-        } else if (seed / 1_000_000 == FIRST_SEED_OF_CHAINS / 1_000_000) {
-            scenario = RandomChains.scenario(random, calls, clock);
-        } else if (seed / 1_000_000 == FIRST_SEED_OF_SWITCHES / 1_000_000) {
+        } else if (isAmong(seed, FIRST_SEED_OF_CHAINS)) {
+            scenario = RandomChains.scenario(random, calls, clock, InputShape.WITHOUT_HOLDS);
+        } else if (isAmong(seed, FIRST_SEED_OF_SWITCHES)) {
             scenario = RandomSwitch.scenario(random);
-        } else if (seed / 1_000_000 == FIRST_SEED_WITH_INPUT_HOLDS / 1_000_000) {
-            scenario = scenarioWithInputHolds(clock);
+        } else if (isAmong(seed, FIRST_SEED_WITH_INPUT_HOLDS)) {
+            InputShape shape = InputShape.random(random, nowMs);
+            scenario = scenarioWithInputHolds(clock, shape);
+            arrivesUnsorted = scenario.isLive() && !shape.isSorted();
         } else if (seed >= FIRST_SEED_OF_DIAMONDS) {
             scenario = DiamondsTest.scenario(random, calls);
         } else if (seed < 0 && seed % 2 == 0) {
             scenario = RandomItems.scenario(random, Item.Kind.number(seed / 2));
-        } else if (seed / 1_000_000 == FIRST_SEED_WITH_FOREIGN_KEYS / 1_000_000) {
+        } else if (isAmong(seed, FIRST_SEED_WITH_FOREIGN_KEYS)) {
             scenario = RandomTableJoins.scenario(random);
         } else if (seed >= FIRST_SEED_WITH_TABLES) {
             scenario = RandomHolds.scenarioWithTables(random, calls, clock, InputShape.WITHOUT_HOLDS);
@@ -120,17 +147,27 @@ final class Simulation {
                 .forEach(unstarted::add);
         deployments.removeAll(unstarted);
         followAnnouncements();
+        if (hasLoads) {
+            disruption = new LoadingSource(scenario, log, random, clock, paths);
+        } else {
+            disruption = hasStops ? new OrderlyStops(pipeline, deployments, log, random, clock, paths) : Disruption.NONE;
+        }
     }
 
-    private Scenario scenarioWithInputHolds(InstantSource clock) {
-        InputShape shape = InputShape.random(random, nowMs);
-        Scenario chosen = switch (random.nextInt(3)) {
+    private static boolean isAmong(long seed, long firstOfMillion) {
+        return seed / 1_000_000 == firstOfMillion / 1_000_000;
+    }
+
+    private static Scenario first(Supplier<Scenario> generator, Predicate<Scenario> suits) {
+        return Stream.generate(generator).filter(suits).findFirst().orElseThrow();
+    }
+
+    private Scenario scenarioWithInputHolds(InstantSource clock, InputShape shape) {
+        return switch (random.nextInt(3)) {
             case 0 -> RandomHolds.scenario(random, calls, clock, shape);
             case 1 -> RandomHolds.scenarioWithTables(random, calls, clock, shape);
             default -> new RandomStages(random, calls, shape).scenario();
         };
-        arrivesUnsorted = chosen.isLive() && !shape.isSorted();
-        return chosen;
     }
 
     private void followAnnouncements() {
@@ -179,8 +216,13 @@ final class Simulation {
         return expected.count();
     }
 
+    /** Returns the paths that the run has taken. */
+    Set<Path> paths() {
+        return paths;
+    }
+
     private void runWithFaults() {
-        List<SourceRecord> input = scenario.input();
+        List<SourceRecord> input = hasLoads ? List.of() : scenario.input();
         Deque<SourceRecord> left = new ArrayDeque<>(input);
         if (arrivesUnsorted) {
             for (int steps = 0; steps < START_STEPS; steps++) {
@@ -191,7 +233,8 @@ final class Simulation {
         }
         int maxBurst = 1 + random.nextInt(8);
         int faultySteps = 30 + random.nextInt(100);
-        for (int steps = faultySteps; steps > 0 || !left.isEmpty(); steps--) {
+        for (int steps = faultySteps; steps > 0 || !left.isEmpty() || !disruption.isOver(); steps--) {
+            nowMs += disruption.isOver() ? 0 : disruption.step();
             if (random.nextInt(3) == 0) {
                 append(left, 1 + random.nextInt(maxBurst));
             }
@@ -279,7 +322,7 @@ final class Simulation {
         List<String> lines = new ArrayList<>(pipeline.description());
         lines.add("%s, %s log, fault interval %d, partitions %s"
                 .formatted(
-                        scenario.isLive() ? "live" : "backlog",
+                        hasLoads ? "loads" : scenario.isLive() ? "live" : "backlog",
                         log.isRemote() ? "remote" : "embedded",
                         faultInterval,
                         pipeline.partitions()));

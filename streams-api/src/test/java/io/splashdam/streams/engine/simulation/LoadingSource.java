@@ -1,0 +1,165 @@
+package io.splashdam.streams.engine.simulation;
+
+import io.splashdam.streams.engine.log.CompactedTopic;
+import io.splashdam.streams.engine.log.KnownPartitions;
+import io.splashdam.streams.engine.log.LoadState;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
+import io.splashdam.streams.engine.time.InputWait;
+import io.splashdam.streams.engine.time.Load;
+import io.splashdam.streams.engine.time.LoadHeader;
+import io.splashdam.broker.cluster.TopicPartition;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+
+/**
+ * Writes the input as one to three loads while the applications run, like the source of a pipeline (ADR 177). Each load is unsorted,
+ * but newer than the one before. The source needs several transactions for a load, pauses between them, and restarts.
+ */
+final class LoadingSource implements Disruption {
+    private static final Load.Origin ORIGIN = new Load.Origin("files", "source");
+    private static final String OFFSETS = ORIGIN.pipeline() + KnownPartitions.CONNECTOR_TOPIC_SUFFIX;
+
+    /** All pauses of a load together stay far below {@link LoadState#MAX_STALL_MS}. */
+    private static final int MAX_PAUSE_STEPS = 80;
+
+    private static final long PAUSE_STEP_MS = 200;
+
+    private final SimulatedLog log;
+    private final Random random;
+    private final InstantSource clock;
+    private final Set<Path> paths;
+    private final boolean hasShortWait;
+
+    /** The records of each load that have not been committed. */
+    private final Deque<List<SourceRecord>> loads = new ArrayDeque<>();
+
+    private SimulatedTransaction transaction;
+    private LoadState committed = LoadState.NONE;
+
+    /** What the pending transaction records, or null if there is none. */
+    private LoadState pending;
+
+    private int pendingRecords;
+    private boolean isAtStart;
+    private int pauseSteps;
+    private long committedMs;
+    private long lookups;
+
+    LoadingSource(Scenario scenario, SimulatedLog log, Random random, InstantSource clock, Set<Path> paths) {
+        this.log = log;
+        this.random = random;
+        this.clock = clock;
+        this.paths = paths;
+        this.hasShortWait = scenario.pipeline().inputWaitMs().get() == InputWait.SHORT_MS;
+        log.createTopicIfAbsent(OFFSETS, 1, Map.of());
+        split(scenario.input());
+        start();
+        isAtStart = random.nextBoolean();
+        pauseSteps = isAtStart ? 0 : random.nextInt(MAX_PAUSE_STEPS);
+    }
+
+    private void split(List<SourceRecord> input) {
+        List<SourceRecord> left = input;
+        for (int cuts = random.nextInt(3); cuts > 0; cuts--) {
+            long cutMs = left.get(random.nextInt(left.size())).message().timestampMs();
+            loads.add(left.stream().filter(each -> each.message().timestampMs() < cutMs).toList());
+            left = left.stream().filter(each -> each.message().timestampMs() >= cutMs).toList();
+        }
+        loads.add(left);
+        loads.removeIf(List::isEmpty);
+    }
+
+    private void start() {
+        transaction = log.transaction(ORIGIN.pipeline(), ORIGIN.source(), ProcessingGuarantee.EXACTLY_ONCE);
+        transaction.open();
+        isAtStart = true;
+    }
+
+    @Override
+    public boolean isOver() {
+        return loads.isEmpty();
+    }
+
+    @Override
+    public long step() {
+        long silentMs = clock.millis() - committedMs;
+        if (hasShortWait && committed.isOpen() && silentMs > 2 * InputWait.SHORT_MS && log.endRequests(OFFSETS) > lookups) {
+            paths.add(Path.LOAD_AWAITED_BEYOND_THE_WAIT);
+        }
+        lookups = log.endRequests(OFFSETS);
+        if (pauseSteps > 0) {
+            pauseSteps--;
+            return PAUSE_STEP_MS;
+        }
+        if (random.nextInt(3) > 0) {
+            return 0;
+        }
+        if (pending == null) {
+            write();
+        } else if (random.nextInt(5) == 0) {
+            restart();
+        } else {
+            commit();
+        }
+        pauseSteps = random.nextInt(pending == null ? 3 : 12) == 0 ? random.nextInt(MAX_PAUSE_STEPS) : 0;
+        return 0;
+    }
+
+    /** Sends the next records. A transaction without records may record the end, as after an empty poll. */
+    private void write() {
+        List<SourceRecord> left = loads.getFirst();
+        pendingRecords = Math.min(left.size(), 1 + random.nextInt(40));
+        boolean staysOpen = pendingRecords < left.size() || (pendingRecords > 0 && random.nextBoolean());
+        pending = committed.isOpen()
+                ? new LoadState(committed.number(), committed.transactions() + 1, staysOpen)
+                : new LoadState(Math.max(committed.number() + 1, clock.millis()), 1, staysOpen);
+        Load load = new Load(ORIGIN, pending.number(), isAtStart);
+        Set<TopicPartition> named = new HashSet<>();
+        for (SourceRecord record : left.subList(0, pendingRecords)) {
+            Trace.print("loading %s", record);
+            Message plain = record.message();
+            transaction.append(
+                    record.partition(), named.add(record.partition()) ? plain.with(LoadHeader.naming(load)) : plain);
+        }
+        transaction
+                .topic(OFFSETS)
+                .append(0, CompactedTopic.row(LoadState.KEY_PREFIX + ORIGIN.source(), pending.text(), clock.millis()));
+        transaction.send();
+    }
+
+    private void commit() {
+        Trace.print("the source commits %s", pending);
+        transaction.commit();
+        if (committed.number() != 0 && committed.number() != pending.number()) {
+            paths.add(Path.FURTHER_LOAD);
+        }
+        committed = pending;
+        committedMs = clock.millis();
+        pending = null;
+        List<SourceRecord> left = loads.removeFirst();
+        if (committed.isOpen()) {
+            loads.addFirst(left.subList(pendingRecords, left.size()));
+        } else {
+            isAtStart = false;
+        }
+    }
+
+    private void restart() {
+        Trace.print("the source restarts");
+        transaction.abort();
+        if (log.isRemote() && pendingRecords > 0) {
+            paths.add(Path.LOAD_ABORTED);
+        }
+        if (committed.isOpen()) {
+            paths.add(Path.LOAD_CONTINUED);
+        }
+        pending = null;
+        start();
+    }
+}

@@ -1,0 +1,22 @@
+package io.splashdam.streams.engine.simulation;
+
+/** Names something that only some seeds reach. Tests assert that their seeds do, so that a scenario cannot lose its purpose unnoticed. */
+enum Path {
+    /** A thread has asked for the state of a load after its source had paused for longer than the wait. */
+    LOAD_AWAITED_BEYOND_THE_WAIT,
+
+    /** A transaction of a load has been aborted after its records had reached the log. */
+    LOAD_ABORTED,
+
+    /** A source has restarted, and has continued its open load. */
+    LOAD_CONTINUED,
+
+    /** A source has begun a load after the end of another one. */
+    FURTHER_LOAD,
+
+    /** A reader has committed the hold for the unread input of a stopped writer. */
+    STOP_HELD,
+
+    /** The last application has written results while it had such a hold. */
+    STOP_PASSED
+}
