@@ -10,8 +10,7 @@ import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskProgress;
-import io.splashdam.streams.engine.operator.table.JoinedEvents;
-import io.splashdam.streams.engine.operator.table.LastDeletion;
+import io.splashdam.streams.engine.operator.table.JoinTimes;
 import io.splashdam.streams.engine.operator.table.TableHistory;
 import io.splashdam.streams.engine.operator.table.TableView;
 import io.splashdam.streams.engine.topology.OperatorKind;
@@ -36,10 +35,7 @@ public final class StreamTableJoin implements Operator {
     private final List<TableHistory> histories;
 
     /** One for each store of the table. Empty unless records are reported that are older than the state of the table. */
-    private final List<LastDeletion> deletions;
-
-    /** Has the same size as {@link #deletions}. */
-    private final List<JoinedEvents> events;
+    private final List<JoinTimes> times;
 
     private final boolean isLeft;
     private final Joiner joiner;
@@ -66,10 +62,8 @@ public final class StreamTableJoin implements Operator {
         this.early = new EarlyRecords(stores, drops);
         this.histories = keyOf == null ? TableHistory.of(context, table) : List.of();
         List<String> timed = keyOf == null && context.reportsOlderRecords() ? List.copyOf(table.stores()) : List.of();
-        this.deletions =
-                timed.stream().map(store -> LastDeletion.of(context, store)).toList();
-        this.events =
-                timed.stream().map(store -> JoinedEvents.ofJoin(context, store)).toList();
+        this.times =
+                timed.stream().map(store -> JoinTimes.ofJoin(context, store)).toList();
         this.keyOf = keyOf;
         this.isLeft = isLeft;
         this.joiner = joiner;
@@ -109,9 +103,9 @@ public final class StreamTableJoin implements Operator {
         TableView.Found row =
                 key.isNull() ? TableView.Found.NOTHING : table.find(key, TableView.Version.AS_OF, in.timestampMs());
         Object other = row.value().get();
-        if (!deletions.isEmpty() && !key.isNull()) {
+        if (!times.isEmpty() && !key.isNull()) {
             reportIfOlder(in, row);
-            events.forEach(each -> each.add(key, in.timestampMs()));
+            times.forEach(each -> each.onEvent(key, in.timestampMs()));
         }
         if (other == null && !key.isNull() && isBeforeHistory(in.timestampMs())) {
             drops.addBeforeHistory(in);
@@ -125,8 +119,8 @@ public final class StreamTableJoin implements Operator {
 
     private void reportIfOlder(Row in, TableView.Found row) {
         long changedMs = row.timestampMs();
-        for (int i = 0; i < deletions.size() && row.timestampMs() == TaskProgress.NONE; i++) {
-            changedMs = Math.max(changedMs, deletions.get(i).timeMs());
+        for (int i = 0; i < times.size() && row.timestampMs() == TaskProgress.NONE; i++) {
+            changedMs = Math.max(changedMs, times.get(i).lastDeletionMs());
         }
         if (changedMs > in.timestampMs()) {
             drops.addBehindTable(in, changedMs);

@@ -55,8 +55,7 @@ public final class TableState {
 
     private final @Nullable TableHistory history;
 
-    private final LastDeletion lastDeletion;
-    private final JoinedEvents joinedEvents;
+    private final JoinTimes joinTimes;
     private final Codec<?> keySerde;
     private final StoreValues values;
     private final Output output;
@@ -80,9 +79,8 @@ public final class TableState {
         this.versions =
                 this.store.spec().shape().kind() == StoreShape.Kind.VERSIONED ? new VersionedStore(this.store) : null;
         this.history = versions == null ? null : TableHistory.of(context, this.store);
-        this.lastDeletion = LastDeletion.of(context, store.name());
         this.keySerde = context.keyCodec(store.name(), store.keySerde());
-        this.joinedEvents = JoinedEvents.ofTable(context, store.name(), keySerde);
+        this.joinTimes = JoinTimes.ofTable(context, store.name(), keySerde);
         this.values = new StoreValues(this.store, context.valueCodec(store.name(), store.valueSerde()));
         this.output = context.output();
         this.drops = context.drops();
@@ -155,9 +153,9 @@ public final class TableState {
 
     /** Reports a row that follows a newer row, if its key has already had a newer row or an event that needed it. */
     void reportIfOutOfOrder(int slot, Row in) {
-        if (joinedEvents.hasJoin() && joinedEvents.isBehind(in.timestampMs())) {
+        if (joinTimes.hasJoin() && joinTimes.isBehind(in.timestampMs())) {
             long rowMs = timestampMs(slot, in.timestampMs());
-            long eventMs = joinedEvents.newestMs(in.key());
+            long eventMs = joinTimes.newestEventMs(in.key());
             if (rowMs > in.timestampMs()) {
                 drops.addRowBehind(in, "row", rowMs);
             } else if (eventMs >= in.timestampMs()) {
@@ -211,7 +209,7 @@ public final class TableState {
             validToMs = putVersion(versions, slot, next, timestampMs);
         } else if (next.isNull()) {
             store.delete(slot);
-            lastDeletion.onDeleted(timestampMs);
+            joinTimes.onDeleted(timestampMs);
         } else if (next.hasBytes(values.codec())) {
             values.put(slot, next.bytes(), next.at(), next.length(), timestampMs);
         } else {
@@ -249,7 +247,7 @@ public final class TableState {
         long expiryMs = rows.expiresAtMs(timestampMs(slot, 0));
         Field old = oldValue(slot, null);
         store.delete(slot);
-        lastDeletion.onDeleted(expiryMs);
+        joinTimes.onDeleted(expiryMs);
         cached.onExpiry(slot);
         if (!isCaching) {
             output.forward(new Row(copyOfKey(slot), Field.NULL, old, expiryMs, List.of(), null, false));
