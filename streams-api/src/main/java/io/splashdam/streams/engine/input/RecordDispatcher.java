@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Passes the records that a thread has read to its tasks, one at a time and in short {@linkplain TimeSlice time slices}
- * (ADR 60).
+ * (ADR 60). It decides what is read, awaited and scanned, and the {@link SliceRunner} runs the tasks.
  *
  * <pre>
  *   add ─► RecordQueue ─┐ oldest first
@@ -41,24 +41,16 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by the stream thread. Methods that run tasks throw an {@link OperatorFailure} if the user's code fails.
  */
 public final class RecordDispatcher {
-    /** Exchanges are drained at least after so many records. */
-    private static final int MAX_RUN_RECORDS = 512;
-
     // A partition is paused while its queue exceeds one of these: a limit for itself, and its share of the total.
     private static final long MAX_QUEUE_BYTES = 1 << 20;
     private static final long MAX_TOTAL_BYTES = 16 << 20;
-
-    // The results of workers have to be processed before the thread can close.
-    private static final long WORKER_RESULTS_BUDGET_MS = 250;
-    private static final int MAX_WORKER_RESULTS = 128 * 1024;
 
     /** How long a scan waits for its records if the thread has nothing else to do. */
     private static final long SCAN_POLL_MS = 5;
 
     private final TimeSlice timeSlice;
     private final LocalPartitions exchanges;
-    private final TaskMetricsRecorder metrics;
-    private final BooleanSupplier areOutputsFull;
+    private final SliceRunner runner;
     private final InputContext context;
     private final WriterProgress writerProgress;
     private final CommittedTimes committedTimes;
@@ -66,16 +58,12 @@ public final class RecordDispatcher {
     private final InputScanner scanner;
     private final long maxWaitingBytes;
     private final Map<TopicPartition, RecordQueue> queues = new LinkedHashMap<>();
-    private final Map<TopicPartition, Long> nextOffsets = new LinkedHashMap<>();
-    private final WorkLimit exchangeLimit = new WorkLimit(TimeSlice.DURATION_MS, 1, MAX_RUN_RECORDS);
-    private final WorkLimit workerLimit = new WorkLimit(WORKER_RESULTS_BUDGET_MS, 1, MAX_WORKER_RESULTS);
     private List<ConnectedTasks> groups = List.of();
     private List<Task> tasks = List.of();
 
     /** The lanes for which records wait, by the first task that takes these records. As of the last {@link #prepareRead}. */
     private final Map<Task, List<Lane>> awaited = new HashMap<>();
 
-    private boolean wasSliceFull;
     private boolean areRoundsHeld;
     private boolean isPaused;
 
@@ -86,14 +74,6 @@ public final class RecordDispatcher {
     private long splitQueues;
 
     private @Nullable WorkerPool workers;
-
-    /** The group with which the next time slice begins, so that a slow one does not keep the others from running. */
-    private int nextGroup;
-
-    // The state of the current time slice.
-    private boolean isSliceOver;
-    private int exchangedRecords;
-    private long exchangedNs;
 
     public RecordDispatcher(
             TaskPlan plan,
@@ -112,8 +92,7 @@ public final class RecordDispatcher {
         this.committedTimes = new CommittedTimes(logClient);
         this.timeSlice = timeSlice;
         this.exchanges = exchanges;
-        this.metrics = metrics;
-        this.areOutputsFull = areOutputsFull;
+        this.runner = new SliceRunner(timeSlice, exchanges, metrics, waits, areOutputsFull);
     }
 
     /** Lets partitions wait for each other. Without this call, only the records that have been added are ordered. */
@@ -180,7 +159,7 @@ public final class RecordDispatcher {
                 .filter(queue -> queue.task().isStateless())
                 .toList();
         if (!stateless.isEmpty()) {
-            WorkerPool started = new WorkerPool(count, stateless.size(), workerLimit, timeSlice::wakeup);
+            WorkerPool started = new WorkerPool(count, stateless.size(), runner.workerLimit(), timeSlice::wakeup);
             stateless.forEach(queue -> queue.lanes().forEach(lane -> lane.runOn(started)));
             workers = started;
         }
@@ -281,7 +260,7 @@ public final class RecordDispatcher {
         }
         boolean isWaiting = awaited.values().stream().flatMap(List::stream).anyMatch(Lane::needsPromises);
         return isWaiting || groups.stream().anyMatch(group -> group.followsWriters() || group.wantsRound())
-                ? writerProgress.dueInMs(wasSliceFull, isWaiting)
+                ? writerProgress.dueInMs(runner.wasSliceFull(), isWaiting)
                 : Long.MAX_VALUE;
     }
 
@@ -324,11 +303,13 @@ public final class RecordDispatcher {
 
     /** Adds the offsets to {@link #nextOffsets} whose times have changed, or that have to show that steps are left. */
     public void commitTimes() {
-        groups.stream().filter(ConnectedTasks::hasSteps).forEach(this::addOffsets);
+        groups.stream().filter(ConnectedTasks::hasSteps).forEach(runner::addOffsets);
         groups.stream()
                 .flatMap(group -> group.commitTimes(context.nowMs()).stream())
-                .forEach(partition -> nextOffsets.put(
-                        partition, Objects.requireNonNull(queues.get(partition)).position()));
+                .forEach(partition -> nextOffsets()
+                        .put(
+                                partition,
+                                Objects.requireNonNull(queues.get(partition)).position()));
     }
 
     /** Ends the waits of all inputs until their next records. Returns true if that has ended a hold. */
@@ -392,21 +373,11 @@ public final class RecordDispatcher {
 
     /** Processes records until the time slice is over, a commit is needed or none is ready. Returns their number. */
     public int process(long nowMs) {
-        int records = 0;
         writerProgress.finish(queues.values());
         if (scanner.hasWork()) {
             scan();
         }
-        timeSlice.begin();
-        isSliceOver = false;
-        exchangedRecords = 0;
-        exchangedNs = 0;
-        for (int i = 0; i < groups.size() && !isSliceOver; i++) {
-            nextGroup %= groups.size();
-            records += process(groups.get(nextGroup++), nowMs);
-        }
-        workerLimit.record(exchangedRecords, exchangedNs);
-        wasSliceFull = isSliceOver;
+        int records = runner.run(groups, nowMs);
         if (records > 0) {
             writerProgress.onActivity();
         }
@@ -420,118 +391,18 @@ public final class RecordDispatcher {
         // Otherwise the first records would meet the hold of a scan that has ended, and sorted input would depend on
         // time slices.
         if (advanceClocks()) {
-            groups.forEach(this::addOffsets);
-        }
-    }
-
-    private int process(ConnectedTasks group, long nowMs) {
-        int records = 0;
-        group.refresh();
-        // Full stores do not end the time slice, so that one commit makes room in the stores of several tasks.
-        boolean isFull = false;
-        while (!isSliceOver && !isFull && group.isReady()) {
-            if (group.hasSteps()) {
-                runStep(group);
-            } else {
-                records += processRun(group);
-            }
-            drainExchanges();
-
-            isSliceOver |= timeSlice.isOver() || areOutputsFull.getAsBoolean();
-            isFull = areStoresFull(group.tasks());
-        }
-        if (records > 0) {
-            waits.onProgress(group);
-        }
-        GroupClock clock = group.clock();
-        if (clock != null && records > 0) {
-            clock.advance();
-        }
-        for (RecordQueue queue : group.queues()) {
-            report(queue, nowMs);
-            if (records > 0 && group.hasSeveralInputs() && queue.isOrdered() && !queue.isEmpty()) {
-                // The commit shows later tasks that the waiting records follow the processed ones.
-                nextOffsets.put(queue.partition(), queue.position());
-            }
-        }
-        return records;
-    }
-
-    private void runStep(ConnectedTasks group) {
-        group.runStep();
-        exchanges.drain();
-        addOffsets(group);
-        GroupClock clock = group.clock();
-        if (clock != null) {
-            // The time of later operators has waited for the results of the steps.
-            clock.advance();
-        }
-    }
-
-    private void addOffsets(ConnectedTasks group) {
-        group.queues().forEach(queue -> nextOffsets.put(queue.partition(), queue.position()));
-    }
-
-    /** Processes records until their results in the exchanges should be delivered. Returns their number. */
-    private int processRun(ConnectedTasks group) {
-        // Each exchanged record may add a change to a cache.
-        int maxExchanged = Math.max(1, Math.min(exchangeLimit.limit(), timeSlice.cacheRoom()));
-        int records = 0;
-        for (Lane lane = group.next(); lane != null; lane = group.next()) {
-            RecordQueue queue = lane.queue();
-            if (exchanges.count() > 0 && group.needsEmptyExchanges(queue)) {
-                exchanges.drain();
-            }
-            records += group.process(lane) ? 1 : 0;
-            isSliceOver = timeSlice.isOver() || areOutputsFull.getAsBoolean();
-            if (isSliceOver || queue.task().isFull() || records == MAX_RUN_RECORDS || exchanges.isFull(maxExchanged)) {
-                break;
-            }
-        }
-        return records;
-    }
-
-    private void drainExchanges() {
-        int records = exchanges.count();
-        if (records > 0) {
-            long startNs = System.nanoTime();
-            exchanges.drain();
-            long elapsedNs = System.nanoTime() - startNs;
-            exchangeLimit.record(records, elapsedNs);
-            exchangedRecords += records;
-            exchangedNs += elapsedNs;
+            groups.forEach(runner::addOffsets);
         }
     }
 
     /** Returns true if the stores of a task have reached their heap limit. */
     public boolean areStoresFull() {
-        return areStoresFull(tasks);
-    }
-
-    private static boolean areStoresFull(Collection<Task> tasks) {
-        for (Task task : tasks) {
-            if (task.isFull()) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private void report(RecordQueue queue, long nowMs) {
-        InputProgress progress = queue.takeProgress();
-        if (progress == null) {
-            return;
-        }
-        nextOffsets.put(queue.partition(), progress.nextOffset());
-        if (progress.count() > 0) {
-            queue.task().position().onProcessed(queue.partition(), progress.lastOffset());
-            metrics.consumed(queue, progress, nowMs);
-        }
+        return SliceRunner.areStoresFull(tasks);
     }
 
     /** Returns the modifiable next offsets of the partitions that have advanced since the map was cleared. */
     public Map<TopicPartition, Long> nextOffsets() {
-        return nextOffsets;
+        return runner.nextOffsets();
     }
 
     /** Returns the tasks that hold records back because of {@code max.task.idle.ms}. */

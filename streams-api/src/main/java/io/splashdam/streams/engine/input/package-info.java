@@ -4,7 +4,7 @@
  * <pre>
  *   SourceBatch ─► RecordQueue ─► a Lane for each writer ─► ConnectedTasks: the earliest record ─► task
  *                                   ▲ WriterProgress: how far the writers have committed
- *   RecordDispatcher repeats this until its TimeSlice is over
+ *   SliceRunner repeats this until its TimeSlice is over
  * </pre>
  *
  * <p>The stream thread owns all state. An {@link OffloadedTask} runs on the threads of a {@link WorkerPool}, and {@link

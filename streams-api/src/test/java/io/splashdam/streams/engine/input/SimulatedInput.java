@@ -18,8 +18,9 @@ public final class SimulatedInput {
         try {
             field(TimeSlice.class, "signal").set(timeSlice, new SimulatedSignal(clock, whileBlocked));
             field(Alarm.class, "isSet").set(field(TimeSlice.class, "alarm").get(timeSlice), true);
+            Object runner = field(RecordDispatcher.class, "runner").get(dispatcher);
             field(WorkLimit.class, "budgetNs")
-                    .set(field(RecordDispatcher.class, "exchangeLimit").get(dispatcher), Long.MAX_VALUE);
+                    .set(field(SliceRunner.class, "exchangeLimit").get(runner), Long.MAX_VALUE);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("Expected the fields that limit a turn", e);
         }

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.simulation;
 
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.KnownPartitions;
 import io.splashdam.streams.engine.log.LoadState;
@@ -7,7 +8,6 @@ import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.time.InputWait;
 import io.splashdam.streams.engine.time.Load;
 import io.splashdam.streams.engine.time.LoadHeader;
-import io.splashdam.broker.cluster.TopicPartition;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -68,8 +68,12 @@ final class LoadingSource implements Disruption {
         List<SourceRecord> left = input;
         for (int cuts = random.nextInt(3); cuts > 0; cuts--) {
             long cutMs = left.get(random.nextInt(left.size())).message().timestampMs();
-            loads.add(left.stream().filter(each -> each.message().timestampMs() < cutMs).toList());
-            left = left.stream().filter(each -> each.message().timestampMs() >= cutMs).toList();
+            loads.add(left.stream()
+                    .filter(each -> each.message().timestampMs() < cutMs)
+                    .toList());
+            left = left.stream()
+                    .filter(each -> each.message().timestampMs() >= cutMs)
+                    .toList();
         }
         loads.add(left);
         loads.removeIf(List::isEmpty);
@@ -89,7 +93,10 @@ final class LoadingSource implements Disruption {
     @Override
     public long step() {
         long silentMs = clock.millis() - committedMs;
-        if (hasShortWait && committed.isOpen() && silentMs > 2 * InputWait.SHORT_MS && log.endRequests(OFFSETS) > lookups) {
+        if (hasShortWait
+                && committed.isOpen()
+                && silentMs > 2 * InputWait.SHORT_MS
+                && log.endRequests(OFFSETS) > lookups) {
             paths.add(Path.LOAD_AWAITED_BEYOND_THE_WAIT);
         }
         lookups = log.endRequests(OFFSETS);

@@ -190,8 +190,8 @@ class OrderSimulationTest {
                 failed.add(seed);
             }
         }
-        System.out.println(
-                seeds + " seeds from " + firstSeed + ", " + results + " equal results, " + failed.size() + " failed, paths " + paths);
+        System.out.println(seeds + " seeds from " + firstSeed + ", " + results + " equal results, " + failed.size()
+                + " failed, paths " + paths);
         assertThat(failed).isEmpty();
         return paths.keySet();
     }

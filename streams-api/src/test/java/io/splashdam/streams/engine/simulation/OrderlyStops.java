@@ -1,7 +1,6 @@
 package io.splashdam.streams.engine.simulation;
 
 import io.splashdam.streams.engine.log.CompactedTopic;
-import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.Renewals;
 import io.splashdam.streams.engine.time.Chain;
 import io.splashdam.streams.engine.time.CommitMetadata;
@@ -49,7 +48,8 @@ final class OrderlyStops implements Disruption {
             InstantSource clock,
             Set<Path> paths) {
         this.started = started;
-        this.lastId = List.copyOf(pipeline.applications().keySet()).get(pipeline.applications().size() - 1);
+        this.lastId = List.copyOf(pipeline.applications().keySet())
+                .get(pipeline.applications().size() - 1);
         this.log = log;
         this.random = random;
         this.clock = clock;
@@ -81,7 +81,8 @@ final class OrderlyStops implements Disruption {
     }
 
     private void stop() {
-        List<Deployment> writers = started.stream().filter(each -> !each.id().equals(lastId)).toList();
+        List<Deployment> writers =
+                started.stream().filter(each -> !each.id().equals(lastId)).toList();
         if (!writers.isEmpty()) {
             stopped = writers.get(random.nextInt(writers.size()));
             stopped.stop();

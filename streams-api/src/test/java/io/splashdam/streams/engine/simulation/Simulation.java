@@ -7,15 +7,15 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.EnumSet;
+import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import java.util.SplittableRandom;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 
@@ -106,7 +106,8 @@ final class Simulation {
             InputShape shape = InputShape.ofStops(random, nowMs);
             scenario = first(
                     () -> RandomChains.scenario(random, calls, clock, shape),
-                    each -> !each.switchesToArrival() && each.pipeline().announcements().retiring.isEmpty());
+                    each -> !each.switchesToArrival()
+                            && each.pipeline().announcements().retiring.isEmpty());
         } else if (isAmong(seed, FIRST_SEED_OF_MOVED_KEYS)) {
             scenario = RandomPipeline.scenarioWithMovedKeys(random, calls);
         } else if (isAmong(seed, FIRST_SEED_OF_CHAINS)) {
@@ -150,7 +151,8 @@ final class Simulation {
         if (hasLoads) {
             disruption = new LoadingSource(scenario, log, random, clock, paths);
         } else {
-            disruption = hasStops ? new OrderlyStops(pipeline, deployments, log, random, clock, paths) : Disruption.NONE;
+            disruption =
+                    hasStops ? new OrderlyStops(pipeline, deployments, log, random, clock, paths) : Disruption.NONE;
         }
     }
 
