@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(QuietLogging.class)
 class DiamondsTest {
     private static final int FIRST = Integer.getInteger("diamonds.first", 200);
-    private static final int SEEDS = Integer.getInteger("diamonds.seeds", 40);
+    private static final int SEEDS = Integer.getInteger("diamonds.seeds", Soak.size(40, 12));
 
     @Test
     void everyDeploymentOrdersResultsByDepth() {
@@ -59,6 +59,7 @@ class DiamondsTest {
     }
 
     @Test
+    @Tag("scaled")
     void driverOrdersResultsByDepth() {
         for (int seed = FIRST; seed < FIRST + 2 * SEEDS; seed++) {
             Topology topology = plain(new SplittableRandom(seed).nextLong());

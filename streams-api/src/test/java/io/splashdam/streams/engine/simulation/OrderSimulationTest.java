@@ -18,22 +18,28 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs random pipelines on real engines with a simulated log, clock and group. See docs/internals/testing.md. */
 @ExtendWith(QuietLogging.class)
 class OrderSimulationTest {
-    private static final int SEEDS = 150;
+    private static final int SEEDS = Soak.size(150, 18);
+
+    /** The size of a short test whose seeds a soak test repeats and continues. */
+    private static final int FEW_SEEDS = 4;
+
     private static final int SOAK_SEEDS = Soak.size(20_000);
+    private static final Set<Path> PATHS_OF_LOADS = Set.of(Path.LOAD_AWAITED_BEYOND_THE_WAIT, Path.LOAD_ABORTED, Path.LOAD_CONTINUED, Path.FURTHER_LOAD);
 
     @Test
+    @Tag("scaled")
     void everyDeploymentGivesTheResultsOfOneThread() {
         run(Long.getLong("simulation.seed", -SEEDS / 3), Integer.getInteger("simulation.seeds", SEEDS));
     }
 
     @Test
     void joinsWithSharedTablesLoseNoHeldRecord() {
-        run(Simulation.FIRST_SEED_WITH_TABLES, 20);
+        run(Simulation.FIRST_SEED_WITH_TABLES, FEW_SEEDS);
     }
 
     @Test
     void inputInAnyOrderGivesTheResultsOfPlainLoops() {
-        run(Simulation.FIRST_SEED_WITH_INPUT_HOLDS, 40);
+        run(Simulation.FIRST_SEED_WITH_INPUT_HOLDS, FEW_SEEDS);
     }
 
     @Test
@@ -43,8 +49,30 @@ class OrderSimulationTest {
     }
 
     @Test
+    void loadsOfASourceGiveTheResultsOfPlainLoops() {
+        assertThat(run(Simulation.FIRST_SEED_OF_LOADS, 8)).containsAll(PATHS_OF_LOADS);
+    }
+
+    @Test
+    @Tag("soak")
+    void manyLoadsOfASourceGiveTheResultsOfPlainLoops() {
+        assertThat(run(Simulation.FIRST_SEED_OF_LOADS, Soak.size(5_000, 8))).containsAll(PATHS_OF_LOADS);
+    }
+
+    @Test
+    void stoppedWritersLoseNoRecord() {
+        assertThat(run(Simulation.FIRST_SEED_OF_STOPS, 6)).contains(Path.STOP_HELD, Path.STOP_PASSED);
+    }
+
+    @Test
+    @Tag("soak")
+    void manyStoppedWritersLoseNoRecord() {
+        assertThat(run(Simulation.FIRST_SEED_OF_STOPS, Soak.size(5_000, 6))).contains(Path.STOP_HELD, Path.STOP_PASSED);
+    }
+
+    @Test
     void undeclaredChainsLoseNoRecord() {
-        run(Simulation.FIRST_SEED_OF_CHAINS, 30);
+        run(Simulation.FIRST_SEED_OF_CHAINS, FEW_SEEDS);
     }
 
     @Test
@@ -55,12 +83,12 @@ class OrderSimulationTest {
 
     @Test
     void movedKeysChangeNoResult() {
-        run(Simulation.FIRST_SEED_OF_MOVED_KEYS, 30);
+        run(Simulation.FIRST_SEED_OF_MOVED_KEYS, FEW_SEEDS);
     }
 
     @Test
     void afterASwitchEachRecordIsProcessedOnceOrIsLate() {
-        run(Simulation.FIRST_SEED_OF_SWITCHES, 30);
+        run(Simulation.FIRST_SEED_OF_SWITCHES, FEW_SEEDS);
     }
 
     @Test
@@ -71,12 +99,12 @@ class OrderSimulationTest {
 
     @Test
     void laterWindowsGetAllResultsAndCloseWithoutRecords() {
-        run(Simulation.FIRST_SEED_WITH_STAGES, 30);
+        run(Simulation.FIRST_SEED_WITH_STAGES, FEW_SEEDS);
     }
 
     @Test
     void foreignKeyJoinsEndRightAlthoughProducersLag() {
-        run(Simulation.FIRST_SEED_WITH_FOREIGN_KEYS, 40);
+        run(Simulation.FIRST_SEED_WITH_FOREIGN_KEYS, FEW_SEEDS);
     }
 
     @Test
@@ -99,8 +127,9 @@ class OrderSimulationTest {
 
     /** All timestamps are in the future, so tasks restart at tentative positions (ADR 134). */
     @Test
+    @Tag("scaled")
     void clockThatIsSteadilyBehindLosesNoHeldRecord() {
-        for (int i = 0; i < 7; i++) {
+        for (int i = 0; i < Soak.size(7, 2); i++) {
             new Simulation(Simulation.FIRST_SEED_WITH_TABLES + i, 1_000).run();
         }
     }
