@@ -24,7 +24,8 @@ class OrderSimulationTest {
     private static final int FEW_SEEDS = 4;
 
     private static final int SOAK_SEEDS = Soak.size(20_000);
-    private static final Set<Path> PATHS_OF_LOADS = Set.of(Path.LOAD_AWAITED_BEYOND_THE_WAIT, Path.LOAD_ABORTED, Path.LOAD_CONTINUED, Path.FURTHER_LOAD);
+    private static final Set<Path> PATHS_OF_LOADS =
+            Set.of(Path.LOAD_AWAITED_BEYOND_THE_WAIT, Path.LOAD_ABORTED, Path.LOAD_CONTINUED, Path.FURTHER_LOAD);
 
     @Test
     @Tag("scaled")
