@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.broker.process.Soak;
 import io.splashdam.broker.simulation.QuietLogging;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -15,22 +18,29 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs random pipelines on real engines with a simulated log, clock and group. See docs/internals/testing.md. */
 @ExtendWith(QuietLogging.class)
 class OrderSimulationTest {
-    private static final int SEEDS = 150;
+    private static final int SEEDS = Soak.size(150, 18);
+
+    /** The size of a short test whose seeds a soak test repeats and continues. */
+    private static final int FEW_SEEDS = 4;
+
     private static final int SOAK_SEEDS = Soak.size(20_000);
+    private static final Set<Path> PATHS_OF_LOADS =
+            Set.of(Path.LOAD_AWAITED_BEYOND_THE_WAIT, Path.LOAD_ABORTED, Path.LOAD_CONTINUED, Path.FURTHER_LOAD);
 
     @Test
+    @Tag("scaled")
     void everyDeploymentGivesTheResultsOfOneThread() {
         run(Long.getLong("simulation.seed", -SEEDS / 3), Integer.getInteger("simulation.seeds", SEEDS));
     }
 
     @Test
     void joinsWithSharedTablesLoseNoHeldRecord() {
-        run(Simulation.FIRST_SEED_WITH_TABLES, 20);
+        run(Simulation.FIRST_SEED_WITH_TABLES, FEW_SEEDS);
     }
 
     @Test
     void inputInAnyOrderGivesTheResultsOfPlainLoops() {
-        run(Simulation.FIRST_SEED_WITH_INPUT_HOLDS, 40);
+        run(Simulation.FIRST_SEED_WITH_INPUT_HOLDS, FEW_SEEDS);
     }
 
     @Test
@@ -40,8 +50,30 @@ class OrderSimulationTest {
     }
 
     @Test
+    void loadsOfASourceGiveTheResultsOfPlainLoops() {
+        assertThat(run(Simulation.FIRST_SEED_OF_LOADS, 8)).containsAll(PATHS_OF_LOADS);
+    }
+
+    @Test
+    @Tag("soak")
+    void manyLoadsOfASourceGiveTheResultsOfPlainLoops() {
+        assertThat(run(Simulation.FIRST_SEED_OF_LOADS, Soak.size(5_000, 8))).containsAll(PATHS_OF_LOADS);
+    }
+
+    @Test
+    void stoppedWritersLoseNoRecord() {
+        assertThat(run(Simulation.FIRST_SEED_OF_STOPS, 6)).contains(Path.STOP_HELD, Path.STOP_PASSED);
+    }
+
+    @Test
+    @Tag("soak")
+    void manyStoppedWritersLoseNoRecord() {
+        assertThat(run(Simulation.FIRST_SEED_OF_STOPS, Soak.size(5_000, 6))).contains(Path.STOP_HELD, Path.STOP_PASSED);
+    }
+
+    @Test
     void undeclaredChainsLoseNoRecord() {
-        run(Simulation.FIRST_SEED_OF_CHAINS, 30);
+        run(Simulation.FIRST_SEED_OF_CHAINS, FEW_SEEDS);
     }
 
     @Test
@@ -52,12 +84,12 @@ class OrderSimulationTest {
 
     @Test
     void movedKeysChangeNoResult() {
-        run(Simulation.FIRST_SEED_OF_MOVED_KEYS, 30);
+        run(Simulation.FIRST_SEED_OF_MOVED_KEYS, FEW_SEEDS);
     }
 
     @Test
     void afterASwitchEachRecordIsProcessedOnceOrIsLate() {
-        run(Simulation.FIRST_SEED_OF_SWITCHES, 30);
+        run(Simulation.FIRST_SEED_OF_SWITCHES, FEW_SEEDS);
     }
 
     @Test
@@ -68,12 +100,12 @@ class OrderSimulationTest {
 
     @Test
     void laterWindowsGetAllResultsAndCloseWithoutRecords() {
-        run(Simulation.FIRST_SEED_WITH_STAGES, 30);
+        run(Simulation.FIRST_SEED_WITH_STAGES, FEW_SEEDS);
     }
 
     @Test
     void foreignKeyJoinsEndRightAlthoughProducersLag() {
-        run(Simulation.FIRST_SEED_WITH_FOREIGN_KEYS, 40);
+        run(Simulation.FIRST_SEED_WITH_FOREIGN_KEYS, FEW_SEEDS);
     }
 
     @Test
@@ -96,8 +128,9 @@ class OrderSimulationTest {
 
     /** All timestamps are in the future, so tasks restart at tentative positions (ADR 134). */
     @Test
+    @Tag("scaled")
     void clockThatIsSteadilyBehindLosesNoHeldRecord() {
-        for (int i = 0; i < 7; i++) {
+        for (int i = 0; i < Soak.size(7, 2); i++) {
             new Simulation(Simulation.FIRST_SEED_WITH_TABLES + i, 1_000).run();
         }
     }
@@ -165,7 +198,9 @@ class OrderSimulationTest {
         run(-SOAK_SEEDS / 4, SOAK_SEEDS / 4);
     }
 
-    private static void run(long firstSeed, int seeds) {
+    /** Returns the paths that any of the seeds has taken. */
+    private static Set<Path> run(long firstSeed, int seeds) {
+        Map<Path, Integer> paths = new EnumMap<>(Path.class);
         long results = 0;
         List<Long> failed = new ArrayList<>();
         for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
@@ -173,6 +208,7 @@ class OrderSimulationTest {
             try {
                 simulation = new Simulation(seed);
                 results += simulation.run();
+                simulation.paths().forEach(path -> paths.merge(path, 1, Integer::sum));
             } catch (RuntimeException | AssertionError e) {
                 String message = "Seed " + seed + " found: " + e + "\n" + simulation
                         + "\nRepeat with: mvn -pl streams-api -am test -Dtest=OrderSimulationTest"
@@ -184,8 +220,9 @@ class OrderSimulationTest {
                 failed.add(seed);
             }
         }
-        System.out.println(
-                seeds + " seeds from " + firstSeed + ", " + results + " equal results, " + failed.size() + " failed");
+        System.out.println(seeds + " seeds from " + firstSeed + ", " + results + " equal results, " + failed.size()
+                + " failed, paths " + paths);
         assertThat(failed).isEmpty();
+        return paths.keySet();
     }
 }
