@@ -38,7 +38,7 @@ class NewerPositionsIT {
                     .get();
         }
 
-        assertThatThrownBy(() -> new SourceOffsets("app", "in").read(log, () -> true))
+        assertThatThrownBy(() -> new SourceOffsets("app", "in").read(log, () -> true, 0))
                 .hasMessageContainingAll(REFUSAL);
     }
 
