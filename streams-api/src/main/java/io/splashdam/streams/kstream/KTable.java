@@ -51,6 +51,26 @@ public interface KTable<K, V> {
     <R> KStream<R, V> toStream(KeyValueMapper<? super K, ? super V, ? extends R> selector, Named named);
 
     /**
+     * Turns each value into any number of rows, and returns the changes of these rows as a stream. An update forwards a
+     * deletion (a null value) for each key that only the previous value had, and then all rows of the new value. Kafka
+     * Streams does not have this method.
+     *
+     * <pre>{@code
+     * rankings.toRows((team, ranking) -> ranking.stream()
+     *         .map(row -> KeyValue.pair(new Place(team, row.rank()), row.value()))
+     *         .toList())
+     * }</pre>
+     *
+     * @param mapper is called by several threads, never with null. It is also called for the previous value, and must
+     *     return the same keys as before. Different keys of this table must give different keys of rows
+     */
+    default <KR, VR> KStream<KR, VR> toRows(
+            KeyValueMapper<? super K, ? super V, ? extends Iterable<? extends KeyValue<? extends KR, ? extends VR>>>
+                    mapper) {
+        throw AdditionalOperators.notImplemented(this, "toRows");
+    }
+
+    /**
      * Keeps the rows for which the predicate is true. Other rows are forwarded as deletions.
      *
      * <pre>{@code

@@ -13,6 +13,7 @@ import io.splashdam.streams.engine.operator.table.Suppress;
 import io.splashdam.streams.engine.operator.table.TableMap;
 import io.splashdam.streams.engine.operator.table.TableRegroup;
 import io.splashdam.streams.engine.operator.table.TableRequirements;
+import io.splashdam.streams.engine.operator.table.TableRows;
 import io.splashdam.streams.engine.operator.table.TableTransform;
 import io.splashdam.streams.engine.processor.TransformerContext;
 import io.splashdam.streams.engine.stores.BuiltInStoreBuilder;
@@ -92,6 +93,24 @@ final class DslTable<K, V> extends KTableImpl<K, V> {
     @Override
     public <R> KStream<R, V> toStream(KeyValueMapper<? super K, ? super V, ? extends R> selector, Named named) {
         return toStream(named).selectKey(selector);
+    }
+
+    @Override
+    public <KR, VR> KStream<KR, VR> toRows(
+            KeyValueMapper<? super K, ? super V, ? extends Iterable<? extends KeyValue<? extends KR, ? extends VR>>>
+                    mapper) {
+        Objects.requireNonNull(mapper, "mapper can't be null");
+        var map = (KeyValueMapper<Object, Object, Iterable<KeyValue<?, ?>>>) (KeyValueMapper<?, ?, ?>) mapper;
+        origin.sendOldValues(true);
+        String rows = graph.newName("KTABLE-TOROWS-");
+        var operator = TableRows.of((key, value) -> UserChoices.entries(map.apply(key, value)));
+        graph.addProcessor(rows, node, operator.as(OperatorKind.FLAT_MAP));
+        // The stream begins behind the rows. They do not depend on earlier updates, so the table keeps its cache.
+        String stream = graph.newName("KTABLE-TOSTREAM-");
+        graph.addProcessor(stream, rows, PassThrough.factory().as(OperatorKind.TO_STREAM));
+        graph.merger().addKeyChange(stream);
+        graph.builder().useTable(origin, "", rows, stream);
+        return new DslStream<>(graph, stream, null, null, true);
     }
 
     @Override
