@@ -9,7 +9,7 @@ public interface RunReport {
     /**
      * Holds what a run has done.
      *
-     * @param dropped a line for each operator and cause that has dropped records
+     * @param dropped a line for each operator and cause that has dropped records, or has joined them out of order
      * @param rates a line with the duration and the rates of the connectors, or null if there are no connectors
      */
     record Result(

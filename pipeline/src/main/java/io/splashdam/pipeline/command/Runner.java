@@ -167,11 +167,17 @@ public final class Runner {
                         ? ""
                         : definition.parts().applications().get(i) + ": ";
                 for (DroppedRecords dropped : apps.get(i).droppedRecords()) {
-                    lines.add(name + "dropped records=" + dropped.count() + " cause="
-                            + dropped.cause().id() + " operator=" + dropped.label());
+                    lines.add(name + describe(dropped));
                 }
             }
             return lines;
         }
+    }
+
+    /** Returns the line of the summary. Records that are late for a table are not dropped. */
+    static String describe(DroppedRecords records) {
+        String verb = records.cause() == DroppedRecords.Cause.LATE_FOR_TABLE ? "joined" : "dropped";
+        return verb + " records=" + records.count() + " cause="
+                + records.cause().id() + " operator=" + records.label();
     }
 }

@@ -250,6 +250,7 @@ public final class PipelineRun implements AutoCloseable {
             }
         }
         RunTotals.countWaitingResults(instance.apps());
+        RunTotals.leaveToCaller(instance.apps());
         PipelineSummary summary = summary();
         if (!summary.losses().isEmpty()) {
             String losses = String.join(".\n", summary.losses());

@@ -12,12 +12,14 @@ import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.metrics.AppMeter.Totals;
+import io.splashdam.streams.engine.metrics.DropCounts.LateLoss;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.TopologyNode;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -84,13 +86,8 @@ final class RunTotals {
     }
 
     private static List<String> losses(List<KafkaStreams> apps, List<ConnectorStatus> connectors) {
-        List<String> losses = new ArrayList<>();
+        List<String> losses = lateLosses(apps);
         for (KafkaStreams app : apps) {
-            totals(app)
-                    .forEach((node, sums) -> app.unwrap(Lifecycle.class)
-                            .context()
-                            .lateLoss(node, sums.records())
-                            .ifPresent(text -> losses.add(id(app) + ": " + text)));
             app.droppedRecords().stream()
                     .filter(each -> each.cause() == Cause.DELETED)
                     .forEach(each -> losses.add(id(app) + ": " + each));
@@ -99,6 +96,33 @@ final class RunTotals {
                 .filter(each -> each.missed() > 0)
                 .forEach(each -> losses.add(each.name() + ": " + ConnectorReport.describeMissed(each.missed())));
         return List.copyOf(losses);
+    }
+
+    /** Returns a text for each operator. If several operators need the same advice, it follows the last of them. */
+    private static List<String> lateLosses(List<KafkaStreams> apps) {
+        Map<String, List<String>> countsByAdvice = new LinkedHashMap<>();
+        for (KafkaStreams app : apps) {
+            totals(app)
+                    .forEach((node, sums) -> app.unwrap(Lifecycle.class)
+                            .context()
+                            .lateLoss(node, sums.records())
+                            .ifPresent(loss -> countsByAdvice
+                                    .computeIfAbsent(loss.advice(), any -> new ArrayList<>())
+                                    .add(id(app) + ": " + loss.count())));
+        }
+        List<String> losses = new ArrayList<>();
+        countsByAdvice.forEach((advice, counts) -> {
+            int last = counts.size() - 1;
+            losses.addAll(counts.subList(0, last));
+            losses.add(new LateLoss(counts.get(last), advice).toString());
+        });
+        return losses;
+    }
+
+    /** Declares that the caller receives a summary, so that the log need not repeat its counts at the shutdown. */
+    static void leaveToCaller(List<KafkaStreams> apps) {
+        apps.forEach(
+                app -> app.unwrap(Lifecycle.class).context().metrics().drops().leaveTotalsToCaller());
     }
 
     private static long received(KafkaStreams app, Predicate<TopologyNode> isCounted) {

@@ -11,6 +11,7 @@ import io.splashdam.streams.engine.log.HostBroker;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.engine.metrics.ClientIds;
+import io.splashdam.streams.engine.metrics.DropCounts.LateLoss;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
@@ -115,7 +116,7 @@ public record InstanceContext(
     }
 
     /** Describes the late records that an operator has dropped, if they exceed {@code late.records.max.percent}. */
-    public Optional<String> lateLoss(String operator, long received) {
+    public Optional<LateLoss> lateLoss(String operator, long received) {
         return metrics.drops().lateLoss(operator, received, settings.maxLatePercent());
     }
 

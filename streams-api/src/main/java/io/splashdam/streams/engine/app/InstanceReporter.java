@@ -126,7 +126,9 @@ public final class InstanceReporter {
                             dropped.getOrDefault(name, Map.of()),
                             frames.getOrDefault(name, Map.of()),
                             stuck.getOrDefault(name, ""),
-                            context.lateLoss(name, sums.records()).orElse(""),
+                            context.lateLoss(name, sums.records())
+                                    .map(String::valueOf)
+                                    .orElse(""),
                             waiting.getOrDefault(name, WaitingResults.NONE)));
         }
         return operators;

@@ -48,6 +48,7 @@ public final class InputContext implements PartitionClock.WallClock {
     private final long maxTaskIdleMs;
     private final long maxAheadMs;
     private final long graceMs;
+    private final boolean usesTime;
     private final boolean limitsWaits;
     private @Nullable RecordSource source;
     private long nowMs;
@@ -56,9 +57,13 @@ public final class InputContext implements PartitionClock.WallClock {
     private long futureRecords;
     private long reportedMs = -REPORT_INTERVAL_MS;
 
-    /** @param graceMs the longest grace period of the application, and so the disorder that it expects */
-    public InputContext(EngineConfig config, long graceMs) {
+    /**
+     * @param graceMs the longest grace period of the application, and so the disorder that it expects
+     * @param usesTime false if no record can be late, or be joined with a row of another time
+     */
+    public InputContext(EngineConfig config, long graceMs, boolean usesTime) {
         this.graceMs = graceMs;
+        this.usesTime = usesTime;
         this.limitsWaits = config.maxOrderWaitMs() >= 0;
         this.drops = config.metrics().drops();
         this.lags = config.metrics().meter().lags();
@@ -114,6 +119,9 @@ public final class InputContext implements PartitionClock.WallClock {
 
     /** Logs a record that has advanced the logical time far beyond the records after it. */
     void reportOutlier(TopicPartition partition, long offset, long timestampMs, long aheadMs, boolean isSerious) {
+        if (!usesTime) {
+            return;
+        }
         boolean isWarning =
                 aheadMs > graceMs && (isSerious || drops.all().stream().anyMatch(each -> each.cause() == Cause.LATE));
         Map<String, Long> reported = isWarning ? warnedAheadMs : reportedAheadMs;

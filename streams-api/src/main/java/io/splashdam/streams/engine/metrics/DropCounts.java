@@ -32,6 +32,20 @@ public final class DropCounts {
     /** The ends of the ranges that {@link #addDeleted} has counted. */
     private final Map<TopicPartition, Long> deletedTo = new HashMap<>();
 
+    private volatile boolean areTotalsReportedByCaller;
+
+    /**
+     * Describes an operator with too many late records. The texts have no final period.
+     *
+     * @param advice is the same for operators that need the same remedy; empty if {@code count} includes the remedy
+     */
+    public record LateLoss(String count, String advice) {
+        @Override
+        public String toString() {
+            return advice.isEmpty() ? count : count + ". " + advice;
+        }
+    }
+
     private static final class Entry {
         final DroppedRecords first;
         final LongAdder count = new LongAdder();
@@ -86,7 +100,7 @@ public final class DropCounts {
     }
 
     /** Describes the records that were late for an operator, if they exceed a share of those that it has received. */
-    public Optional<String> lateLoss(String operator, long received, double maxPercent) {
+    public Optional<LateLoss> lateLoss(String operator, long received, double maxPercent) {
         List<DroppedRecords> late = all().stream()
                 .filter(each -> each.operator().equals(operator) && LOSSES.contains(each.cause()))
                 .toList();
@@ -97,34 +111,41 @@ public final class DropCounts {
         }
         String share = String.format(Locale.ROOT, "%.1f %%; late.records.max.percent=%s", percent, maxPercent);
         if (late.get(0).cause() == Cause.LATE_FOR_TABLE) {
-            return Optional.of(late.get(0) + " (" + share + ")");
+            return Optional.of(new LateLoss(late.get(0) + " (" + share + ")", ""));
         }
-        return Optional.of(String.format(
+        String text = String.format(
                 Locale.ROOT,
-                "Operator %s has dropped %,d of %,d records as late (%s). %s",
+                "Operator %s has dropped %,d of %,d records as late (%s)",
                 late.get(0).label(),
                 count,
                 received,
-                share,
-                lateness(operator).advice()));
+                share);
+        return Optional.of(new LateLoss(text, lateness(operator).advice()));
+    }
+
+    /** Declares that the caller has received the final counts, so that the log need not repeat its warnings at the end. */
+    public void leaveTotalsToCaller() {
+        areTotalsReportedByCaller = true;
     }
 
     /**
      * Returns the counts that have grown since they were last returned: new ones at once, and others at most every ten
      * seconds.
      *
-     * @param isLast true to return all that have grown
+     * @param isLast true to return all that have grown, unless {@link #leaveTotalsToCaller} has been called
      */
     public List<DroppedRecords> takeUnreported(long nowMs, boolean isLast) {
         if (entries.isEmpty()) {
             return List.of();
         }
+        boolean needsTotals = isLast && !areTotalsReportedByCaller;
         List<DroppedRecords> due = new ArrayList<>();
         // All stream threads call this method, and each count is to be reported by one of them.
         synchronized (this) {
             for (Entry entry : entries) {
-                boolean isDue =
-                        isLast || entry.reportedCount == 0 || Math.abs(nowMs - entry.reportedMs) >= REPORT_INTERVAL_MS;
+                boolean isDue = needsTotals
+                        || entry.reportedCount == 0
+                        || Math.abs(nowMs - entry.reportedMs) >= REPORT_INTERVAL_MS;
                 if (isDue && entry.count.sum() > entry.reportedCount) {
                     DroppedRecords current = entry.current();
                     due.add(current);

@@ -129,14 +129,17 @@ public final class LateRecords {
             drops.report(Cause.SAVED_LATE, origin, in.timestampMs(), () -> details(streamTimeMs, null, null));
         } else if (isMissed) {
             long closingMs = endMs + (streamTimeMs - closedUpToMs);
-            TopicPartition ahead = read == null || isTaken ? null : partitionTimes.aheadAt(closingMs);
+            // No partition of this run has closed a window that was closed at its start.
+            boolean wasClosedAtStart = endMs <= closedAtStartMs;
+            TopicPartition ahead =
+                    read == null || isTaken || wasClosedAtStart ? null : partitionTimes.aheadAt(closingMs);
             Cause cause =
                     isTaken ? Cause.LATE_FOR_SOME_WINDOWS : ahead != null ? Cause.LATE_PARTITION_BEHIND : Cause.LATE;
             drops.report(
                     cause, origin, in.timestampMs(), () -> details(streamTimeMs, read == null ? null : origin, ahead));
             // Otherwise another stream of a cogroup has closed the window, at an unknown time.
             if (!isTaken && firstEndMs <= closedUpToMs) {
-                drops.addLateness(graceMs + closedUpToMs - firstEndMs + 1, endMs <= closedAtStartMs);
+                drops.addLateness(graceMs + closedUpToMs - firstEndMs + 1, wasClosedAtStart);
             }
         }
         isMissed = false;

@@ -95,7 +95,7 @@ final class TaskRegistry {
                 .mapToLong(store -> topology.storeSerdes(store).graceMs())
                 .max()
                 .orElse(0);
-        this.context = new InputContext(config, graceMs);
+        this.context = new InputContext(config, graceMs, taskPlan.order().usesTime());
         this.dispatcher = new RecordDispatcher(
                 taskPlan,
                 config,

@@ -142,6 +142,20 @@ final class Observers {
         return beforeWindows.contains(new Node(part, node));
     }
 
+    /** Returns true if the results of any node can change when a record is processed at another time than its own. */
+    boolean usesTime() {
+        return nodes().anyMatch(node -> closesByTime(node)
+                || is(node, OperatorSpec::isCustom)
+                || is(node, OperatorKind.STREAM_TABLE_JOIN, OperatorKind.SUPPRESS_BY_TIME, OperatorKind.DEDUPLICATE)
+                || hasStoreWithTime(node));
+    }
+
+    private boolean hasStoreWithTime(Node node) {
+        return stores(node)
+                .anyMatch(store -> store.shape().kind() != StoreShape.Kind.KEY_VALUE
+                        || store.shape().isExpiring());
+    }
+
     /** Returns true for windows, joins with a stream or a versioned table, watermarks, and unknown readers. */
     private boolean closesByTime(Node node) {
         if (!(nodes.get(node) instanceof ProcessorNode processor)) {
@@ -318,10 +332,7 @@ final class Observers {
         if (processor.stores().isEmpty() && !processor.operator().isTableSource()) {
             return processor.operator().isCustom();
         }
-        boolean hasTime = stores(node)
-                .anyMatch(store -> store.shape().kind() != StoreShape.Kind.KEY_VALUE
-                        || store.shape().isExpiring());
-        return hasTime
+        return hasStoreWithTime(node)
                 || switch (processor.operator().kind()) {
                     case COUNT -> receivesUpdates(node);
                     case TABLE_SOURCE -> !hasOneSequence(node);

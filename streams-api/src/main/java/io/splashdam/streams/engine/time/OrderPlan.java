@@ -442,6 +442,11 @@ public final class OrderPlan {
         return own != null && observers.needsOrder(own, node);
     }
 
+    /** Returns false if the pipeline and its known readers have no windows, joins of streams or other operators with time. */
+    public boolean usesTime() {
+        return parts.isEmpty() || chain.hasWindowsBehind() || observers.usesTime();
+    }
+
     public CallStages stages(int subTopology) {
         return stages.getOrDefault(subTopology, CallStages.NONE);
     }
