@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param rejected the number of bad records that were skipped or written to the dead letter topic since the start
  * @param retries the number of retries after temporary failures since the start
  * @param missed the number of input offsets that were skipped since the start, because retention or a tool had deleted them
+ * @param rowConflict describes the first row since the start that a sink has got from two partitions with different values,
+ *     so that its table can be stale; null if there is none
  * @param error the reason why the connector is retrying or has failed; null otherwise
  */
 public record ConnectorStatus(
@@ -20,8 +22,9 @@ public record ConnectorStatus(
         long rejected,
         long retries,
         long missed,
+        @Nullable String rowConflict,
         @Nullable String error) {
-    /** Creates the status of a connector that has missed no input. */
+    /** Creates the status of a connector that has missed no input and has found no conflict. */
     public ConnectorStatus(
             String name,
             boolean isSource,
@@ -30,12 +33,13 @@ public record ConnectorStatus(
             long rejected,
             long retries,
             @Nullable String error) {
-        this(name, isSource, state, records, rejected, retries, 0, error);
+        this(name, isSource, state, records, rejected, retries, 0, null, error);
     }
 
     @Override
     public String toString() {
         return name + " " + state + " records=" + records + " rejected=" + rejected + " retries=" + retries
-                + (missed == 0 ? "" : " missed=" + missed) + (error == null ? "" : " error=" + error);
+                + (missed == 0 ? "" : " missed=" + missed) + (rowConflict == null ? "" : " conflict=" + rowConflict)
+                + (error == null ? "" : " error=" + error);
     }
 }

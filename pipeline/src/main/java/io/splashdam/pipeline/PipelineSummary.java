@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 /**
  * Counts what a pipeline has done in this process since its start. Its text has a line for each part. Immutable.
  *
- * @param losses describes the input that was deleted before it was read, and each operator that has dropped more than
- *     {@code late.records.max.percent} of its records
+ * @param losses describes the input that was deleted before it was read, each operator that has dropped more than
+ *     {@code late.records.max.percent} of its records, and each sink with a {@link ConnectorStatus#rowConflict}
  * @param waiting has an element for each operator in which results wait for event time. While the pipeline runs, it can
  *     be some seconds old
  */

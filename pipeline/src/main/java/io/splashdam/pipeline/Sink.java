@@ -4,6 +4,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Writes records to an external system. Used by one thread only.
@@ -27,6 +28,28 @@ public interface Sink extends AutoCloseable {
      */
     default boolean isIdempotent() {
         return false;
+    }
+
+    /**
+     * Names the fields of the JSON values that a sink writes to rows.
+     *
+     * @param key the fields that name the row which a record replaces; not empty
+     * @param all the fields that are written, including those of the key
+     */
+    record RowFields(List<String> key, List<String> all) {
+        /** Copies the lists. */
+        public RowFields {
+            key = List.copyOf(key);
+            all = List.copyOf(all);
+        }
+    }
+
+    /**
+     * Returns the fields of the rows if the value of a record names the row that it replaces, and otherwise nothing. Called
+     * after each write. The connector then reports a row that gets different values from two partitions.
+     */
+    default Optional<RowFields> rowFields() {
+        return Optional.empty();
     }
 
     /**

@@ -66,7 +66,8 @@ public record JdbcSink(
     }
 
     /**
-     * Returns a copy of this sink that replaces the row with the same key.
+     * Returns a copy of this sink that replaces the row with the same key. The records of a row must be in one partition.
+     * If the records have another key, call {@code selectKey(…).repartition()} first.
      *
      * @param keys the columns of a primary key or unique constraint
      */

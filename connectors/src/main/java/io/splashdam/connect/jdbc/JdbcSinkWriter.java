@@ -15,6 +15,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 
@@ -94,6 +95,11 @@ final class JdbcSinkWriter implements Sink {
     @Override
     public boolean isIdempotent() {
         return table == null ? !sink.keyColumns().isEmpty() : table.isIdempotent();
+    }
+
+    @Override
+    public Optional<RowFields> rowFields() {
+        return table == null ? Optional.empty() : table.rowFields();
     }
 
     @Override

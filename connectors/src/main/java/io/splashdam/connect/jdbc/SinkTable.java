@@ -1,5 +1,6 @@
 package io.splashdam.connect.jdbc;
 
+import io.splashdam.pipeline.Sink;
 import io.splashdam.pipeline.SinkRecord;
 import io.splashdam.pipeline.row.BadRowException;
 import io.splashdam.pipeline.row.JsonRow;
@@ -11,6 +12,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Converts records to changes of a sink's table, as it was when it was found. Owned by the thread of the connector's task. */
@@ -55,6 +57,13 @@ final class SinkTable {
 
     List<String> keyFields() {
         return layout.keys().stream().map(layout.fields()::get).toList();
+    }
+
+    /** Implements {@link Sink#rowFields}. */
+    Optional<Sink.RowFields> rowFields() {
+        return sink.usesRecordKey() || layout.keys().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Sink.RowFields(keyFields(), layout.fields()));
     }
 
     RowChange change(SinkRecord record) throws BadRowException {

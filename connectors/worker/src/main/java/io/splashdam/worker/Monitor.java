@@ -221,6 +221,7 @@ final class Monitor implements AutoCloseable {
                 sum(name, "total-records-skipped"),
                 sum(name, "total-retries"),
                 0,
+                "",
                 context.secrets().hide(positions.getOrDefault(name, "")),
                 inputs.getOrDefault(name, List.of()),
                 shown.trace() == null ? "" : PluginErrors.of(context.secrets().hide(shown.trace())));

@@ -24,6 +24,9 @@ public final class ConnectorCheck implements Check {
                 found.add(
                         Finding.bad(subject, "records.deleted", ConnectorReport.describeMissed(report.missed()) + "."));
             }
+            if (!report.rowConflict().isEmpty()) {
+                found.add(Finding.bad(subject, "rows.stale", report.rowConflict() + "."));
+            }
             if (report.state().equals("FAILED")) {
                 found.add(Finding.bad(subject, "connector.failed", "The connector has failed: " + report.error()));
             } else if (!report.error().isEmpty()) {

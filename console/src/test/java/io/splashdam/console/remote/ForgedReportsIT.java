@@ -99,7 +99,7 @@ class ForgedReportsIT {
 
     private static ConnectorReport sink(String pipeline, String name, String group) {
         return new ConnectorReport(
-                pipeline, name, "", false, "", List.of(), group, "", "RUNNING", 1, 0, 0, 0, 0, "", List.of(), "");
+                pipeline, name, "", false, "", List.of(), group, "", "RUNNING", 1, 0, 0, 0, 0, "", "", List.of(), "");
     }
 
     private void push(String user, List<InstanceReport> instances, List<ConnectorReport> connectors) {

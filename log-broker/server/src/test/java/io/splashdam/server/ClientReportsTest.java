@@ -144,7 +144,7 @@ class ClientReportsTest {
         var instance = new InstanceReport(
                 "app", "1", "", "", "RUNNING", 1, 1, Map.of(), "", List.of(only), Map.of(), List.of(), List.of());
         var connector = new ConnectorReport(
-                "app", "in", "", true, "", List.of(), "", "", "RUNNING", 1, 0, 0, 0, 0, "", List.of(), "");
+                "app", "in", "", true, "", List.of(), "", "", "RUNNING", 1, 0, 0, 0, 0, "", "", List.of(), "");
         MetricsData.Builder data = MetricsData.newBuilder();
         data.addResourceMetricsBuilder()
                 .addScopeMetricsBuilder()

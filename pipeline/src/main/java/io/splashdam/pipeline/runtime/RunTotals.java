@@ -95,6 +95,9 @@ final class RunTotals {
         connectors.stream()
                 .filter(each -> each.missed() > 0)
                 .forEach(each -> losses.add(each.name() + ": " + ConnectorReport.describeMissed(each.missed())));
+        connectors.stream()
+                .filter(each -> each.rowConflict() != null)
+                .forEach(each -> losses.add(each.name() + ": " + each.rowConflict()));
         return List.copyOf(losses);
     }
 

@@ -100,6 +100,12 @@ public abstract class ConnectorTask implements Runnable {
     /** Called by any thread. */
     abstract Ends ends();
 
+    /** Returns {@link ConnectorStatus#rowConflict}. Called by any thread. */
+    @Nullable
+    String rowConflict() {
+        return null;
+    }
+
     /** Joins the election of the node that runs this connector. Returns null if the log has no elections. */
     abstract @Nullable Election joinElection();
 
@@ -223,7 +229,15 @@ public abstract class ConnectorTask implements Runnable {
 
     public final ConnectorStatus status() {
         return new ConnectorStatus(
-                name, isSource(), state, records.sum(), rejected.sum(), retries.sum(), missed.sum(), error);
+                name,
+                isSource(),
+                state,
+                records.sum(),
+                rejected.sum(),
+                retries.sum(),
+                missed.sum(),
+                rowConflict(),
+                error);
     }
 
     // ---------------------------------------------------------------- the thread

@@ -12,9 +12,9 @@ import io.splashdam.streams.engine.metrics.InputLags.Lag;
 import io.splashdam.streams.engine.metrics.ThisProcess;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Presents a connector on an HTTP server. Thread-safe. */
 public record ShownConnector(String pipeline, ConnectorTask task) implements ConnectorComponent {
@@ -37,12 +37,13 @@ public record ShownConnector(String pipeline, ConnectorTask task) implements Con
             numbers.put("lag", lags.stream().mapToLong(Lag::records).sum());
         }
         boolean isFailed = status.state() == ConnectorState.FAILED;
-        String error = status.error();
         return new Health(
                 status.state().toString(),
                 isFailed,
                 task.hasTriedToOpen() && !isFailed && status.state() != ConnectorState.STOPPED,
-                error == null ? List.of() : List.of(error),
+                Stream.of(status.error(), status.rowConflict())
+                        .filter(Objects::nonNull)
+                        .toList(),
                 numbers);
     }
 
@@ -69,6 +70,7 @@ public record ShownConnector(String pipeline, ConnectorTask task) implements Con
                 status.rejected(),
                 status.retries(),
                 status.missed(),
+                Objects.requireNonNullElse(status.rowConflict(), ""),
                 ends.position(),
                 InputLags.inputs(lags(status, timeoutMs)),
                 Objects.requireNonNullElse(status.error(), ""));

@@ -44,8 +44,11 @@ final class SinkDecoder {
         this.registrySettings = registrySettings;
     }
 
-    /** Calls {@link Sink#write}. The rejected records are the original ones, so that dead letters keep their bytes. */
-    void write(Sink sink, List<SinkRecord> records, Map<TopicPartition, Long> nextOffsets)
+    /**
+     * Calls {@link Sink#write}, and returns the decoded records. The rejected records are the original ones, so that dead
+     * letters keep their bytes.
+     */
+    List<SinkRecord> write(Sink sink, List<SinkRecord> records, Map<TopicPartition, Long> nextOffsets)
             throws IOException, RejectedRecords {
         Map<SinkRecord, String> reasons = new IdentityHashMap<>();
         List<SinkRecord> decoded = new ArrayList<>(records.size());
@@ -61,6 +64,7 @@ final class SinkDecoder {
         }
         try {
             sink.write(decoded, nextOffsets);
+            return decoded;
         } catch (RejectedRecords e) {
             for (int i = 0; i < records.size(); i++) {
                 if (e.reasons().containsKey(decoded.get(i))) {

@@ -60,6 +60,7 @@ public final class SinkTask extends ConnectorTask {
     private final LogClient logClient;
     private final DeadLetters deadLetters;
     private final SinkDecoder decoder;
+    private final RowOrderCheck rowOrder;
     private final InputLags lags = new InputLags();
     private final List<SinkRecord> pendingRecords = new ArrayList<>();
     private final Map<TopicPartition, Long> nextOffsets = new HashMap<>();
@@ -102,6 +103,7 @@ public final class SinkTask extends ConnectorTask {
         this.connector = connector;
         this.system = connector.system();
         this.logClient = logClient;
+        this.rowOrder = new RowOrderCheck(name, system, () -> new Withdrawal(logClient, applicationId));
         this.deadLetters = new DeadLetters("sink", name, settings, clock);
         this.decoder = new SinkDecoder(connector.decoding(), registrySettings);
     }
@@ -109,6 +111,12 @@ public final class SinkTask extends ConnectorTask {
     @Override
     boolean isSource() {
         return false;
+    }
+
+    @Override
+    @Nullable
+    String rowConflict() {
+        return rowOrder.finding();
     }
 
     @Override
@@ -162,6 +170,7 @@ public final class SinkTask extends ConnectorTask {
         partitions = partitions();
         nextCheckMs = clock.millis() + CHECK_INTERVAL_MS;
         topicIds = topicIds();
+        rowOrder.onOpen(partitions.size(), topicIds);
         SinkProgress checked = new SinkProgress(group, topics, logClient);
         progress = checked;
         Map<TopicPartition, Long> committed = checked.committed();
@@ -329,7 +338,7 @@ public final class SinkTask extends ConnectorTask {
         boolean isWritten = false;
         while (!isWritten) {
             try {
-                decoder.write(to, left, next);
+                rowOrder.onWritten(to, left, decoder.write(to, left, next));
                 isWritten = true;
             } catch (RejectedRecords e) {
                 reject(e, commit, left);

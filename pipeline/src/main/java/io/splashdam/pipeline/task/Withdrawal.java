@@ -49,6 +49,11 @@ public final class Withdrawal {
         return find(headers).map(Header::value).orElse(null);
     }
 
+    /** Returns true for a tombstone with a {@link #header}. */
+    static boolean isMarked(SinkRecord record) {
+        return record.value() == null && find(record.headers()).isPresent();
+    }
+
     private static Optional<Header> find(List<Header> headers) {
         return headers.stream().filter(each -> each.key().equals(HEADER)).findAny();
     }

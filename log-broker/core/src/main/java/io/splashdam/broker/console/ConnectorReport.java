@@ -2,6 +2,7 @@ package io.splashdam.broker.console;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 
 /**
  * Describes a connector in one process at one moment, with the conventions of {@link InstanceReport}.
@@ -11,6 +12,7 @@ import java.util.Locale;
  * @param topics what a source writes or a sink reads
  * @param group the group with the offsets of a sink, or empty
  * @param missed the offsets of its input that were deleted before it read them
+ * @param rowConflict describes a row that a sink has got from two partitions with different values, or is empty
  * @param position how far a source is, for people
  * @param error the latest failure while it retries or after it has failed, or empty
  */
@@ -29,9 +31,15 @@ public record ConnectorReport(
         long rejected,
         long retries,
         long missed,
+        String rowConflict,
         String position,
         List<InstanceReport.Input> inputs,
         String error) {
+    /** Completes the report of a node with an earlier version, which has no {@code rowConflict}. */
+    public ConnectorReport {
+        rowConflict = Objects.requireNonNullElse(rowConflict, "");
+    }
+
     /** Describes input that a connector or an application has missed, without a final period. */
     public static String describeMissed(long offsets) {
         return String.format(

@@ -73,6 +73,7 @@ class PushedReportsTest {
                     3,
                     4,
                     5,
+                    "conflict",
                     "line 5",
                     List.of(),
                     "error")));
@@ -84,6 +85,6 @@ class PushedReportsTest {
 
     @Test
     void anotherEncodingRequiresAnotherTag() {
-        assertThat(PushedReports.TAG + " " + REPORTS.encode().hashCode()).isEqualTo("reports10 -1181065717");
+        assertThat(PushedReports.TAG + " " + REPORTS.encode().hashCode()).isEqualTo("reports11 -823402740");
     }
 }

@@ -1,0 +1,112 @@
+package io.splashdam.pipeline.task;
+
+import io.splashdam.pipeline.Sink;
+import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.pipeline.task.RecentRows.Conflict;
+import io.splashdam.pipeline.task.RecentRows.Write;
+import io.splashdam.state.remedy.Remedy;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reports the first row of a sink whose value depends on the order in which partitions are read (ADR 183). One task reads
+ * all partitions of a sink, so it sees all records of a row. Owned by the thread of that task.
+ */
+final class RowOrderCheck {
+    private static final Logger log = LoggerFactory.getLogger(RowOrderCheck.class);
+
+    /** Is enough for about 50,000 small rows. */
+    private static final long MAX_BYTES = 16 << 20;
+
+    private static final int MAX_ROW_CHARS = 200;
+
+    private final String connector;
+    private final String system;
+    private final Supplier<Withdrawal> returns;
+    private Map<String, String> topicIds = Map.of();
+    private boolean hasSeveralPartitions;
+    private @Nullable RecentRows rows;
+    private @Nullable Withdrawal knownReturns;
+    private volatile @Nullable String finding;
+
+    /** @param returns reads the returns to savepoints from the log */
+    RowOrderCheck(String connector, String system, Supplier<Withdrawal> returns) {
+        this.connector = connector;
+        this.system = system;
+        this.returns = returns;
+    }
+
+    /** Forgets the rows, because the partitions may have changed. A finding stays. */
+    void onOpen(int partitionCount, Map<String, String> presentTopicIds) {
+        hasSeveralPartitions = partitionCount > 1;
+        topicIds = presentTopicIds;
+        rows = null;
+        knownReturns = null;
+    }
+
+    /**
+     * Checks the records that a sink has written.
+     *
+     * @param decoded for each of the stored records, what the sink has received
+     */
+    void onWritten(Sink sink, List<SinkRecord> stored, List<SinkRecord> decoded) {
+        Sink.RowFields fields = sink.rowFields().orElse(null);
+        if (fields == null || !hasSeveralPartitions || finding != null) {
+            return;
+        }
+        RecentRows recent = rows != null && rows.fields().equals(fields) ? rows : new RecentRows(fields, MAX_BYTES);
+        rows = recent;
+        for (int i = 0; i < stored.size(); i++) {
+            // The key of a return's tombstone need not name its row.
+            Conflict conflict = Withdrawal.isMarked(stored.get(i)) ? null : recent.add(stored.get(i), decoded.get(i));
+            if (conflict != null && !isCorrected(conflict)) {
+                report(conflict);
+                return;
+            }
+        }
+    }
+
+    /** Returns true if a return has put the records in order, because a sink reads its corrections before later results. */
+    private boolean isCorrected(Conflict conflict) {
+        if (knownReturns != null && precedesReturn(conflict, knownReturns)) {
+            return true;
+        }
+        // A return can also happen while the sink runs.
+        knownReturns = returns.get();
+        return precedesReturn(conflict, knownReturns);
+    }
+
+    private boolean precedesReturn(Conflict conflict, Withdrawal withdrawal) {
+        return precedesReturn(conflict.earlier(), withdrawal) || precedesReturn(conflict.later(), withdrawal);
+    }
+
+    private boolean precedesReturn(Write write, Withdrawal withdrawal) {
+        String topicId = topicIds.getOrDefault(write.partition().topic(), "");
+        return write.offset() < withdrawal.end(topicId, write.partition().partition());
+    }
+
+    private void report(Conflict conflict) {
+        String row = conflict.row();
+        finding = "The row " + (row.length() > MAX_ROW_CHARS ? row.substring(0, MAX_ROW_CHARS) + "…" : row) + " of "
+                + system + " has got different values from " + position(conflict.earlier()) + " and "
+                + position(conflict.later()) + ". Partitions have no common order, so this row and others can be stale."
+                + " Write them to one topic whose key is the key of the row, with selectKey(…).repartition() before to(…)."
+                + " To correct the rows, then use " + Remedy.RESET_PIPELINE;
+        rows = null;
+        log.warn("Connector {}: {}", connector, finding);
+    }
+
+    private static String position(Write write) {
+        return write.partition() + " offset " + write.offset();
+    }
+
+    /** Returns the description of the first conflict, without a final period, or null. Called by any thread. */
+    @Nullable
+    String finding() {
+        return finding;
+    }
+}
