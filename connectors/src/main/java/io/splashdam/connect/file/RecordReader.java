@@ -8,11 +8,13 @@ import io.splashdam.connect.format.TextLines;
 import io.splashdam.pipeline.SourceOutput;
 import io.splashdam.pipeline.SourceRecord;
 import io.splashdam.state.remedy.Remedy;
+import io.splashdam.streams.engine.time.LineHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.zip.ZipException;
+import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the records of one open file from a position on. Owned by one thread. */
@@ -30,6 +32,7 @@ final class RecordReader implements AutoCloseable {
     }
 
     private final TextFile file;
+    private final String fileName;
     private final RecordSettings settings;
     private final FileBuffer buffer;
     private RecordFormat format;
@@ -38,6 +41,7 @@ final class RecordReader implements AutoCloseable {
     private List<String> columns = List.of();
     private boolean mayHaveHole;
     private boolean isDamaged;
+    private boolean hasPassedRow;
 
     /** The position at which the next record begins. */
     private long position;
@@ -56,6 +60,7 @@ final class RecordReader implements AutoCloseable {
     RecordReader(TextFile file, RecordSettings settings, long position, long line, Fingerprint known)
             throws IOException {
         this.file = file;
+        this.fileName = String.valueOf(file.path().getFileName());
         this.settings = settings;
         this.format = settings.format();
         this.buffer = new FileBuffer(file, position, known);
@@ -315,7 +320,7 @@ final class RecordReader implements AutoCloseable {
             try {
                 Parsed parsed = format.parse(text.toUtf8(record), columns);
                 if (parsed != null) {
-                    output.offer(sourcePartition, SourceRecord.of(parsed.key(), parsed.value()), this::place);
+                    output.offer(sourcePartition, recordOf(parsed), this::place);
                 }
             } catch (BadFormat e) {
                 int lineEnd = e.isUnterminated() ? text.end(LINES, bytes, at, end) : -1;
@@ -326,7 +331,19 @@ final class RecordReader implements AutoCloseable {
                 output.reject(sourcePartition, place(), record, String.valueOf(e.getMessage()));
             }
         }
-        take(end, format.hasHeader() ? text.lines(bytes, at, end) : 1);
+        // The last line counts also if it has no line end yet.
+        take(end, format.hasHeader() ? text.lines(bytes, at, text.contentEnd(bytes, at, end)) + 1 : 1);
+    }
+
+    /** Plain text has no columns that could fail to fit, so it does not pay for the header with its line. */
+    private SourceRecord recordOf(Parsed parsed) {
+        if (format instanceof TextLines) {
+            return SourceRecord.of(parsed.key(), parsed.value());
+        }
+        boolean isFirstRow = format.hasHeader() && !hasPassedRow;
+        hasPassedRow = true;
+        Header header = isFirstRow ? LineHeader.ofFirstRow(fileName, line) : LineHeader.of(fileName, line);
+        return new SourceRecord(-1, -1, parsed.key(), parsed.value(), List.of(header));
     }
 
     private void take(int end, int lines) {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>A record ends with LF, CR LF or a single CR, also mixed in one file. Blank lines are skipped.
  *   <li>A quoted field may contain separators, line ends, and doubled quotes.
+ *   <li>An empty field is null, and {@code ""} is an empty text, as in PostgreSQL and DuckDB. Both give an empty key.
  *   <li>Column names are made unique: the second column {@code a} becomes {@code a_2}, and a third column without a
  *       name {@code column_3}.
  * </ul>
@@ -95,7 +96,7 @@ public record CsvLines(char separator, @Nullable String key) implements RecordFo
         if (text.matches("sep=.")) {
             throw new BadFormat("declares the separator '" + text.charAt(4) + "', not '" + separator + "'");
         }
-        List<String> names = fields(text);
+        List<String> names = fields(text).stream().map(CsvLines::orEmpty).toList();
         return names.stream().allMatch(String::isBlank) ? List.of() : unique(names);
     }
 
@@ -126,14 +127,14 @@ public record CsvLines(char separator, @Nullable String key) implements RecordFo
         if (record.length == 0) {
             return null;
         }
-        List<String> fields = fields(StrictText.decodeUtf8(record));
+        List<@Nullable String> fields = fields(StrictText.decodeUtf8(record));
         if (fields.size() != columns.size()) {
             throw new BadFormat("has " + fields.size() + " fields, but the header names " + columns.size());
         }
         return new Parsed(keyOf(fields, columns), json(fields, columns));
     }
 
-    private byte @Nullable [] keyOf(List<String> fields, List<String> columns) throws BadFormat {
+    private byte @Nullable [] keyOf(List<@Nullable String> fields, List<String> columns) throws BadFormat {
         if (key == null) {
             return null;
         }
@@ -142,24 +143,33 @@ public record CsvLines(char separator, @Nullable String key) implements RecordFo
             throw new BadFormat("the header has no column " + key + ", which is configured as the key; it has "
                     + String.join(", ", columns));
         }
-        return fields.get(column).getBytes(StandardCharsets.UTF_8);
+        return orEmpty(fields.get(column)).getBytes(StandardCharsets.UTF_8);
     }
 
-    private static byte[] json(List<String> fields, List<String> columns) {
+    private static String orEmpty(@Nullable String field) {
+        return field == null ? "" : field;
+    }
+
+    private static byte[] json(List<@Nullable String> fields, List<String> columns) {
         StringBuilder json = new StringBuilder(256);
         for (int i = 0; i < fields.size(); i++) {
             json.append(i == 0 ? "{\"" : ",\"");
             JSON.quoteAsString(columns.get(i), json);
-            json.append("\":\"");
-            JSON.quoteAsString(fields.get(i), json);
-            json.append('"');
+            String field = fields.get(i);
+            if (field == null) {
+                json.append("\":null");
+            } else {
+                json.append("\":\"");
+                JSON.quoteAsString(field, json);
+                json.append('"');
+            }
         }
         return json.append('}').toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Returns the fields of one record. */
-    List<String> fields(String text) throws BadFormat {
-        List<String> fields = new ArrayList<>();
+    /** Returns the fields of one record. An empty field without quotes is null. */
+    List<@Nullable String> fields(String text) throws BadFormat {
+        List<@Nullable String> fields = new ArrayList<>();
         int at = 0;
         while (at <= text.length()) {
             if (at < text.length() && text.charAt(at) == '"') {
@@ -169,7 +179,7 @@ public record CsvLines(char separator, @Nullable String key) implements RecordFo
             } else {
                 int separatorAt = text.indexOf(separator, at);
                 int end = separatorAt < 0 ? text.length() : separatorAt;
-                fields.add(text.substring(at, end));
+                fields.add(at == end ? null : text.substring(at, end));
                 at = end + 1;
             }
         }

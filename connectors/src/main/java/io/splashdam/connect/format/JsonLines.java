@@ -8,16 +8,26 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads lines that each contain a JSON object. The value of a record is the unchanged line; blank lines are skipped.
+ * Two usual deviations are accepted, and are removed from the value:
+ *
+ * <ul>
+ *   <li>The lines may be the elements of an array, as {@code sqlite3 -json} writes them.
+ *   <li>{@code NaN}, {@code Infinity} and {@code -Infinity} may lack their quotes, as in the JSON of DuckDB and Python.
+ * </ul>
  *
  * @param key the field that becomes the key; null for no key. A string gives its text, and any other value its JSON
  *     without whitespace, such as {@code 1.10} or {@code {"$oid":"a1"}}
  */
 public record JsonLines(@Nullable String key) implements RecordFormat {
     private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** Also matches strings, so that their content is skipped. */
+    private static final Pattern NON_FINITE = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"?|(NaN|-?Infinity)");
 
     @Override
     public int end(byte[] bytes, int from, int to) {
@@ -26,7 +36,8 @@ public record JsonLines(@Nullable String key) implements RecordFormat {
 
     @Override
     public @Nullable Parsed parse(byte[] record, List<String> columns) throws BadFormat {
-        String text = StrictText.decodeUtf8(record);
+        String line = StrictText.decodeUtf8(record);
+        String text = quoteNonFinite(blankOutArray(line));
         if (text.isBlank()) {
             return null;
         }
@@ -42,19 +53,45 @@ public record JsonLines(@Nullable String key) implements RecordFormat {
                 }
                 parser.skipChildren();
             }
+            if (text.startsWith(",", (int) parser.currentLocation().getCharOffset())) {
+                throw new BadFormat("has several values; write each object on its own line, as jq -c '.[]' does");
+            }
             if (parser.nextToken() != null) {
                 throw new JsonParseException(parser, "expected the end of the line after the object");
             }
             if (key != null && found == null) {
                 throw new BadFormat("has no field " + key + ", which is configured as the key");
             }
-            return new Parsed(found, record);
+            return new Parsed(found, text.equals(line) ? record : text.strip().getBytes(StandardCharsets.UTF_8));
         } catch (JsonParseException e) {
             throw new BadFormat("not JSON, column " + e.getLocation().getColumnNr() + ": "
                     + e.getOriginalMessage().lines().findFirst().orElse(""));
         } catch (IOException e) {
             throw new BadFormat("exceeds a limit of the JSON parser: " + e.getMessage());
         }
+    }
+
+    /** Replaces the brackets and the comma of an array around an object by spaces, which keeps the columns of errors. */
+    private static String blankOutArray(String line) {
+        int from = line.indexOf('{');
+        int to = line.lastIndexOf('}') + 1;
+        if (from == 0 && to == line.length()) {
+            return line;
+        }
+        if (from < 0 || to <= from) {
+            return List.of("[", "]", "[]").contains(line.strip()) ? "" : line;
+        }
+        String before = line.substring(0, from).strip();
+        String after = line.substring(to).strip();
+        boolean isElement = List.of("", "[").contains(before) && List.of("", ",", "]").contains(after);
+        return isElement && !(before + after).isEmpty() ? " ".repeat(from) + line.substring(from, to) : line;
+    }
+
+    private static String quoteNonFinite(String line) {
+        if (!line.contains("NaN") && !line.contains("Infinity")) {
+            return line;
+        }
+        return NON_FINITE.matcher(line).replaceAll(match -> match.group(1) == null ? "$0" : "\"$1\"");
     }
 
     private byte @Nullable [] keyAt(JsonParser parser, String line) throws IOException, BadFormat {

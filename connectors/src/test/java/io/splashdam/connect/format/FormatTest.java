@@ -30,7 +30,8 @@ class FormatTest {
     @Test
     void aRecordOfCsvBecomesAnObjectOfTexts() throws Exception {
         assertThat(csv("7,Ann,hi")).isEqualTo("7 {\"id\":\"7\",\"name\":\"Ann\",\"note\":\"hi\"}");
-        assertThat(csv("7,,")).isEqualTo("7 {\"id\":\"7\",\"name\":\"\",\"note\":\"\"}");
+        assertThat(csv("7,\"\",")).isEqualTo("7 {\"id\":\"7\",\"name\":\"\",\"note\":null}");
+        assertThat(csv(",,")).isEqualTo(" {\"id\":null,\"name\":null,\"note\":null}");
         assertThat(csv("7,\"a,\"\"b\"\"\nc\",5\" disk"))
                 .isEqualTo("7 {\"id\":\"7\",\"name\":\"a,\\\"b\\\"\\nc\",\"note\":\"5\\\" disk\"}");
         assertThat(csv("")).isEqualTo("nothing");
@@ -105,6 +106,20 @@ class FormatTest {
         assertThat(new String(parsed.value(), StandardCharsets.UTF_8)).isEqualTo("{\"id\": 7}");
         assertThat(new String(parsed.key(), StandardCharsets.UTF_8)).isEqualTo("7");
         assertThat(new JsonLines(null).parse(bytes("  "), List.of())).isNull();
+    }
+
+    @Test
+    void elementsOfAnArrayAndNumbersWithoutQuotesBecomeValidJson() throws Exception {
+        JsonLines format = new JsonLines(null);
+        for (String line : List.of("[{\"a\":1},", "  {\"a\":1},", "{\"a\":1}]", "[{\"a\":1}]")) {
+            assertThat(format.parse(bytes(line), List.of()).value()).asString().isEqualTo("{\"a\":1}");
+        }
+        assertThat(format.parse(bytes("["), List.of())).isNull();
+        assertThat(format.parse(bytes("]"), List.of())).isNull();
+        assertThat(format.parse(bytes("{\"$1 \\\" NaN\":[NaN,-Infinity]}"), List.of()).value())
+                .asString()
+                .isEqualTo("{\"$1 \\\" NaN\":[\"NaN\",\"-Infinity\"]}");
+        assertThatThrownBy(() -> format.parse(bytes("[{},{}]"), List.of())).hasMessageContaining("its own line");
     }
 
     @Test

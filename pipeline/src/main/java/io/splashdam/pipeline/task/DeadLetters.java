@@ -7,6 +7,7 @@ import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.task.Outputs;
 import io.splashdam.streams.engine.task.Outputs.TopicOutput;
+import io.splashdam.streams.engine.time.LineHeader;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -50,6 +51,7 @@ final class DeadLetters {
      */
     void reject(Outputs outputs, String place, SourceRecord record, String reason) {
         List<Header> headers = new ArrayList<>(record.headers());
+        headers.remove(LineHeader.find(headers));
         describe(headers, "SOURCE_POLL", place, reason);
         reject(outputs, place, reason, record.key(), record.value(), headers, record.timestampMs());
     }
@@ -57,14 +59,15 @@ final class DeadLetters {
     /**
      * Handles a record that a sink has rejected.
      *
+     * @param line the {@link LineHeader} that the record had in its topic
      * @throws BadRecordException if bad records stop the connector
      */
-    void reject(Outputs outputs, SinkRecord record, String reason) {
+    void reject(Outputs outputs, SinkRecord record, @Nullable Header line, String reason) {
         List<Header> headers = new ArrayList<>(record.headers());
         headers.add(header("topic", record.partition().topic()));
         headers.add(header("partition", Integer.toString(record.partition().partition())));
         headers.add(header("offset", Long.toString(record.offset())));
-        String place = record.partition() + " offset " + record.offset();
+        String place = record.partition() + " offset " + record.offset() + LineHeader.suffix(line);
         describe(headers, "TASK_PUT", place, reason);
         reject(outputs, place, reason, record.key(), record.value(), headers, record.timestampMs());
     }

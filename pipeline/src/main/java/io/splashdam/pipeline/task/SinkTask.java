@@ -22,16 +22,19 @@ import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.plan.EventTimeTopics;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.time.LineHeader;
 import io.splashdam.streams.engine.time.PositionHeader;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,6 +65,10 @@ public final class SinkTask extends ConnectorTask {
     private final SinkDecoder decoder;
     private final InputLags lags = new InputLags();
     private final List<SinkRecord> pendingRecords = new ArrayList<>();
+
+    /** The lines of the pending records that come from files. The sink does not see these headers. */
+    private final Map<SinkRecord, Header> pendingLines = new IdentityHashMap<>();
+
     private final Map<TopicPartition, Long> nextOffsets = new HashMap<>();
     private @Nullable OutputTransaction transaction;
     private @Nullable Sink sink;
@@ -295,6 +302,10 @@ public final class SinkTask extends ConnectorTask {
                     PositionHeader.remove(rows.headers(row)),
                     topicId);
             pendingRecords.add(record);
+            Header line = LineHeader.find(rows.headers(row));
+            if (line != null) {
+                pendingLines.put(record, line);
+            }
             pendingBytes += RECORD_OVERHEAD_BYTES + length(record.key()) + length(record.value());
             if (pendingBytes >= settings.maxCommitBytes() || pendingRecords.size() >= MAX_RECORDS) {
                 // Flushes within the batch, because a fetched batch may be much larger than the limit.
@@ -367,7 +378,7 @@ public final class SinkTask extends ConnectorTask {
         for (SinkRecord record : left) {
             String reason = failure.reasons().get(record);
             if (reason != null && !withdrawal().includes(record)) {
-                deadLetters.reject(commit, record, reason);
+                deadLetters.reject(commit, record, pendingLines.get(record), reason);
                 count++;
             } else if (reason != null && Withdrawal.undoneValue(record.headers()) != null) {
                 log.warn(
@@ -386,6 +397,7 @@ public final class SinkTask extends ConnectorTask {
 
     private void clearPending() {
         pendingRecords.clear();
+        pendingLines.clear();
         nextOffsets.clear();
         pendingBytes = 0;
     }

@@ -258,8 +258,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         long timestampMs = record.timestampMs() < 0 ? clock.millis() : record.timestampMs();
         Header loadName = loads.header(partition, startLoad != StartLoad.ENDED);
         RuntimeException refusal = output.refusal(row.reuse(timestampMs, headersOf(record, loadName), null));
-        addPending(
-                (long) Math.max(0, row.key().length()) + Math.max(0, row.value().length()));
+        addPending(bytesOf(record));
         if (refusal != null) {
             // The other remedies in the message are for topologies.
             String reason = String.valueOf(refusal.getMessage())
@@ -280,6 +279,18 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         }
         pendingRecords++;
         return true;
+    }
+
+    private static long bytesOf(SourceRecord record) {
+        long bytes = (long) length(record.key()) + length(record.value());
+        for (Header header : record.headers()) {
+            bytes += header.key().length() + length(header.value());
+        }
+        return bytes;
+    }
+
+    private static int length(byte @Nullable [] bytes) {
+        return bytes == null ? 0 : bytes.length;
     }
 
     /** See {@link ConnectorHold#release(String, Supplier)}. */

@@ -1,5 +1,6 @@
 package io.splashdam.streams.errors;
 
+import io.splashdam.streams.errors.internals.DefaultErrorHandlerContext;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +26,12 @@ public final class DeadLetter {
     public static final String PARTITION = "__streams.errors.partition";
     public static final String OFFSET = "__streams.errors.offset";
 
+    /**
+     * The file and line of a record that a source has read from a file, such as {@code orders.csv line 17}. Other letters,
+     * and those of Kafka Streams, do not have this header.
+     */
+    public static final String PLACE = "__streams.errors.place";
+
     private DeadLetter() {}
 
     /** Name of the topic in an application's settings; null when there is none. */
@@ -48,13 +55,17 @@ public final class DeadLetter {
     public static Headers headers(ErrorHandlerContext context, Exception exception) {
         StringWriter stacktrace = new StringWriter();
         exception.printStackTrace(new PrintWriter(stacktrace));
-        return new RecordHeaders(List.of(context.headers().toArray()))
+        Headers headers = new RecordHeaders(List.of(context.headers().toArray()))
                 .add(EXCEPTION, bytes(exception.getClass().getName()))
                 .add(MESSAGE, bytes(exception.getMessage()))
                 .add(STACKTRACE, bytes(stacktrace.toString()))
                 .add(TOPIC, bytes(context.topic()))
                 .add(PARTITION, bytes(Integer.toString(context.partition())))
                 .add(OFFSET, bytes(Long.toString(context.offset())));
+        if (context instanceof DefaultErrorHandlerContext known && known.place() != null) {
+            headers.add(PLACE, bytes(known.place()));
+        }
+        return headers;
     }
 
     private static byte @Nullable [] bytes(@Nullable String text) {

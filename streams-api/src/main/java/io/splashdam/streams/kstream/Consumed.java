@@ -5,6 +5,8 @@ import io.splashdam.streams.Topology;
 import io.splashdam.streams.processor.TimestampExtractor;
 import io.splashdam.streams.serde.JsonSerde;
 import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.util.Objects;
 import java.util.function.Function;
 import org.apache.kafka.common.serialization.Serde;
@@ -187,6 +189,22 @@ public class Consumed<K, V> {
             }
             Instant found = time.apply((V) record.value());
             return found == null ? -1 : found.toEpochMilli();
+        });
+    }
+
+    /**
+     * Takes each timestamp from a time without a zone, like {@link #withEventTime(Function)}: {@code
+     * withEventTime(Order::createdAt, ZoneId.of("Europe/Berlin"))}. A time that occurs twice, because the clocks were set
+     * back, is the earlier one. A time that the clocks have skipped is moved forward by the length of the gap.
+     *
+     * @param zone the zone in which the times were recorded
+     */
+    public Consumed<K, V> withEventTime(Function<? super V, @Nullable LocalDateTime> time, ZoneId zone) {
+        Objects.requireNonNull(time, "time cannot be null");
+        Objects.requireNonNull(zone, "zone cannot be null");
+        return withEventTime(value -> {
+            LocalDateTime local = time.apply(value);
+            return local == null ? null : local.atZone(zone).toInstant();
         });
     }
 

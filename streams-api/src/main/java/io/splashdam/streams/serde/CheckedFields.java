@@ -17,23 +17,33 @@ import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.util.NameTransformer;
+import com.fasterxml.jackson.databind.util.TokenBuffer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses a JSON object if ignoring its unknown fields could lose a value. That is the case if a primitive field is
- * missing, or if one field is missing while another is unknown, as after a field has been renamed. Thread-safe.
+ * missing, or if one field is missing while another is unknown, as after a field has been renamed. A missing field first
+ * takes the value of an unknown one that {@linkplain FieldNames fits its name}. Thread-safe.
  */
 // A mapper's deserializers are never serialized.
 @SuppressWarnings("serial")
 final class CheckedFields extends DelegatingDeserializer {
+    /** The attribute of a reader with a {@code Consumer<String>} of the missing fields that are not declared as optional. */
+    static final Object MISSING = new Object();
+
     /** The index of a name that the class knows, but does not read. */
     private static final int IGNORED = -1;
+
+    private static final String CHOOSE = "; give the field its exact name with @JsonProperty";
 
     private final BeanDescription bean;
 
@@ -42,11 +52,12 @@ final class CheckedFields extends DelegatingDeserializer {
 
     private volatile @Nullable Fields fields;
 
-    private record Field(String name, boolean isRequired) {}
+    private record Field(String name, boolean isRequired, boolean isOptional) {}
 
     private record Fields(
             List<Field> all,
             Map<String, Integer> indexes,
+            FieldNames similar,
             boolean expectsUnknown,
             Map<SettableBeanProperty, AnnotatedMember> optionals,
             @Nullable RecordReader shortcut) {}
@@ -57,14 +68,14 @@ final class CheckedFields extends DelegatingDeserializer {
         this.bean = bean;
     }
 
-    /** Adds the check to all classes that are read field by field. */
+    /** Adds the check to all classes that are read field by field, and {@link ExactScalars} to booleans and numbers. */
     static final class Modifier extends BeanDeserializerModifier {
         @Override
         public JsonDeserializer<?> modifyDeserializer(
                 DeserializationConfig config, BeanDescription bean, JsonDeserializer<?> plain) {
             boolean hasFields = plain instanceof BeanDeserializerBase base
                     && !base.getValueInstantiator().canCreateUsingDelegate();
-            return hasFields ? new CheckedFields(plain, bean, true) : plain;
+            return hasFields ? new CheckedFields(plain, bean, true) : ExactScalars.extend(plain);
         }
     }
 
@@ -121,7 +132,7 @@ final class CheckedFields extends DelegatingDeserializer {
                 if (!property.isIgnorable()) {
                     indexes.put(property.getName(), all.size());
                     property.findAliases(config).forEach(alias -> indexes.put(alias.getSimpleName(), all.size()));
-                    all.add(new Field(property.getName(), property.getType().isPrimitive() && !omitsDefault(property)));
+                    all.add(new Field(property.getName(), property.getType().isPrimitive() && !omitsDefault(property), property.getType().hasRawClass(Optional.class)));
                 }
             });
             boolean expectsUnknown =
@@ -129,6 +140,8 @@ final class CheckedFields extends DelegatingDeserializer {
             return new Fields(
                     all,
                     indexes,
+                    // A class with a setter for unknown fields expects them there.
+                    new FieldNames(bean.findAnySetterAccessor() == null ? indexes : Map.of()),
                     expectsUnknown,
                     optionals(),
                     isOriginal ? RecordReader.of(_delegatee, config, expectsUnknown) : null);
@@ -171,6 +184,7 @@ final class CheckedFields extends DelegatingDeserializer {
         private final boolean[] isPresent;
         private @Nullable String unknown;
         private int depth = 1;
+        private boolean isRenamed;
 
         CheckingParser(JsonParser in, Fields known, DeserializationContext context) throws IOException {
             super(in);
@@ -219,7 +233,11 @@ final class CheckedFields extends DelegatingDeserializer {
 
         private void noteField(String name) throws IOException {
             Integer index = known.indexes().get(name);
-            if (index == null) {
+            if (index == null && !isRenamed && !known.similar().fitting(name).isEmpty()) {
+                isRenamed = true;
+                renameRest();
+                noteField(currentName());
+            } else if (index == null) {
                 unknown = unknown == null ? name : unknown;
             } else if (index != IGNORED) {
                 if (isPresent[index]) {
@@ -227,6 +245,55 @@ final class CheckedFields extends DelegatingDeserializer {
                 }
                 isPresent[index] = true;
             }
+        }
+
+        /** Continues in a copy of the rest of the object. It must be read ahead, because a later exact name wins. */
+        private void renameRest() throws IOException {
+            List<String> names = new ArrayList<>();
+            List<TokenBuffer> values = new ArrayList<>();
+            for (; delegate.hasToken(JsonToken.FIELD_NAME); delegate.nextToken()) {
+                names.add(delegate.currentName());
+                delegate.nextToken();
+                values.add(context.bufferAsCopyOfValue(delegate));
+            }
+            Map<String, String> renamed = match(names);
+            TokenBuffer rest = context.bufferForInputBuffering(delegate);
+            rest.writeStartObject();
+            for (int i = 0; i < names.size(); i++) {
+                rest.writeFieldName(renamed.getOrDefault(names.get(i), names.get(i)));
+                rest.append(values.get(i));
+            }
+            rest.writeEndObject();
+            delegate = rest.asParser(delegate);
+            delegate.nextToken();
+            delegate.nextToken();
+        }
+
+        /** Returns the name in the class for each of the remaining names that fits a field without an exact name. */
+        private Map<String, String> match(List<String> names) throws IOException {
+            Set<Integer> exact = new HashSet<>();
+            names.forEach(name -> exact.add(known.indexes().getOrDefault(name, IGNORED)));
+            Map<String, String> renamed = new HashMap<>();
+            Map<String, String> nameByField = new HashMap<>();
+            for (String name : names) {
+                List<String> fitting = known.similar().fitting(name).stream()
+                        .filter(index -> !isPresent[index] && !exact.contains(index))
+                        .map(index -> known.all().get(index).name())
+                        .toList();
+                if (fitting.isEmpty() || known.indexes().containsKey(name)) {
+                    continue;
+                }
+                if (fitting.size() > 1) {
+                    refuse(name + " fits the fields " + String.join(" and ", fitting) + CHOOSE);
+                }
+                String field = fitting.get(0);
+                String other = nameByField.put(field, name);
+                if (other != null && !other.equals(name)) {
+                    refuse("both " + other + " and " + name + " fit the field " + field + CHOOSE);
+                }
+                renamed.put(name, field);
+            }
+            return renamed;
         }
 
         private void checkMissing() throws IOException {
@@ -244,6 +311,16 @@ final class CheckedFields extends DelegatingDeserializer {
                             + " with its old name if it was renamed, or @JsonIgnoreProperties(ignoreUnknown = true) to "
                             + handledType().getSimpleName() + " if it is optional");
                 }
+                if (!field.isOptional() && !known.expectsUnknown()) {
+                    reportMissing(field.name());
+                }
+            }
+        }
+
+        @SuppressWarnings("unchecked")
+        private void reportMissing(String name) {
+            if (context.getAttribute(MISSING) instanceof Consumer<?> listener) {
+                ((Consumer<String>) listener).accept(name);
             }
         }
 

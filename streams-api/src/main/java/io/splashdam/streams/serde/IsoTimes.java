@@ -5,12 +5,14 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.BeanProperty;
+import com.fasterxml.jackson.databind.DatabindContext;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.KeyDeserializer;
 import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.deser.ContextualDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.ContextualSerializer;
 import java.io.IOException;
@@ -30,65 +32,117 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.TemporalAccessor;
+import java.time.temporal.TemporalQuery;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes and reads the classes of {@code java.time} as ISO 8601 text, with their zones and offsets. Unlike Jackson's
- * module for them, it refuses numbers, whose unit would be a guess.
+ * Writes the classes of {@code java.time} as ISO 8601 text with their zones and offsets, or with the pattern of a {@link
+ * JsonFormat}. {@link TimeText} reads them. Unlike Jackson's module for them, it refuses numbers, whose unit would be a guess.
  */
 final class IsoTimes {
     private IsoTimes() {}
 
     static void addTo(SimpleModule module) {
-        add(module, Instant.class, InstantText::format, InstantText::parse);
-        add(module, LocalDate.class, LocalDate::toString, LocalDate::parse);
+        add(module, Instant.class, InstantText::format, TimeText::instant);
+        add(module, LocalDate.class, LocalDate::toString, TimeText::localDate);
         // These formatters also write the seconds if they are zero, which many readers require.
-        add(module, LocalTime.class, DateTimeFormatter.ISO_LOCAL_TIME::format, LocalTime::parse);
-        add(module, LocalDateTime.class, DateTimeFormatter.ISO_LOCAL_DATE_TIME::format, LocalDateTime::parse);
-        add(module, OffsetTime.class, DateTimeFormatter.ISO_OFFSET_TIME::format, OffsetTime::parse);
-        add(module, OffsetDateTime.class, DateTimeFormatter.ISO_OFFSET_DATE_TIME::format, OffsetDateTime::parse);
-        add(module, ZonedDateTime.class, DateTimeFormatter.ISO_ZONED_DATE_TIME::format, ZonedDateTime::parse);
-        add(module, Year.class, Year::toString, Year::parse);
-        add(module, YearMonth.class, YearMonth::toString, YearMonth::parse);
-        add(module, MonthDay.class, MonthDay::toString, MonthDay::parse);
-        add(module, Duration.class, Duration::toString, Duration::parse);
-        add(module, Period.class, Period::toString, Period::parse);
-        add(module, ZoneId.class, ZoneId::getId, ZoneId::of);
-        add(module, ZoneOffset.class, ZoneOffset::getId, ZoneOffset::of);
+        add(module, LocalTime.class, DateTimeFormatter.ISO_LOCAL_TIME::format, by(LocalTime::parse, LocalTime::from));
+        add(module, LocalDateTime.class, DateTimeFormatter.ISO_LOCAL_DATE_TIME::format, TimeText::localDateTime);
+        add(module, OffsetTime.class, DateTimeFormatter.ISO_OFFSET_TIME::format, TimeText::offsetTime);
+        add(module, OffsetDateTime.class, DateTimeFormatter.ISO_OFFSET_DATE_TIME::format, TimeText::offsetDateTime);
+        add(module, ZonedDateTime.class, DateTimeFormatter.ISO_ZONED_DATE_TIME::format, TimeText::zonedDateTime);
+        add(module, Year.class, Year::toString, by(Year::parse, Year::from));
+        add(module, YearMonth.class, YearMonth::toString, by(YearMonth::parse, YearMonth::from));
+        add(module, MonthDay.class, MonthDay::toString, by(MonthDay::parse, MonthDay::from));
+        add(module, Duration.class, Duration::toString, (rules, text) -> Duration.parse(text));
+        add(module, Period.class, Period::toString, (rules, text) -> Period.parse(text));
+        add(module, ZoneId.class, ZoneId::getId, (rules, text) -> ZoneId.of(text));
+        add(module, ZoneOffset.class, ZoneOffset::getId, by(ZoneOffset::of, ZoneOffset::from));
+    }
+
+    private static <T> BiFunction<TimeText, String, T> by(Function<String, T> standard, TemporalQuery<T> from) {
+        return (rules, text) -> rules.other(text, standard, from);
     }
 
     private static <T> void add(
-            SimpleModule module, Class<T> type, Function<T, String> format, Function<String, T> parse) {
+            SimpleModule module, Class<T> type, Function<T, String> format, BiFunction<TimeText, String, T> parse) {
+        Reader<T> reader = new Reader<>(type, parse, TimeText.STANDARD);
         module.addSerializer(type, new Writer<>(type, format));
-        module.addDeserializer(type, new JsonDeserializer<T>() {
-            @Override
-            public @Nullable T deserialize(JsonParser in, DeserializationContext context) throws IOException {
-                if (!in.hasToken(JsonToken.VALUE_STRING)) {
-                    return context.reportInputMismatch(
-                            type,
-                            "expected ISO 8601 text for a %s, but found %s; declare a number as long",
-                            type.getSimpleName(),
-                            in.getText());
-                }
-                // An empty cell of a CSV file is null, as for numbers.
-                return in.getText().isEmpty() ? null : parsed(type, parse, in.getText(), context);
-            }
-        });
+        module.addDeserializer(type, reader);
         module.addKeyDeserializer(type, new KeyDeserializer() {
             @Override
             public Object deserializeKey(String key, DeserializationContext context) throws IOException {
-                return parsed(type, parse, key, context);
+                return reader.read(key, context);
             }
         });
     }
 
-    private static <T> T parsed(Class<T> type, Function<String, T> parse, String text, DeserializationContext context)
+    /** Returns the rules of a field. Refuses an annotation that would have no effect. */
+    private static TimeText rulesOf(@Nullable BeanProperty field, Class<?> type, DatabindContext context)
             throws JsonMappingException {
+        if (field == null) {
+            return TimeText.STANDARD;
+        }
+        JsonFormat.Value format = field.findPropertyFormat(context.getConfig(), type);
+        if (format.hasPattern() && !TemporalAccessor.class.isAssignableFrom(type)) {
+            return badFormat(field, type, "a " + type.getSimpleName() + " has no pattern; remove it", context);
+        }
         try {
-            return parse.apply(text);
-        } catch (DateTimeException e) {
-            throw context.weirdStringException(text, type, "expected ISO 8601 text");
+            return TimeText.of(format);
+        } catch (IllegalArgumentException | DateTimeException e) {
+            return badFormat(field, type, e.getMessage(), context);
+        }
+    }
+
+    private static <R> R badFormat(BeanProperty field, Class<?> type, @Nullable String reason, DatabindContext context)
+            throws JsonMappingException {
+        return context.reportBadDefinition(type, "@JsonFormat of " + field.getName() + ": " + reason);
+    }
+
+    private static final class Reader<T> extends JsonDeserializer<T> implements ContextualDeserializer {
+        private final Class<T> type;
+        private final BiFunction<TimeText, String, T> parse;
+        private final TimeText rules;
+
+        Reader(Class<T> type, BiFunction<TimeText, String, T> parse, TimeText rules) {
+            this.type = type;
+            this.parse = parse;
+            this.rules = rules;
+        }
+
+        @Override
+        public JsonDeserializer<?> createContextual(DeserializationContext context, @Nullable BeanProperty property)
+                throws JsonMappingException {
+            return new Reader<>(type, parse, rulesOf(property, type, context));
+        }
+
+        @Override
+        public @Nullable T deserialize(JsonParser in, DeserializationContext context) throws IOException {
+            // A pattern such as yyyyMMdd gives a number its meaning.
+            boolean isDigits = rules.hasPattern() && in.hasToken(JsonToken.VALUE_NUMBER_INT);
+            if (!in.hasToken(JsonToken.VALUE_STRING) && !isDigits) {
+                return context.reportInputMismatch(
+                        type,
+                        "expected ISO 8601 text for a %s, but found %s; declare a number as long",
+                        type.getSimpleName(),
+                        in.getText());
+            }
+            // An empty text is null, as for numbers.
+            return in.getText().isEmpty() ? null : read(in.getText(), context);
+        }
+
+        T read(String text, DeserializationContext context) throws JsonMappingException {
+            try {
+                return parse.apply(rules, text);
+            } catch (TimeText.Mismatch e) {
+                throw ExactScalars.refusal(context, type, text, String.valueOf(e.getMessage()));
+            } catch (DateTimeException e) {
+                throw ExactScalars.refusal(
+                        context, type, text, "is not a valid " + type.getSimpleName() + "; " + rules.expected());
+            }
         }
     }
 
@@ -106,16 +160,25 @@ final class IsoTimes {
             out.writeString(format.apply(value));
         }
 
-        /** Refuses an annotation that would have no effect. */
         @Override
         public JsonSerializer<?> createContextual(SerializerProvider provider, @Nullable BeanProperty property)
                 throws JsonMappingException {
-            JsonFormat.Value wanted = property == null ? null : property.findPropertyFormat(provider.getConfig(), type);
-            if (wanted != null && (wanted.hasPattern() || wanted.getShape().isNumeric())) {
-                return provider.reportBadDefinition(
-                        type, "@JsonFormat requires jackson-datatype-jsr310; pass a mapper with it to JsonSerde.of");
+            if (property == null) {
+                return this;
             }
-            return this;
+            if (property.findPropertyFormat(provider.getConfig(), type).getShape().isNumeric()) {
+                return badFormat(
+                        property,
+                        type,
+                        "a numeric shape requires jackson-datatype-jsr310; pass a mapper with it to JsonSerde.of",
+                        provider);
+            }
+            try {
+                DateTimeFormatter pattern = rulesOf(property, type, provider).writerOf(type);
+                return pattern == null ? this : new Writer<>(type, value -> pattern.format((TemporalAccessor) value));
+            } catch (DateTimeException e) {
+                return badFormat(property, type, e.getMessage(), provider);
+            }
         }
     }
 }

@@ -4,10 +4,12 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.metrics.SerdeMeter;
@@ -16,10 +18,13 @@ import io.splashdam.streams.engine.serde.Codecs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.function.Consumer;
 import org.apache.kafka.common.errors.SerializationException;
 import org.jspecify.annotations.Nullable;
 
@@ -97,12 +102,13 @@ final class JsonCodec<T> implements CodecSerde<T> {
         try {
             return parse(reader, bytes, at, length);
         } catch (JsonProcessingException e) {
+            String path = path(e, treeOf(bytes, at, length));
             if (e instanceof MismatchedInputException mismatch
                     && e.getOriginalMessage().contains("FAIL_ON_NULL_FOR_PRIMITIVES")) {
                 // Jackson's exception is left out, because it recommends a setting that would read the value as 0.
-                throw unreadable(path(e) + noValue(mismatch.getTargetType()), null);
+                throw unreadable(path + noValue(mismatch.getTargetType()), null);
             }
-            throw unreadable(reason(e), e);
+            throw unreadable(path + e.getOriginalMessage(), e);
         } catch (IOException e) {
             throw unreadable(e.getMessage(), e);
         }
@@ -121,6 +127,22 @@ final class JsonCodec<T> implements CodecSerde<T> {
     @Override
     public boolean mayBeNull(byte[] bytes, int at, int length) {
         return length > 1 && (Character.isWhitespace(bytes[at]) || (bytes[at] == 'n' && bytes[at + 1] == 'u'));
+    }
+
+    @Override
+    public boolean readsJson() {
+        return true;
+    }
+
+    @Override
+    public List<String> missingFields(byte[] bytes, int at, int length) {
+        List<String> missing = new ArrayList<>();
+        try {
+            parse(reader.withAttribute(CheckedFields.MISSING, (Consumer<String>) missing::add), bytes, at, length);
+        } catch (IOException e) {
+            throw unreadable(e.getMessage(), e);
+        }
+        return missing;
     }
 
     @Override
@@ -144,7 +166,7 @@ final class JsonCodec<T> implements CodecSerde<T> {
 
     /** Returns Jackson's message with the path of the field. */
     private static String reason(JsonProcessingException failure) {
-        return path(failure) + failure.getOriginalMessage();
+        return path(failure, MissingNode.getInstance()) + failure.getOriginalMessage();
     }
 
     private static String noValue(@Nullable Class<?> target) {
@@ -153,11 +175,23 @@ final class JsonCodec<T> implements CodecSerde<T> {
                 + " if it is optional";
     }
 
-    private static String path(JsonProcessingException failure) {
+    private JsonNode treeOf(byte[] bytes, int at, int length) {
+        try {
+            return mapper.readTree(bytes, at, length);
+        } catch (IOException | RuntimeException e) {
+            return MissingNode.getInstance();
+        }
+    }
+
+    /** Returns the path of a failure with the names that the fields have in the input. */
+    private static String path(JsonProcessingException failure, JsonNode input) {
         StringBuilder path = new StringBuilder();
+        JsonNode node = input;
         if (failure instanceof JsonMappingException mapping) {
             for (JsonMappingException.Reference step : mapping.getPath()) {
-                path.append('/').append(step.getFieldName() != null ? step.getFieldName() : step.getIndex());
+                String name = step.getFieldName() == null ? null : FieldNames.spellingIn(node, step.getFieldName());
+                path.append('/').append(name != null ? name : step.getIndex());
+                node = name != null ? node.path(name) : node.path(step.getIndex());
             }
         }
         return path.isEmpty() ? "" : "at " + path + ": ";

@@ -15,13 +15,18 @@ import org.apache.kafka.common.serialization.Serializer;
  * Converts objects to JSON and back: {@code JsonSerde.of(Order.class)}. The classes of {@code java.time} are ISO 8601
  * text. Unknown fields are ignored, and a missing field is null, or an empty {@code Optional}. Thread-safe.
  *
+ * <p>It also reads the usual exports of databases: {@code unit_price} fits {@code unitPrice}, a time may be {@code
+ * 2026-01-01 00:46:40}, a boolean {@code t} or {@code 1}, and an integer {@code 5.0}. {@code @JsonFormat} declares
+ * another pattern of a time, or the zone of texts that have none.
+ *
  * <p>JSON that would be read with a wrong or lost value causes a {@link SerializationException}:
  *
  * <ul>
  *   <li>a primitive field that is missing or null
  *   <li>a missing field together with an unknown one, because it may have been renamed. {@code @JsonAlias} reads the
  *       old name, and {@code @JsonIgnoreProperties(ignoreUnknown = true)} accepts such objects
- *   <li>a fraction for an integer, or a number for a boolean, an enum or a time
+ *   <li>a fraction for an integer, a number outside the range of its type, or a number for an enum or a time
+ *   <li>a time without a zone for an {@code Instant}, or a time with a zone for a {@code LocalDateTime}
  *   <li>a field that occurs twice, or text after the end of the value
  * </ul>
  *

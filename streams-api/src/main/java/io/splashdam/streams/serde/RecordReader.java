@@ -34,6 +34,7 @@ final class RecordReader {
     private final SettableBeanProperty[] components;
     private final SerializableString[] names;
     private final Map<String, Integer> indexes;
+    private final FieldNames similar;
     private final boolean expectsUnknown;
 
     private RecordReader(
@@ -47,6 +48,7 @@ final class RecordReader {
                 .map(component -> new SerializedString(component.getName()))
                 .toArray(SerializableString[]::new);
         this.indexes = indexes;
+        this.similar = new FieldNames(indexes);
         this.expectsUnknown = expectsUnknown;
     }
 
@@ -100,7 +102,7 @@ final class RecordReader {
         boolean mayBeRenamed = false;
         for (; !in.hasToken(JsonToken.END_OBJECT); in.nextToken()) {
             expect(in.hasToken(JsonToken.FIELD_NAME));
-            Integer index = indexes.get(in.currentName());
+            Integer index = indexOf(in.currentName());
             in.nextToken();
             if (index == null) {
                 mayBeRenamed = !expectsUnknown;
@@ -118,6 +120,17 @@ final class RecordReader {
                 values[i] = components[i].getNullValueProvider().getAbsentValue(context);
             }
         }
+    }
+
+    /** Returns null for an unknown name. Only the general code decides between names that compete. */
+    private @Nullable Integer indexOf(String name) throws IOException {
+        Integer exact = indexes.get(name);
+        if (exact != null) {
+            return exact;
+        }
+        List<Integer> fitting = similar.fitting(name);
+        expect(fitting.size() <= 1);
+        return fitting.isEmpty() ? null : fitting.get(0);
     }
 
     private static void expect(boolean isValid) throws IOException {

@@ -50,7 +50,7 @@ class JsonSerdeTest {
 
     record Times(Instant at, OffsetDateTime offset, ZonedDateTime zoned, ZoneId zone, Map<LocalDate, Duration> days) {}
 
-    record Formatted(@JsonFormat(pattern = "dd.MM.yyyy") LocalDate day) {}
+    record Formatted(@JsonFormat(shape = JsonFormat.Shape.NUMBER) LocalDate day) {}
 
     record Kinds(Boolean flag, DayOfWeek day, Instant at) {}
 
@@ -173,7 +173,7 @@ class JsonSerdeTest {
                         + "'days':{'2026-10-25':'PT1H30M'}}");
         assertThat(read(Times.class, write(Times.class, times))).isEqualTo(times);
         assertThatThrownBy(() -> write(Formatted.class, new Formatted(LocalDate.EPOCH)))
-                .hasMessageContaining("@JsonFormat requires");
+                .hasMessageContaining("a numeric shape requires");
     }
 
     @Test
@@ -211,7 +211,8 @@ class JsonSerdeTest {
         refused(Kinds.class, "{'flag':2}", "at /flag");
         refused(Kinds.class, "{'day':2}", "at /day");
         refused(Kinds.class, "{'at':1767225600000}", "declare a number as long");
-        refused(Kinds.class, "{'at':'2026-01-01T00:00:00'}", "expected ISO 8601 text");
+        refused(Kinds.class, "{'at':'2026-01-01T00:00:00'}", "has no zone");
+        refused(Kinds.class, "{'at':'yesterday'}", "expected ISO 8601 text");
     }
 
     static final class Hidden {

@@ -94,8 +94,11 @@ function Letter({ topic, cause, message, onAction }) {
     .findLast(each => each.name.match(`^__(streams|connect)\\.errors\\.(exception\\.)?${name}$`))?.value?.text
   const at = (name, { partition, offset }) => topicLink(name, { partition, offset }, `${name}-${partition}, offset ${offset}`)
   const origin = cause.obstacle || header('offset') === '-1' ? header('place') : at(cause.topic, { partition: header('partition'), offset: header('offset') })
+  // The place of a sink's letter begins with the offset, which has its own link.
+  const line = header('place')?.replace(/^\S+ offset \d+(, from )?/, '')
   return html`<p>${header('message')}</p>
-    <${Facts} of=${[['Key', preview(message.key)], origin && ['Original', origin], ['Dead letter', at(topic, message)],
+    <${Facts} of=${[['Key', preview(message.key)], origin && ['Original', origin], line && origin !== header('place') && ['Read from', line],
+      ['Dead letter', at(topic, message)],
       ...schemaFacts(cause.topic, message)]}/>
     <${Value} content=${message.value}/>
     <div class="acts">

@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.operator;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.metrics.DropCounts;
+import io.splashdam.streams.engine.time.LineHeader;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -119,7 +120,7 @@ public final class Drops {
     private static String position(@Nullable Origin origin, long timestampMs) {
         return origin == null
                 ? position(null, 0, timestampMs)
-                : position(origin.read(), origin.readOffset(), timestampMs);
+                : position(origin.read(), origin.readOffset(), timestampMs) + LineHeader.suffix(origin.line());
     }
 
     static String position(@Nullable TopicPartition read, long offset, long timestampMs) {

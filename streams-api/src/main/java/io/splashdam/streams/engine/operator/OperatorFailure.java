@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.operator;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.time.LineHeader;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown when an operator fails, in most cases because the user's code in it threw an exception. */
@@ -17,7 +18,7 @@ public final class OperatorFailure extends RuntimeException {
         TopicPartition read = origin == null ? null : origin.read();
         this.record = origin == null || read == null
                 ? null
-                : "Topic " + read.topic() + ", partition " + read.partition() + ", offset " + origin.readOffset();
+                : "Topic " + read.topic() + ", partition " + read.partition() + ", offset " + origin.readOffset() + LineHeader.suffix(origin.line());
     }
 
     /** Describes the position of the input record in the log. Null if it is unknown. */

@@ -6,6 +6,7 @@ import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.serde.StandardCodecs;
 import java.nio.ByteBuffer;
 import java.util.Objects;
+import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,8 @@ public final class Origin {
     /** The value of the source record, if an inserted exchange has delivered another one. */
     private @Nullable Field sourceValue;
 
+    private @Nullable Header line;
+
     private Origin(Origin position, @Nullable Field key, @Nullable Field value, @Nullable String id) {
         this(position.partition, key, value, id);
         this.read = position.read;
@@ -40,6 +43,7 @@ public final class Origin {
         this.row = position.row;
         this.isCarried = position.isCarried;
         this.sourceValue = position.sourceValue;
+        this.line = position.line;
     }
 
     private Origin(TopicPartition partition, @Nullable Field key, @Nullable Field value, @Nullable String id) {
@@ -81,6 +85,16 @@ public final class Origin {
     /** Sets what {@link #rawValue} returns. With null, that is the value that the task has read. */
     public void setSourceValue(@Nullable Field carried) {
         sourceValue = carried;
+    }
+
+    /** Sets what {@link #line} returns. */
+    public void setLine(@Nullable Header header) {
+        line = header;
+    }
+
+    /** Returns the {@code LineHeader} of a record that a source has read from a file, or null. */
+    public @Nullable Header line() {
+        return line;
     }
 
     /** Returns true if the task is known to commit an offset for the record. */

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.serde;
 
 import io.splashdam.state.ByteSink;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,16 @@ public interface Codec<T> {
     /** Returns true if these bytes may stand for null, so that a source has to read them at once. */
     default boolean mayBeNull(byte[] bytes, int at, int length) {
         return false;
+    }
+
+    /** Returns true if this codec reads plain JSON, as the sources of files write it. */
+    default boolean readsJson() {
+        return false;
+    }
+
+    /** Returns the fields of the class that a JSON object does not have, unless the class declares them as optional. */
+    default List<String> missingFields(byte[] bytes, int at, int length) {
+        return List.of();
     }
 
     /** Returns the codec that decides about the bytes, if this one only wraps it. */

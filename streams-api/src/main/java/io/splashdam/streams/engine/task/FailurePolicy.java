@@ -13,6 +13,7 @@ import io.splashdam.streams.engine.operator.SerdeOutage;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.UnreadableRecord;
 import io.splashdam.streams.engine.processor.TransformerContext;
+import io.splashdam.streams.engine.time.LineHeader;
 import io.splashdam.streams.errors.DeserializationExceptionHandler;
 import io.splashdam.streams.errors.ErrorHandlerContext;
 import io.splashdam.streams.errors.ExceptionHandlers;
@@ -264,12 +265,13 @@ final class FailurePolicy implements OperatorFailureHandler {
                 in.timestampMs(),
                 origin != null && hasRecord ? origin.rawKey() : in.key().copyOfBytes(),
                 origin != null && hasRecord ? origin.rawValue() : in.value().copyOfBytes(),
-                labels.apply(operator));
+                labels.apply(operator),
+                origin == null ? null : LineHeader.describe(origin.line()));
     }
 
     private ErrorHandlerContext describePunctuation(String operator) {
         return new DefaultErrorHandlerContext(
-                null, null, -1, -1, new RecordHeaders(), operator, taskId, -1, null, null, labels.apply(operator));
+                null, null, -1, -1, new RecordHeaders(), operator, taskId, -1, null, null, labels.apply(operator), null);
     }
 
     /** Writes the dead letters of a failure if that is possible without a commit, and returns the failure. */

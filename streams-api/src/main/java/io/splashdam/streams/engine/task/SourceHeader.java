@@ -41,7 +41,7 @@ final class SourceHeader {
         }
     }
 
-    /** Returns the headers with a last one for the origin, if there is one. */
+    /** Returns the headers with a last one for the origin, if there is one. The line of the origin precedes it. */
     static List<Header> add(List<Header> headers, @Nullable Origin origin) {
         if (origin == null) {
             return headers;
@@ -51,8 +51,12 @@ final class SourceHeader {
                 .putLong(origin.offset())
                 .putInt(origin.partition().partition())
                 .put(topic);
-        Header[] all = headers.toArray(new Header[headers.size() + 1]);
-        all[headers.size()] = new RecordHeader(NAME, value.array());
+        Header line = origin.line();
+        Header[] all = headers.toArray(new Header[headers.size() + (line == null ? 1 : 2)]);
+        if (line != null) {
+            all[headers.size()] = line;
+        }
+        all[all.length - 1] = new RecordHeader(NAME, value.array());
         return List.of(all);
     }
 

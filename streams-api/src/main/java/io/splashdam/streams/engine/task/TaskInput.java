@@ -26,6 +26,7 @@ import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.StandardCodecs;
 import io.splashdam.streams.engine.time.EventClock;
+import io.splashdam.streams.engine.time.LineHeader;
 import io.splashdam.streams.engine.time.PositionHeader;
 import io.splashdam.streams.engine.time.Sequencer;
 import io.splashdam.streams.engine.topology.KeyRoute;
@@ -40,6 +41,7 @@ import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
+import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
@@ -75,6 +77,9 @@ public final class TaskInput {
 
     /** True if a producer may have written other bytes for a key than the serde does (ADR 127). */
     private final boolean rewritesKeys;
+
+    /** Null if the records are not those of a source topic, or if another input deserializes them. */
+    private final @Nullable FileRows fileRows;
 
     /** The record that has been read, as it is in its batch. */
     private final Row raw = Row.reusable();
@@ -147,9 +152,10 @@ public final class TaskInput {
 
         this.policy = policy;
         this.isEager = policy.isDeserializingEagerly() || extractor != null || format.usesHeaders();
-        this.rewritesKeys =
-                (!isRepartition || node.route() instanceof KeyRoute.Received) && !Codecs.isStandard(format.key());
+        boolean hasSourceRecords = !isRepartition || node.route() instanceof KeyRoute.Received;
+        this.rewritesKeys = hasSourceRecords && !Codecs.isStandard(format.key());
         this.isSender = node.route() instanceof KeyRoute.Sent;
+        this.fileRows = hasSourceRecords && !isSender ? new FileRows(source.name()) : null;
     }
 
     /** Gives each record an {@linkplain RecordIds id}. That of a repartitioned record comes from its writer. */
@@ -223,6 +229,11 @@ public final class TaskInput {
         return row == null ? TaskProgress.NONE : row.timestampMs();
     }
 
+    /** Gives the record that has been read the line of the record from which it was derived. */
+    void carryLine(Header line) {
+        origin.setLine(line);
+    }
+
     /**
      * Returns the timestamp that the extractor gives a record, or {@link TaskProgress#NONE}. A failure is reported only when the
      * record is processed, which another input has to do.
@@ -246,6 +257,7 @@ public final class TaskInput {
     }
 
     private void wrap(RecordBatch batch, int index, Origin ofRecord) {
+        origin.setLine(LineHeader.find(batch.headers(index)));
         raw.reuse(batch.timestampMs(index), PositionHeader.remove(batch.headers(index)), ofRecord);
         if (sourceHeader != null) {
             carried = sourceHeader.take(raw, origin) ? origin.partition() : null;
@@ -404,6 +416,7 @@ public final class TaskInput {
         raw.key().wrap(bytes.key().bytes(), bytes.key().at(), bytes.key().length(), format.key());
         raw.value()
                 .wrap(bytes.value().bytes(), bytes.value().at(), bytes.value().length(), format.value());
+        origin.setLine(LineHeader.find(bytes.headers()));
         raw.reuse(
                 bytes.timestampMs(),
                 PositionHeader.remove(bytes.headers()),
@@ -464,6 +477,9 @@ public final class TaskInput {
             }
             progress.advanceStreamTime(clock.timeOf(row.timestampMs()));
             output.forward(row);
+            if (fileRows != null && format.hasValues()) {
+                fileRows.check(raw.value(), format.value(), origin);
+            }
             return true;
         }
         return false;

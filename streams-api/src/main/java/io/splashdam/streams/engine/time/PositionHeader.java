@@ -36,19 +36,28 @@ public final class PositionHeader {
         if (headers.isEmpty()) {
             return List.of(added);
         }
-        List<Header> all = new ArrayList<>(remove(headers));
+        List<Header> all = new ArrayList<>(headers);
+        all.removeIf(PositionHeader::isOwn);
         all.add(added);
         return all;
     }
 
-    /** Returns the headers without that of a position, and without a {@link WriterHeader}. */
+    /** Returns the headers without that of a position, a {@link WriterHeader} and a {@link LineHeader}. */
     public static List<Header> remove(List<Header> headers) {
-        if (find(headers) == null) {
+        int hidden = 0;
+        for (int i = 0; i < headers.size(); i++) {
+            hidden += isHidden(headers.get(i)) ? 1 : 0;
+        }
+        if (hidden == 0) {
             return headers;
         }
-        return headers.size() == 1
+        return hidden == headers.size()
                 ? List.of()
-                : headers.stream().filter(header -> !isOwn(header)).toList();
+                : headers.stream().filter(header -> !isHidden(header)).toList();
+    }
+
+    private static boolean isHidden(Header header) {
+        return isOwn(header) || LineHeader.KEY.equals(header.key());
     }
 
     /** Reads the timed position of a record, and returns its writer. Returns {@link #NO_WRITER} if it has no valid header. */

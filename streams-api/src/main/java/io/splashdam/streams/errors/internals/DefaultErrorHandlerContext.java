@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param taskContext the context for a deprecated deserialization exception handler; null for other handlers
  * @param operatorLabel how messages name the operator
+ * @param place the file and line of the record, such as {@code orders.csv line 17}; null if they are unknown
  */
 // The arrays are never compared.
 @SuppressWarnings("ArrayRecordComponent")
@@ -26,7 +27,8 @@ public record DefaultErrorHandlerContext(
         long timestamp,
         byte @Nullable [] sourceRawKey,
         byte @Nullable [] sourceRawValue,
-        String operatorLabel)
+        String operatorLabel,
+        @Nullable String place)
         implements ErrorHandlerContext {
 
     /** Creates a context with the arguments of the constructor in Kafka Streams. */
@@ -52,7 +54,8 @@ public record DefaultErrorHandlerContext(
                 timestamp,
                 sourceRawKey,
                 sourceRawValue,
-                processorNodeId);
+                processorNodeId,
+                null);
     }
 
     /** Returns the context of the task. It is present only for a deserialization exception handler. */
@@ -65,6 +68,6 @@ public record DefaultErrorHandlerContext(
         String read = topic == null
                 ? "no input record"
                 : "topic " + topic + ", partition " + partition + ", offset " + (offset < 0 ? "unknown" : "" + offset);
-        return read + ", operator " + operatorLabel + ", task " + taskId;
+        return read + (place == null ? "" : ", from " + place) + ", operator " + operatorLabel + ", task " + taskId;
     }
 }

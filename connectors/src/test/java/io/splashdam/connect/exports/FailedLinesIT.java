@@ -1,0 +1,243 @@
+package io.splashdam.connect.exports;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.splashdam.broker.Splashdam;
+import io.splashdam.connect.file.DirectoryWatch;
+import io.splashdam.connect.file.FileSink;
+import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.format.CsvLines;
+import io.splashdam.connect.format.JsonLines;
+import io.splashdam.pipeline.Pipeline;
+import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.streams.LogCapture;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Grouped;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.serde.JsonSerde;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Verifies that errors and dead letters name the file, the line, the column and the value. */
+@Timeout(60)
+class FailedLinesIT {
+    private static final String HEADER = "id,note,unit_count,created_at\n";
+    private static final String TWO_LINES = "a,\"two\nlines\",1,2026-01-01 00:46:40\n";
+    private static final String BAD = "b,,lots,2026-01-01 00:46:41\n";
+
+    private static Splashdam splashdam;
+    private static String bootstrap;
+
+    @TempDir
+    Path temp;
+
+    record Order(String note, long unitCount, LocalDateTime createdAt) {}
+
+    @BeforeAll
+    static void open(@TempDir Path data) {
+        splashdam = Splashdam.open(data, Map.of("group.initial.rebalance.delay.ms", "0"));
+        bootstrap = splashdam.listen(0);
+    }
+
+    @AfterAll
+    static void close() {
+        splashdam.close();
+    }
+
+    @Test
+    void anUnreadableValueStopsThePipelineWithItsLine() throws IOException {
+        PipelineBuilder pipeline = reading("stream", HEADER + TWO_LINES + "\n" + BAD, builder -> builder.stream(
+                        "stream", Consumed.of(Order.class))
+                .mapValues(Order::note)
+                .to("notes", Produced.valueSerde(Serdes.String())));
+
+        assertFails(pipeline, "orders.csv line 5", "unit_count", "lots");
+    }
+
+    @Test
+    void aRowOfATableFailsWithItsOwnLineAndNotInALaterLookup() throws IOException {
+        PipelineBuilder pipeline = reading(
+                "table",
+                HEADER + BAD,
+                builder -> builder.table("table", Consumed.of(Order.class), Materialized.as("rows")));
+
+        assertFails(pipeline, "orders.csv line 2", "unit_count", "lots");
+    }
+
+    @Test
+    void aRowOfAGlobalTableFailsWithItsLine() throws IOException {
+        PipelineBuilder pipeline = reading("global", HEADER + BAD, builder -> {
+            var rows = builder.globalTable("global", Consumed.of(Order.class), Materialized.as("rows"));
+            builder.stream("keys", Consumed.with(Serdes.String(), Serdes.String()))
+                    .join(rows, (key, text) -> key, (text, order) -> text)
+                    .to("joined", Produced.valueSerde(Serdes.String()));
+        });
+        Path keys = Files.writeString(temp.resolve("keys.csv"), "id\nb\n");
+        pipeline.source("keys", FileTail.of(keys).as(CsvLines.of("id")));
+
+        assertFails(pipeline, "orders.csv line 2", "unit_count", "lots");
+    }
+
+    @Test
+    void aFailureBehindARepartitioningNamesTheLine() throws IOException {
+        PipelineBuilder pipeline = reading("grouped", HEADER + TWO_LINES, builder -> builder.stream(
+                        "grouped", Consumed.of(Order.class))
+                .selectKey((id, order) -> order.note())
+                .groupByKey(Grouped.with(Serdes.String(), JsonSerde.of(Order.class)))
+                .aggregate(
+                        () -> 0L,
+                        (note, order, sum) -> order.unitCount() / sum,
+                        Materialized.with(Serdes.String(), Serdes.Long())));
+
+        assertFails(pipeline.topic("grouped", 2), "orders.csv line 2", "by zero");
+    }
+
+    @Test
+    void aRowThatThePlannerMovesToTheTaskOfItsKeyKeepsItsLine() throws IOException {
+        PipelineBuilder pipeline = reading("moved", HEADER + TWO_LINES + BAD, builder -> builder.stream(
+                        "moved", Consumed.of(Order.class))
+                .join(
+                        builder.table("wider", Consumed.with(Serdes.String(), Serdes.String()), Materialized.as("rows")),
+                        (order, row) -> order.note())
+                .to("joined-notes", Produced.valueSerde(Serdes.String())));
+        Path keys = Files.writeString(temp.resolve("keys.csv"), "id\na\nb\n");
+        pipeline.source("wider", FileTail.of(keys).as(CsvLines.of("id")));
+
+        assertFails(pipeline.topic("moved", 2).topic("wider", 3), "orders.csv line 4", "unit_count", "lots");
+    }
+
+    record Sparse(String note, String city, Optional<String> country) {}
+
+    @Test
+    void aMissingColumnIsReportedUnlessItsFieldIsOptional() throws Exception {
+        Path file = Files.writeString(temp.resolve("orders.csv"), "note\na\nb\n");
+        PipelineBuilder pipeline = Pipeline.builder("sparse")
+                .source("sparse", FileTail.of(file).as(CsvLines.of(null)))
+                .application("app", builder -> builder.stream("sparse", Consumed.of(Sparse.class))
+                        .to("copies"));
+        try (LogCapture log = new LogCapture()) {
+            runToEnd(pipeline);
+
+            assertThat(log.text().lines())
+                    .filteredOn(line -> line.contains("no column"))
+                    .singleElement()
+                    .asString()
+                    .contains("orders.csv", "no column for city in", "Sparse");
+        }
+        assertThat(read("copies")).map(ConsumerRecord::value).containsExactly("{\"note\":\"a\"}", "{\"note\":\"b\"}");
+    }
+
+    @Test
+    void aSinkNamesTheLineOfARecordThatItRejects() throws IOException {
+        Path file = Files.writeString(temp.resolve("orders.csv"), HEADER + TWO_LINES + BAD);
+        PipelineBuilder pipeline = Pipeline.builder("copy")
+                .source("copy", FileTail.of(file).as(CsvLines.of("id")))
+                .sink("copy", FileSink.into(temp.resolve("out")).as(FileSink.Format.CSV).withType("unit_count", "long"));
+
+        assertFails(pipeline, "orders.csv line 4", "unit_count", "lots");
+    }
+
+    @Test
+    void deadLettersNameTheirLinesAlsoAfterARestartAndResultsDoNot() throws Exception {
+        Path inbox = Files.createDirectory(temp.resolve("inbox"));
+        Files.writeString(inbox.resolve("day-1.json"), """
+                [{"note":"early","unit_count":1,"created_at":"1999-01-01 00:00:00"},
+
+                {"note":"half","unit_count":1.5,"created_at":"2026-01-01 00:00:00"}]
+                """);
+        PipelineBuilder pipeline = reading("tail", HEADER + TWO_LINES.strip(), FailedLinesIT::copyWithTimes)
+                .source("inbox", DirectoryWatch.of(inbox).as(new JsonLines(null)).withSettleMs(0))
+                .set("deserialization.exception.handler", "continue")
+                .set("errors.dead.letter.queue.topic.name", "letters");
+        runToEnd(pipeline);
+        Files.writeString(temp.resolve("orders.csv"), "\n" + BAD, StandardOpenOption.APPEND);
+        runToEnd(pipeline);
+
+        assertThat(read("letters"))
+                .map(letter -> header(letter, "place") + ": " + header(letter, "message"))
+                .satisfiesExactly(
+                        text -> assertThat(text).isEqualTo("day-1.json line 1: too early"),
+                        text -> assertThat(text).startsWith("day-1.json line 3: ").contains("unit_count", "1.5"),
+                        text -> assertThat(text).startsWith("orders.csv line 4: ").contains("unit_count", "lots"));
+        assertThat(read("results")).singleElement().satisfies(result -> {
+            assertThat(Instant.ofEpochMilli(result.timestamp())).isEqualTo("2025-12-31T23:46:40Z");
+            assertThat(result.headers()).noneMatch(header -> new String(header.value(), UTF_8).contains("orders.csv"));
+        });
+    }
+
+    private static void copyWithTimes(StreamsBuilder builder) {
+        Consumed<String, Order> orders =
+                Consumed.of(Order.class).withEventTime(FailedLinesIT::checkedTime, ZoneId.of("Europe/Berlin"));
+        builder.stream(List.of("tail", "inbox"), orders).to("results");
+    }
+
+    private static LocalDateTime checkedTime(Order order) {
+        if (order.createdAt().getYear() < 2000) {
+            throw new IllegalArgumentException("too early");
+        }
+        return order.createdAt();
+    }
+
+    private PipelineBuilder reading(String topic, String csv, Consumer<StreamsBuilder> topology) throws IOException {
+        Path file = Files.writeString(temp.resolve("orders.csv"), csv);
+        return Pipeline.builder(topic)
+                .source(topic, FileTail.of(file).as(CsvLines.of("id")))
+                .application("app", topology);
+    }
+
+    private static void assertFails(PipelineBuilder definition, String... parts) {
+        assertThatThrownBy(() -> runToEnd(definition)).hasMessageContainingAll(parts);
+    }
+
+    private static void runToEnd(PipelineBuilder definition) throws InterruptedException {
+        try (Pipeline pipeline = definition.build(Embedded.on(splashdam))) {
+            pipeline.runToEnd();
+        }
+    }
+
+    private static String header(ConsumerRecord<?, ?> letter, String name) {
+        return new String(letter.headers().lastHeader("__streams.errors." + name).value(), UTF_8);
+    }
+
+    /** Reads with Kafka's consumer, which hides no header. */
+    private static List<ConsumerRecord<String, String>> read(String topic) {
+        Map<String, Object> settings = Map.of("bootstrap.servers", bootstrap, "fetch.max.wait.ms", 10);
+        try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            var partition = new TopicPartition(topic, 0);
+            consumer.assign(List.of(partition));
+            consumer.seekToBeginning(List.of(partition));
+            long end = consumer.endOffsets(List.of(partition)).get(partition);
+            List<ConsumerRecord<String, String>> records = new ArrayList<>();
+            while (consumer.position(partition) < end) {
+                consumer.poll(Duration.ofMillis(100)).forEach(records::add);
+            }
+            return records;
+        }
+    }
+}

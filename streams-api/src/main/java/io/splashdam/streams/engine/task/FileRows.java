@@ -1,0 +1,63 @@
+package io.splashdam.streams.engine.task;
+
+import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.OperatorFailure;
+import io.splashdam.streams.engine.operator.Origin;
+import io.splashdam.streams.engine.operator.UnreadableRecord;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.time.LineHeader;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.apache.kafka.common.header.Header;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Checks that the rows of files fit the class of their input (ADR 182). Owned by the task's thread. */
+final class FileRows {
+    private static final Logger log = LoggerFactory.getLogger(FileRows.class);
+
+    private final String source;
+    private final Set<String> reportedFields = new HashSet<>();
+
+    /** @param source the name of the node that reads the rows */
+    FileRows(String source) {
+        this.source = source;
+    }
+
+    /** Called after the operators have processed a record, with the value as it was in the topic. */
+    void check(Field value, Codec<?> codec, Origin origin) {
+        Header line = origin.line();
+        if (line == null || !codec.readsJson() || value.isNull() || value.length() < 0) {
+            return;
+        }
+        expectReadable(value, origin);
+        if (LineHeader.isFirstRow(line)) {
+            warnOfMissingColumns(codec.missingFields(value.bytes(), value.at(), value.length()), codec, line);
+        }
+    }
+
+    /**
+     * Deserializes a row that the operators have only copied, for example into the store of a table. Otherwise a bad row
+     * would fail in a later lookup, which names another record. Reading it first would change the bytes that are copied.
+     */
+    private void expectReadable(Field value, Origin origin) {
+        try {
+            value.get();
+        } catch (UnreadableRecord e) {
+            throw new OperatorFailure(source, origin, e);
+        }
+    }
+
+    /** A missing column is no error, because a later operator may fill its field. */
+    private void warnOfMissingColumns(List<String> fields, Codec<?> codec, Header line) {
+        if (reportedFields.addAll(fields)) {
+            log.warn(
+                    "{}: the file has no column for {} in the {}, so no row has a value there. Add the column, or"
+                            + " declare the field as an Optional",
+                    LineHeader.describe(line),
+                    String.join(", ", fields),
+                    codec.name());
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package io.splashdam.streams.engine.time;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.List;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes and reads the header that names the line from which a source has read a record (ADR 182). Only messages use it.
+ * Functions and sinks do not see it, because {@link PositionHeader#remove} removes it.
+ *
+ * <pre>
+ *   _sdl   orders.csv:17      UTF-8; the name of the file without its directory, and the first line of the record
+ *   _sdl   orders.csv:2*      the first row that a source has read since it opened a file with fixed columns
+ * </pre>
+ */
+public final class LineHeader {
+    /** The key is short, because each record of a file has it. */
+    static final String KEY = "_sdl";
+
+    private static final char FIRST_ROW = '*';
+
+    private LineHeader() {}
+
+    /** @param line counted from 1 */
+    public static Header of(String file, long line) {
+        return new RecordHeader(KEY, (file + ':' + line).getBytes(UTF_8));
+    }
+
+    /** Returns the header of a row whose columns readers are to compare with their classes. */
+    public static Header ofFirstRow(String file, long line) {
+        return new RecordHeader(KEY, (file + ':' + line + FIRST_ROW).getBytes(UTF_8));
+    }
+
+    /** Returns true for a header of {@link #ofFirstRow}. */
+    public static boolean isFirstRow(Header header) {
+        byte[] value = header.value();
+        return value != null && value.length > 0 && value[value.length - 1] == FIRST_ROW;
+    }
+
+    /** Returns the header of a record, or null. */
+    public static @Nullable Header find(List<Header> headers) {
+        for (int i = 0; i < headers.size(); i++) {
+            if (KEY.equals(headers.get(i).key())) {
+                return headers.get(i);
+            }
+        }
+        return null;
+    }
+
+    /** Returns a text such as {@code orders.csv line 17}, or null if there is no valid header. */
+    public static @Nullable String describe(@Nullable Header header) {
+        byte[] value = header == null ? null : header.value();
+        if (header == null || value == null) {
+            return null;
+        }
+        String text = new String(value, 0, value.length - (isFirstRow(header) ? 1 : 0), UTF_8);
+        int colon = text.lastIndexOf(':');
+        return colon < 0 ? null : text.substring(0, colon) + " line " + text.substring(colon + 1);
+    }
+
+    /** Returns the end of a position in a message, such as {@code , from orders.csv line 17}, or an empty text. */
+    public static String suffix(@Nullable Header header) {
+        String line = describe(header);
+        return line == null ? "" : ", from " + line;
+    }
+}

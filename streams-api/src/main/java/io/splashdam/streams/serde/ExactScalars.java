@@ -1,0 +1,257 @@
+package io.splashdam.streams.serde;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.JsonTokenId;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.io.NumberInput;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
+import com.fasterxml.jackson.databind.deser.std.NumberDeserializers;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import java.io.IOException;
+import java.lang.invoke.MethodType;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.MathContext;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Extends Jackson's deserializers of booleans and numbers. They accept what databases and pandas export, such as {@code t},
+ * {@code 5.0} and {@code inf}, and refuse the numbers that Jackson would change. Thread-safe.
+ */
+// A mapper's deserializers are never serialized.
+@SuppressWarnings("serial")
+final class ExactScalars {
+    private static final int MAX_SHOWN_CHARACTERS = 100;
+
+    /** Jackson's limit, because parsing a longer number takes too long. */
+    private static final int MAX_NUMBER_CHARACTERS = 1_000;
+
+    /** From this number on, a double cannot hold every integer. */
+    private static final long DOUBLE_LIMIT = 1L << 53;
+
+    private static final long FLOAT_LIMIT = 1L << 24;
+
+    private static final Map<Class<?>, Function<BigDecimal, Object>> INTEGERS = Map.of(
+            Byte.class, BigDecimal::byteValueExact,
+            Short.class, BigDecimal::shortValueExact,
+            Integer.class, BigDecimal::intValueExact,
+            Long.class, BigDecimal::longValueExact,
+            BigInteger.class, BigDecimal::toBigIntegerExact);
+
+    private ExactScalars() {}
+
+    /** Returns the deserializer unchanged, unless it is one of Jackson's own for a boolean or a number. */
+    static JsonDeserializer<?> extend(JsonDeserializer<?> plain) {
+        if (plain.getClass().getEnclosingClass() != NumberDeserializers.class) {
+            return plain;
+        }
+        Class<?> type = MethodType.methodType(plain.handledType()).wrap().returnType();
+        Function<BigDecimal, Object> toInteger = INTEGERS.get(type);
+        if (toInteger != null) {
+            return new Integers(plain, toInteger, type == Byte.class);
+        }
+        if (type == Double.class || type == Float.class) {
+            return new Floats(plain, type == Float.class);
+        }
+        return type == Boolean.class ? new Booleans(plain) : plain;
+    }
+
+    /** Returns the exception for a value. The reason follows the value in a sentence. */
+    static JsonMappingException refusal(DeserializationContext context, Class<?> type, String text, String reason) {
+        String shown = text.length() > MAX_SHOWN_CHARACTERS ? text.substring(0, MAX_SHOWN_CHARACTERS) + "…" : text;
+        return MismatchedInputException.from(context.getParser(), type, "\"" + shown + "\" " + reason);
+    }
+
+    private static boolean isTextOrNumber(JsonParser in) {
+        JsonToken token = in.currentToken();
+        return token == JsonToken.VALUE_STRING || (token != null && token.isNumeric());
+    }
+
+    private static final class Booleans extends DelegatingDeserializer {
+        Booleans(JsonDeserializer<?> plain) {
+            super(plain);
+        }
+
+        @Override
+        protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> plain) {
+            return extend(plain);
+        }
+
+        @Override
+        public @Nullable Object deserialize(JsonParser in, DeserializationContext context) throws IOException {
+            if (!isTextOrNumber(in)) {
+                return _delegatee.deserialize(in, context);
+            }
+            return switch (in.getText().trim().toLowerCase(Locale.ROOT)) {
+                case "true", "t", "yes", "y", "1", "1.0" -> true;
+                case "false", "f", "no", "n", "0", "0.0" -> false;
+                case "", "null" -> _delegatee.deserialize(in, context);
+                default ->
+                    throw refusal(
+                            context,
+                            handledType(),
+                            in.getText(),
+                            "is not a boolean; expected true, t, yes, y or 1, or false, f, no, n or 0");
+            };
+        }
+    }
+
+    private static final class Integers extends DelegatingDeserializer {
+        private static final BigDecimal LIMIT = BigDecimal.valueOf(DOUBLE_LIMIT);
+
+        private final Function<BigDecimal, Object> convert;
+
+        /** Jackson reads 200 as the byte -56. */
+        private final boolean isByte;
+
+        Integers(JsonDeserializer<?> plain, Function<BigDecimal, Object> convert, boolean isByte) {
+            super(plain);
+            this.convert = convert;
+            this.isByte = isByte;
+        }
+
+        @Override
+        protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> plain) {
+            return extend(plain);
+        }
+
+        @Override
+        public @Nullable Object deserialize(JsonParser in, DeserializationContext context) throws IOException {
+            BigDecimal number = needsCheck(in, context) ? parse(in.getText().trim()) : null;
+            if (number == null) {
+                return _delegatee.deserialize(in, context);
+            }
+            if (number.abs().compareTo(LIMIT) >= 0) {
+                throw refusal(
+                        context,
+                        handledType(),
+                        in.getText(),
+                        "is so large that it may have been rounded; export the column as integers (Int64 in pandas),"
+                                + " or declare a BigDecimal");
+            }
+            if (number.stripTrailingZeros().scale() > 0) {
+                throw refusal(context, handledType(), in.getText(), "has a fraction; declare a BigDecimal or a double");
+            }
+            try {
+                return convert.apply(number);
+            } catch (ArithmeticException e) {
+                throw refusal(
+                        context,
+                        handledType(),
+                        in.getText(),
+                        "is outside the range of " + handledType().getSimpleName() + "; declare a long");
+            }
+        }
+
+        private boolean needsCheck(JsonParser in, DeserializationContext context) throws IOException {
+            return switch (in.currentTokenId()) {
+                case JsonTokenId.ID_NUMBER_INT -> isByte;
+                case JsonTokenId.ID_NUMBER_FLOAT -> !context.isEnabled(DeserializationFeature.ACCEPT_FLOAT_AS_INT);
+                case JsonTokenId.ID_STRING -> isByte || hasPointOrExponent(in.getText());
+                default -> false;
+            };
+        }
+
+        /** Returns null for a text that is no number, which Jackson then reads as null or refuses. */
+        private static @Nullable BigDecimal parse(String text) {
+            try {
+                return text.isEmpty() || text.length() > MAX_NUMBER_CHARACTERS ? null : new BigDecimal(text);
+            } catch (NumberFormatException e) {
+                return null;
+            }
+        }
+    }
+
+    private static boolean hasPointOrExponent(String text) {
+        return text.indexOf('.') >= 0 || text.indexOf('e') >= 0 || text.indexOf('E') >= 0;
+    }
+
+    /** A fraction becomes the nearest value, as everywhere. An integer must keep its digits. */
+    private static final class Floats extends DelegatingDeserializer {
+        /** SQLite writes infinity as 1e999 or 9.0e+999. */
+        private static final Pattern INFINITY = Pattern.compile("[+-]?([19](\\.0)?e\\+?999|Infinity)");
+
+        private static final Pattern INTEGER = Pattern.compile("[+-]?\\d+");
+
+        private final boolean isFloat;
+
+        Floats(JsonDeserializer<?> plain, boolean isFloat) {
+            super(plain);
+            this.isFloat = isFloat;
+        }
+
+        @Override
+        protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> plain) {
+            return extend(plain);
+        }
+
+        @Override
+        public @Nullable Object deserialize(JsonParser in, DeserializationContext context) throws IOException {
+            Double named = in.hasToken(JsonToken.VALUE_STRING) ? named(in.getText()) : null;
+            if (named != null) {
+                return isFloat ? (Object) named.floatValue() : named;
+            }
+            Object read = isFloat && in.hasToken(JsonToken.VALUE_NUMBER_FLOAT)
+                    ? parseFloat(in)
+                    : _delegatee.deserialize(in, context);
+            if (read instanceof Number number && isTextOrNumber(in) && isChanged(number.doubleValue(), in)) {
+                throw refusal(context, handledType(), in.getText(), "would become " + read + "; declare a BigDecimal");
+            }
+            return read;
+        }
+
+        /** Jackson rounds a number that it has buffered twice, first to a double. */
+        private static Object parseFloat(JsonParser in) throws IOException {
+            return NumberInput.parseFloat(in.getText(), in.isEnabled(StreamReadFeature.USE_FAST_DOUBLE_PARSER));
+        }
+
+        private static @Nullable Double named(String text) {
+            if (text.isEmpty() || Character.isDigit(text.charAt(text.length() - 1))) {
+                return null;
+            }
+            return switch (text.trim().toLowerCase(Locale.ROOT)) {
+                case "inf", "+inf", "infinity", "+infinity" -> Double.POSITIVE_INFINITY;
+                case "-inf", "-infinity" -> Double.NEGATIVE_INFINITY;
+                case "nan", "-nan" -> Double.NaN;
+                default -> null;
+            };
+        }
+
+        private boolean isChanged(double read, JsonParser in) throws IOException {
+            if (read == 0) {
+                return !isZero(in.getText());
+            }
+            if (Math.abs(read) < (isFloat ? FLOAT_LIMIT : DOUBLE_LIMIT)) {
+                return false;
+            }
+            String text = in.getText().trim();
+            if (Double.isInfinite(read)) {
+                return !INFINITY.matcher(text).matches();
+            }
+            if (!INTEGER.matcher(text).matches()) {
+                return false;
+            }
+            // JavaScript writes large doubles as integers that end with zeros.
+            BigDecimal exact = new BigDecimal(text).stripTrailingZeros();
+            return new BigDecimal(read).round(new MathContext(exact.precision())).compareTo(exact) != 0;
+        }
+
+        private static boolean isZero(String text) {
+            for (int i = 0; i < text.length() && Character.toLowerCase(text.charAt(i)) != 'e'; i++) {
+                if (text.charAt(i) >= '1' && text.charAt(i) <= '9') {
+                    return false;
+                }
+            }
+            return true;
+        }
+    }
+}
