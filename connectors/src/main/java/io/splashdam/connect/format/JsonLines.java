@@ -83,7 +83,8 @@ public record JsonLines(@Nullable String key) implements RecordFormat {
         }
         String before = line.substring(0, from).strip();
         String after = line.substring(to).strip();
-        boolean isElement = List.of("", "[").contains(before) && List.of("", ",", "]").contains(after);
+        boolean isElement =
+                List.of("", "[").contains(before) && List.of("", ",", "]").contains(after);
         return isElement && !(before + after).isEmpty() ? " ".repeat(from) + line.substring(from, to) : line;
     }
 

@@ -72,10 +72,12 @@ class FailedLinesIT {
 
     @Test
     void anUnreadableValueStopsThePipelineWithItsLine() throws IOException {
-        PipelineBuilder pipeline = reading("stream", HEADER + TWO_LINES + "\n" + BAD, builder -> builder.stream(
-                        "stream", Consumed.of(Order.class))
-                .mapValues(Order::note)
-                .to("notes", Produced.valueSerde(Serdes.String())));
+        PipelineBuilder pipeline = reading(
+                "stream",
+                HEADER + TWO_LINES + "\n" + BAD,
+                builder -> builder.stream("stream", Consumed.of(Order.class))
+                        .mapValues(Order::note)
+                        .to("notes", Produced.valueSerde(Serdes.String())));
 
         assertFails(pipeline, "orders.csv line 5", "unit_count", "lots");
     }
@@ -106,26 +108,33 @@ class FailedLinesIT {
 
     @Test
     void aFailureBehindARepartitioningNamesTheLine() throws IOException {
-        PipelineBuilder pipeline = reading("grouped", HEADER + TWO_LINES, builder -> builder.stream(
-                        "grouped", Consumed.of(Order.class))
-                .selectKey((id, order) -> order.note())
-                .groupByKey(Grouped.with(Serdes.String(), JsonSerde.of(Order.class)))
-                .aggregate(
-                        () -> 0L,
-                        (note, order, sum) -> order.unitCount() / sum,
-                        Materialized.with(Serdes.String(), Serdes.Long())));
+        PipelineBuilder pipeline = reading(
+                "grouped",
+                HEADER + TWO_LINES,
+                builder -> builder.stream("grouped", Consumed.of(Order.class))
+                        .selectKey((id, order) -> order.note())
+                        .groupByKey(Grouped.with(Serdes.String(), JsonSerde.of(Order.class)))
+                        .aggregate(
+                                () -> 0L,
+                                (note, order, sum) -> order.unitCount() / sum,
+                                Materialized.with(Serdes.String(), Serdes.Long())));
 
         assertFails(pipeline.topic("grouped", 2), "orders.csv line 2", "by zero");
     }
 
     @Test
     void aRowThatThePlannerMovesToTheTaskOfItsKeyKeepsItsLine() throws IOException {
-        PipelineBuilder pipeline = reading("moved", HEADER + TWO_LINES + BAD, builder -> builder.stream(
-                        "moved", Consumed.of(Order.class))
-                .join(
-                        builder.table("wider", Consumed.with(Serdes.String(), Serdes.String()), Materialized.as("rows")),
-                        (order, row) -> order.note())
-                .to("joined-notes", Produced.valueSerde(Serdes.String())));
+        PipelineBuilder pipeline = reading(
+                "moved",
+                HEADER + TWO_LINES + BAD,
+                builder -> builder.stream("moved", Consumed.of(Order.class))
+                        .join(
+                                builder.table(
+                                        "wider",
+                                        Consumed.with(Serdes.String(), Serdes.String()),
+                                        Materialized.as("rows")),
+                                (order, row) -> order.note())
+                        .to("joined-notes", Produced.valueSerde(Serdes.String())));
         Path keys = Files.writeString(temp.resolve("keys.csv"), "id\na\nb\n");
         pipeline.source("wider", FileTail.of(keys).as(CsvLines.of("id")));
 
@@ -139,8 +148,10 @@ class FailedLinesIT {
         Path file = Files.writeString(temp.resolve("orders.csv"), "note\na\nb\n");
         PipelineBuilder pipeline = Pipeline.builder("sparse")
                 .source("sparse", FileTail.of(file).as(CsvLines.of(null)))
-                .application("app", builder -> builder.stream("sparse", Consumed.of(Sparse.class))
-                        .to("copies"));
+                .application(
+                        "app",
+                        builder -> builder.stream("sparse", Consumed.of(Sparse.class))
+                                .to("copies"));
         try (LogCapture log = new LogCapture()) {
             runToEnd(pipeline);
 
@@ -158,7 +169,11 @@ class FailedLinesIT {
         Path file = Files.writeString(temp.resolve("orders.csv"), HEADER + TWO_LINES + BAD);
         PipelineBuilder pipeline = Pipeline.builder("copy")
                 .source("copy", FileTail.of(file).as(CsvLines.of("id")))
-                .sink("copy", FileSink.into(temp.resolve("out")).as(FileSink.Format.CSV).withType("unit_count", "long"));
+                .sink(
+                        "copy",
+                        FileSink.into(temp.resolve("out"))
+                                .as(FileSink.Format.CSV)
+                                .withType("unit_count", "long"));
 
         assertFails(pipeline, "orders.csv line 4", "unit_count", "lots");
     }
@@ -172,7 +187,9 @@ class FailedLinesIT {
                 {"note":"half","unit_count":1.5,"created_at":"2026-01-01 00:00:00"}]
                 """);
         PipelineBuilder pipeline = reading("tail", HEADER + TWO_LINES.strip(), FailedLinesIT::copyWithTimes)
-                .source("inbox", DirectoryWatch.of(inbox).as(new JsonLines(null)).withSettleMs(0))
+                .source(
+                        "inbox",
+                        DirectoryWatch.of(inbox).as(new JsonLines(null)).withSettleMs(0))
                 .set("deserialization.exception.handler", "continue")
                 .set("errors.dead.letter.queue.topic.name", "letters");
         runToEnd(pipeline);
@@ -183,8 +200,12 @@ class FailedLinesIT {
                 .map(letter -> header(letter, "place") + ": " + header(letter, "message"))
                 .satisfiesExactly(
                         text -> assertThat(text).isEqualTo("day-1.json line 1: too early"),
-                        text -> assertThat(text).startsWith("day-1.json line 3: ").contains("unit_count", "1.5"),
-                        text -> assertThat(text).startsWith("orders.csv line 4: ").contains("unit_count", "lots"));
+                        text -> assertThat(text)
+                                .startsWith("day-1.json line 3: ")
+                                .contains("unit_count", "1.5"),
+                        text -> assertThat(text)
+                                .startsWith("orders.csv line 4: ")
+                                .contains("unit_count", "lots"));
         assertThat(read("results")).singleElement().satisfies(result -> {
             assertThat(Instant.ofEpochMilli(result.timestamp())).isEqualTo("2025-12-31T23:46:40Z");
             assertThat(result.headers()).noneMatch(header -> new String(header.value(), UTF_8).contains("orders.csv"));
@@ -222,7 +243,8 @@ class FailedLinesIT {
     }
 
     private static String header(ConsumerRecord<?, ?> letter, String name) {
-        return new String(letter.headers().lastHeader("__streams.errors." + name).value(), UTF_8);
+        return new String(
+                letter.headers().lastHeader("__streams.errors." + name).value(), UTF_8);
     }
 
     /** Reads with Kafka's consumer, which hides no header. */

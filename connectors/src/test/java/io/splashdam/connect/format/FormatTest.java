@@ -116,7 +116,8 @@ class FormatTest {
         }
         assertThat(format.parse(bytes("["), List.of())).isNull();
         assertThat(format.parse(bytes("]"), List.of())).isNull();
-        assertThat(format.parse(bytes("{\"$1 \\\" NaN\":[NaN,-Infinity]}"), List.of()).value())
+        assertThat(format.parse(bytes("{\"$1 \\\" NaN\":[NaN,-Infinity]}"), List.of())
+                        .value())
                 .asString()
                 .isEqualTo("{\"$1 \\\" NaN\":[\"NaN\",\"-Infinity\"]}");
         assertThatThrownBy(() -> format.parse(bytes("[{},{}]"), List.of())).hasMessageContaining("its own line");

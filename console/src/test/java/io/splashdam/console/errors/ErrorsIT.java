@@ -156,6 +156,28 @@ class ErrorsIT {
     }
 
     @Test
+    void aLetterShowsTheLineOfItsFileInTheBrowser() {
+        Browser.require();
+        Records.append(
+                node,
+                "dead",
+                0,
+                "k",
+                "v",
+                "__streams.errors.topic=orders",
+                "__streams.errors.partition=1",
+                "__streams.errors.offset=0",
+                "__streams.errors.message=at /units: lots is no number",
+                "__streams.errors.place=orders.csv line 17");
+        select(api, 1);
+
+        try (Browser browser = Browser.open(api.console(), "errors")) {
+            browser.run("await page.getByText('Rejected').click()");
+            browser.see("orders.csv line 17", "aside").see("at /units: lots", "aside");
+        }
+    }
+
+    @Test
     void aRecordThatAnOperatorHasChangedIsNotAppendedToItsTopic() {
         Records.append(node, "orders", 1, "a", "original");
         letter("a", 0);

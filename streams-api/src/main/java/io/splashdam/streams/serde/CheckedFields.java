@@ -132,7 +132,10 @@ final class CheckedFields extends DelegatingDeserializer {
                 if (!property.isIgnorable()) {
                     indexes.put(property.getName(), all.size());
                     property.findAliases(config).forEach(alias -> indexes.put(alias.getSimpleName(), all.size()));
-                    all.add(new Field(property.getName(), property.getType().isPrimitive() && !omitsDefault(property), property.getType().hasRawClass(Optional.class)));
+                    all.add(new Field(
+                            property.getName(),
+                            property.getType().isPrimitive() && !omitsDefault(property),
+                            property.getType().hasRawClass(Optional.class)));
                 }
             });
             boolean expectsUnknown =

@@ -242,7 +242,10 @@ final class ExactScalars {
             }
             // JavaScript writes large doubles as integers that end with zeros.
             BigDecimal exact = new BigDecimal(text).stripTrailingZeros();
-            return new BigDecimal(read).round(new MathContext(exact.precision())).compareTo(exact) != 0;
+            return new BigDecimal(read)
+                            .round(new MathContext(exact.precision()))
+                            .compareTo(exact)
+                    != 0;
         }
 
         private static boolean isZero(String text) {

@@ -166,7 +166,9 @@ final class IsoTimes {
             if (property == null) {
                 return this;
             }
-            if (property.findPropertyFormat(provider.getConfig(), type).getShape().isNumeric()) {
+            if (property.findPropertyFormat(provider.getConfig(), type)
+                    .getShape()
+                    .isNumeric()) {
                 return badFormat(
                         property,
                         type,

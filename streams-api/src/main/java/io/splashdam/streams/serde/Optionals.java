@@ -76,7 +76,8 @@ final class Optionals extends SimpleModule {
             } else if (formatted != null) {
                 formatted.serialize(value.get(), out, provider);
             } else {
-                JavaType actual = provider.constructSpecializedType(content, value.get().getClass());
+                JavaType actual =
+                        provider.constructSpecializedType(content, value.get().getClass());
                 provider.findTypedValueSerializer(actual, true, null).serialize(value.get(), out, provider);
             }
         }

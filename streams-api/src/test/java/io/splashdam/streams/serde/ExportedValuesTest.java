@@ -71,9 +71,15 @@ class ExportedValuesTest {
 
     record Patterns(
             @JsonFormat(pattern = "dd.MM.yyyy") LocalDate day,
-            @JsonFormat(pattern = "d MMMM yyyy", locale = "de") List<LocalDate> days,
+
+            @JsonFormat(pattern = "d MMMM yyyy", locale = "de")
+            List<LocalDate> days,
+
             @JsonFormat(pattern = "MM/dd/yyyy h:mm a") Optional<LocalDateTime> local,
-            @JsonFormat(pattern = "yyyyMMddHHmm", timezone = "Europe/Berlin") Instant zoned,
+
+            @JsonFormat(pattern = "yyyyMMddHHmm", timezone = "Europe/Berlin")
+            Instant zoned,
+
             @JsonFormat(pattern = "dd/MMM/yyyy:HH:mm:ss Z") Instant logged) {}
 
     @Test

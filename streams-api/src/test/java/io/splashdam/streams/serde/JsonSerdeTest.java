@@ -50,7 +50,8 @@ class JsonSerdeTest {
 
     record Times(Instant at, OffsetDateTime offset, ZonedDateTime zoned, ZoneId zone, Map<LocalDate, Duration> days) {}
 
-    record Formatted(@JsonFormat(shape = JsonFormat.Shape.NUMBER) LocalDate day) {}
+    record Formatted(
+            @JsonFormat(shape = JsonFormat.Shape.NUMBER) LocalDate day) {}
 
     record Kinds(Boolean flag, DayOfWeek day, Instant at) {}
 

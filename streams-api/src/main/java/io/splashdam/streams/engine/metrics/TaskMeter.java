@@ -103,6 +103,16 @@ public final class TaskMeter {
         overtaken += isOvertaken ? 1 : 0;
     }
 
+    /** Warns that a file has no columns for fields of the class that a serde reads. */
+    public void onMissingColumns(String line, String fields, String serde) {
+        log.warn(
+                "{}: the file has no column for {} in the {}, so no row has a value there. Add the column, or declare"
+                        + " the field as an Optional",
+                line,
+                fields,
+                serde);
+    }
+
     /** Warns about a record that is in the wrong partition for its join. */
     public void onMisplacedRecord(String problem) {
         hasMisplacedRecords = true;

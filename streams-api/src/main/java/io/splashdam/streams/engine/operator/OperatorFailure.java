@@ -18,7 +18,8 @@ public final class OperatorFailure extends RuntimeException {
         TopicPartition read = origin == null ? null : origin.read();
         this.record = origin == null || read == null
                 ? null
-                : "Topic " + read.topic() + ", partition " + read.partition() + ", offset " + origin.readOffset() + LineHeader.suffix(origin.line());
+                : "Topic " + read.topic() + ", partition " + read.partition() + ", offset " + origin.readOffset()
+                        + LineHeader.suffix(origin.line());
     }
 
     /** Describes the position of the input record in the log. Null if it is unknown. */

@@ -271,7 +271,18 @@ final class FailurePolicy implements OperatorFailureHandler {
 
     private ErrorHandlerContext describePunctuation(String operator) {
         return new DefaultErrorHandlerContext(
-                null, null, -1, -1, new RecordHeaders(), operator, taskId, -1, null, null, labels.apply(operator), null);
+                null,
+                null,
+                -1,
+                -1,
+                new RecordHeaders(),
+                operator,
+                taskId,
+                -1,
+                null,
+                null,
+                labels.apply(operator),
+                null);
     }
 
     /** Writes the dead letters of a failure if that is possible without a commit, and returns the failure. */

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.task;
 
+import io.splashdam.streams.engine.metrics.TaskMeter;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.operator.Origin;
@@ -10,19 +11,17 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.apache.kafka.common.header.Header;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Checks that the rows of files fit the class of their input (ADR 182). Owned by the task's thread. */
 final class FileRows {
-    private static final Logger log = LoggerFactory.getLogger(FileRows.class);
-
     private final String source;
+    private final TaskMeter meter;
     private final Set<String> reportedFields = new HashSet<>();
 
     /** @param source the name of the node that reads the rows */
-    FileRows(String source) {
+    FileRows(String source, TaskMeter meter) {
         this.source = source;
+        this.meter = meter;
     }
 
     /** Called after the operators have processed a record, with the value as it was in the topic. */
@@ -52,12 +51,7 @@ final class FileRows {
     /** A missing column is no error, because a later operator may fill its field. */
     private void warnOfMissingColumns(List<String> fields, Codec<?> codec, Header line) {
         if (reportedFields.addAll(fields)) {
-            log.warn(
-                    "{}: the file has no column for {} in the {}, so no row has a value there. Add the column, or"
-                            + " declare the field as an Optional",
-                    LineHeader.describe(line),
-                    String.join(", ", fields),
-                    codec.name());
+            meter.onMissingColumns(String.valueOf(LineHeader.describe(line)), String.join(", ", fields), codec.name());
         }
     }
 }

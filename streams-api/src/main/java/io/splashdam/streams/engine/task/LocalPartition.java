@@ -67,7 +67,10 @@ public final class LocalPartition {
     void add(Row serialized, long keptBytes) {
         pending.add(serialized, keptBytes);
         Origin origin = serialized.origin();
-        onAdded(origin == null ? null : origin.read(), origin == null ? 0 : origin.readOffset(), origin == null ? null : origin.line());
+        onAdded(
+                origin == null ? null : origin.read(),
+                origin == null ? 0 : origin.readOffset(),
+                origin == null ? null : origin.line());
     }
 
     void add(RecordBatch from, int row, TopicPartition readFrom, long readOffset) {

@@ -155,7 +155,7 @@ public final class TaskInput {
         boolean hasSourceRecords = !isRepartition || node.route() instanceof KeyRoute.Received;
         this.rewritesKeys = hasSourceRecords && !Codecs.isStandard(format.key());
         this.isSender = node.route() instanceof KeyRoute.Sent;
-        this.fileRows = hasSourceRecords && !isSender ? new FileRows(source.name()) : null;
+        this.fileRows = hasSourceRecords && !isSender ? new FileRows(source.name(), taskMeter) : null;
     }
 
     /** Gives each record an {@linkplain RecordIds id}. That of a repartitioned record comes from its writer. */
