@@ -435,7 +435,7 @@ final class Lane implements Merge.Input {
 
     @Override
     public long round() {
-        return round;
+        return scanned == null ? round : Math.max(round, scanned.roundAfterLoad());
     }
 
     @Override

@@ -45,6 +45,9 @@ final class ScannedInput {
     /** True if the scan has caught up with a load that is still open. */
     private boolean awaitsMore;
 
+    /** The first round that began after the end of the latest load. */
+    private long roundAfterLoad;
+
     /** @param reader extracts the timestamps, and is used for nothing else */
     ScannedInput(InputOrder order, InputHold hold, TaskInput reader, InputContext context) {
         this.order = order;
@@ -105,10 +108,16 @@ final class ScannedInput {
     void followLoads(LoadProgress progress, boolean hasAdvanced) {
         if (loads.removeEnded(progress::endedNumber)) {
             awaitsMore = false;
+            roundAfterLoad = context.nextRound();
             awaitWriters();
         } else if (hasAdvanced) {
             awaitsMore = false;
         }
+    }
+
+    /** Returns the round in which the records of a load count as arrived. An earlier promise does not cover the rest of the load. */
+    long roundAfterLoad() {
+        return roundAfterLoad;
     }
 
     void onScanBegun() {
