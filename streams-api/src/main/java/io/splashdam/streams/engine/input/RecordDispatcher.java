@@ -64,7 +64,6 @@ public final class RecordDispatcher {
     /** The lanes for which records wait, by the first task that takes these records. As of the last {@link #prepareRead}. */
     private final Map<Task, List<Lane>> awaited = new HashMap<>();
 
-    private boolean areRoundsHeld;
     private boolean isPaused;
 
     /** The number of calls of {@link #advanceClocks}. */
@@ -248,14 +247,10 @@ public final class RecordDispatcher {
         }
     }
 
-    /** A thread that starts paused must get no promises yet, because its pipeline is still loading earlier records. */
-    public void holdRounds(boolean isHeld) {
-        areRoundsHeld = isHeld;
-    }
-
     /** Returns the time in milliseconds after which {@link #prepareRead} has a round to begin. */
     public long roundDueInMs() {
-        if (areRoundsHeld) {
+        if (isPaused) {
+            // The pipeline may be loading older records, which a promise would let the fetched ones overtake.
             return Long.MAX_VALUE;
         }
         boolean isWaiting = awaited.values().stream().flatMap(List::stream).anyMatch(Lane::needsPromises);
@@ -337,10 +332,10 @@ public final class RecordDispatcher {
         // An advance that follows the test may leave steps, so one has to precede it.
         long[] knownAt = {Long.MAX_VALUE};
         return () -> {
-            if (knownAt[0] == Long.MAX_VALUE && knowsWriters.getAsBoolean() && (isPaused || scanner.isDone())) {
+            if (knownAt[0] == Long.MAX_VALUE && knowsWriters.getAsBoolean() && scanner.isDone()) {
                 knownAt[0] = advances;
             }
-            return isPaused ? knownAt[0] <= advances : knownAt[0] < advances && !hasSteps();
+            return isPaused || (knownAt[0] < advances && !hasSteps());
         };
     }
 

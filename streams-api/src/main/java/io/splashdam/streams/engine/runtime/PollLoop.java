@@ -38,7 +38,6 @@ final class PollLoop {
     /** True if records have been read that may be later than those of a new partition. */
     private boolean isAwaitingPlan;
 
-    private boolean isHeld = true;
     private boolean isPaused;
     private boolean isAwaitingCalls;
     private long awaitingSinceMs;
@@ -64,8 +63,6 @@ final class PollLoop {
     /** @param isPausing returns true if what has been processed is committed, and nothing else is processed */
     void run(BooleanSupplier isPausing) {
         isPaused = isPausing.getAsBoolean();
-        isHeld &= isPaused;
-        dispatcher.holdRounds(isHeld);
         dispatcher.setPaused(isPaused);
         metrics.begin();
         punctuate();
