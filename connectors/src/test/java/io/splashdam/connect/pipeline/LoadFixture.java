@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
+import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.Source;
+import io.splashdam.pipeline.SourceConnector;
+import io.splashdam.pipeline.SourceOutput;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicWriter;
@@ -17,7 +21,9 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.serialization.Serdes;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -73,6 +79,40 @@ abstract class LoadFixture {
         builder.withTypes(Event.class).stream("orders", events)
                 .join(builder.stream("refunds", events), (order, refund) -> refund, window)
                 .to("matches");
+    }
+
+    /** Returns a source that commits its first records in a load, and continues that load only when it may end. */
+    static SourceConnector unfinished(SourceConnector connector, AtomicBoolean mayEnd) {
+        return committed -> {
+            Source source = connector.open(committed);
+            return new Source() {
+                private boolean hasPolled;
+
+                @Override
+                public void poll(SourceOutput output, long maxBytes) throws IOException {
+                    if (!hasPolled || mayEnd.get()) {
+                        source.poll(output, maxBytes);
+                    }
+                    hasPolled = true;
+                }
+
+                @Override
+                public boolean hasBacklog() {
+                    return !mayEnd.get() || source.hasBacklog();
+                }
+
+                @Override
+                public void close() throws IOException {
+                    source.close();
+                }
+            };
+        };
+    }
+
+    static void awaitCopied(Pipeline pipeline, String source) {
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> pipeline.connectors().status(source).records() > 0);
     }
 
     static void append(Path file, int first, int step) throws IOException {

@@ -34,6 +34,7 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.serialization.Serdes;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -90,6 +91,51 @@ class LoadInTwoProcessesIT extends LoadFixture {
     @Tag("soak")
     void secondProcessWaitsInOtherPipelines(String way, boolean isEnding) throws Exception {
         secondProcessWaitsForTheSourceOfTheFirst(way, isEnding);
+    }
+
+    /** Only the second process finds an open load. The first one waits until the tasks of both have read the shops. */
+    @Test
+    void processThatStartsDuringTheLoadOfRowsProcessesThemToo() throws Exception {
+        Path file = Files.writeString(directory.resolve("all.csv"), "id,at,note\n");
+        append(file, 0, 100);
+        var source = FileTail.of(file).as(CsvLines.of("id"));
+        var mayEnd = new AtomicBoolean();
+        var plain = Consumed.of(Event.class);
+        var old = plain.withEventTime(Event::at);
+        PipelineBuilder definition = Pipeline.builder("books")
+                .source("orders", source)
+                .source("refunds", source)
+                .source("shops", unfinished(source, mayEnd))
+                .set("consumer.heartbeat.interval.ms", 100)
+                .topic("orders", 2)
+                .topic("refunds", 2)
+                .topic("shops", 2)
+                .application(
+                        "match",
+                        builder -> builder.withTypes(Event.class).stream("refunds", old)
+                                .join(builder.table("orders", old), (a, b) -> a)
+                                .join(builder.table("shops", plain), (a, b) -> a)
+                                .to("matches"));
+        try (var log = Splashdam.inMemory(Map.of("group.initial.rebalance.delay.ms", "0"))) {
+            String bootstrap = log.listen(0);
+            try (var one = inProcess(definition, "1", bootstrap);
+                    var two = inProcess(definition, "2", bootstrap)) {
+                var first = launch(one, false);
+                awaitSource(one, ConnectorState.RUNNING);
+                awaitCopied(one, "shops");
+                var second = launch(two, false);
+                awaitSource(two, ConnectorState.STANDBY);
+                awaitTasks(two.app());
+                Awaitility.await()
+                        .during(Duration.ofSeconds(1))
+                        .until(() -> two.app().isPaused());
+                mayEnd.set(true);
+                first.get();
+                second.get();
+
+                assertThat(matches(log)).hasSize(ORDERS / 100).doesNotHaveDuplicates();
+            }
+        }
     }
 
     /** The table is the output of another application. In the second run, one process opens after the other has derived rows. */

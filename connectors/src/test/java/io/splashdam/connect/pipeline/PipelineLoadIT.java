@@ -17,10 +17,13 @@ import io.splashdam.pipeline.SourceRecord;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.state.Stores;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.awaitility.Awaitility;
@@ -200,6 +203,69 @@ class PipelineLoadIT extends LoadFixture {
                                                 (order, price) -> order.equals(price) ? order : null)
                                         .filter((id, order) -> order != null)
                                         .to("matches")));
+    }
+
+    /** The applications have run for the shops. The prices are loaded next, and the orders a second later. */
+    @Test
+    void pricesWaitForTheOrdersThatAnotherApplicationForwards() throws Exception {
+        String lines = "id,at\ntea,2020-01-01T00:00:00Z\ntea,2020-01-02T00:00:00Z\n";
+        var file = FileTail.of(Files.writeString(directory.resolve("events.csv"), lines))
+                .as(CsvLines.of("id"));
+        Path inbox = Files.createDirectory(directory.resolve("inbox"));
+        Files.writeString(inbox.resolve("orders.csv"), lines);
+        var plain = Consumed.of(Event.class);
+        var old = plain.withEventTime(Event::at);
+
+        expectMatches(
+                2,
+                Pipeline.builder("books")
+                        .source("shops", file)
+                        .source("prices", file)
+                        .source(
+                                "raw",
+                                DirectoryWatch.of(inbox).withSettleMs(1_000).as(CsvLines.of("id")))
+                        .application(
+                                "forward",
+                                builder -> builder.withTypes(Event.class).stream("raw", old)
+                                        .to("orders"))
+                        .application(
+                                "match",
+                                builder -> builder.withTypes(Event.class).stream("orders", plain)
+                                        .join(builder.table("shops", plain), (order, shop) -> order)
+                                        .join(
+                                                builder.table("prices", old),
+                                                (order, price) -> order.equals(price) ? order : null)
+                                        .filter((id, order) -> order != null)
+                                        .to("matches")));
+    }
+
+    /** A join with a versioned table waits for the end of a load, as windows do. */
+    @Test
+    void interruptedLoadOfEventsDoesNotKeepAVersionedTableWaiting() throws Exception {
+        Path orders = Files.writeString(directory.resolve("orders.csv"), "id,at,note\n");
+        Path shops = Files.writeString(directory.resolve("shops.csv"), "id,at,note\n");
+        append(orders, 0, 100);
+        append(shops, 0, 100);
+        var mayEnd = new AtomicBoolean();
+        var plain = Consumed.of(Event.class);
+        var versions = Stores.persistentVersionedKeyValueStore("shops", Duration.ofDays(1));
+        PipelineBuilder definition = Pipeline.builder("books")
+                .source("orders", unfinished(FileTail.of(orders).as(CsvLines.of("id")), mayEnd))
+                .source("shops", FileTail.of(shops).as(CsvLines.of("id")))
+                .application(
+                        "match",
+                        builder -> builder.withTypes(Event.class).stream("orders", plain)
+                                .join(builder.table("shops", plain, Materialized.as(versions)), (a, b) -> a)
+                                .to("matches"));
+        try (var log = Splashdam.open(directory.resolve("data"));
+                var pipeline = definition.build(Embedded.on(log))) {
+            pipeline.start();
+            awaitCopied(pipeline, "orders");
+        }
+        append(shops, ORDERS, 100);
+        mayEnd.set(true);
+
+        expectMatches(ORDERS / 100, definition);
     }
 
     @Test

@@ -13,6 +13,8 @@ import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicWriter;
+import io.splashdam.streams.engine.log.CompactedTopic;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.KStream;
@@ -29,6 +31,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.serialization.Serdes;
 import org.awaitility.Awaitility;
@@ -368,6 +371,101 @@ class RowTimesIT extends LoadFixture {
         expectMatches(20, definition);
 
         reset(definition, new ResetOptions());
+        expectMatches(20, definition);
+    }
+
+    /** The rows have the timestamps of today. They must not close the windows of a producer's older records. */
+    @Test
+    void rowsDoNotOvertakeAnotherInputOfTheirWindows() throws Exception {
+        Path shops = Files.writeString(directory.resolve("shops.csv"), "id,at\n");
+        appendDay(shops, 1);
+        try (var log = Splashdam.open(directory.resolve("data"))) {
+            write(log, "remote-shops", 100);
+        }
+        var plain = Consumed.of(Event.class);
+        PipelineBuilder definition = Pipeline.builder("books")
+                .source("shops", FileTail.of(shops).as(CsvLines.of("id")))
+                .topic("orders", 1)
+                .application("match", builder -> {
+                    var all = builder.withTypes(Event.class).stream("shops", plain)
+                            .merge(builder.stream("remote-shops", plain));
+                    builder.stream("orders", plain)
+                            .join(throughWindows(all), (order, shop) -> order)
+                            .to("matches");
+                });
+
+        expectMatches(0, definition);
+    }
+
+    /** One shop arrives in a service. The shops of the next start count from an earlier time, and are in all partitions. */
+    @Test
+    void rowsDoNotOvertakeEarlierRowsOfTheirWindowsAfterAReset() throws Exception {
+        Path shops = Files.writeString(directory.resolve("shops.csv"), "id,at,note\n");
+        append(shops, 0, 1000);
+        var plain = Consumed.of(Event.class);
+        PipelineBuilder definition = Pipeline.builder("books")
+                .source("shops", FileTail.of(shops).as(CsvLines.of("id")))
+                .topic("shops", 3)
+                .topic("orders", 3)
+                // With the default, the reset would have to follow two minutes later.
+                .set("late.records.wait.ms", 1)
+                .application("match", builder -> {
+                    // Holds advance between time slices, so the shops have to take several of them.
+                    var slow = builder.withTypes(Event.class).stream("shops", plain)
+                            .peek((id, shop) -> LockSupport.parkNanos(3_000_000));
+                    builder.stream("orders", plain)
+                            .join(throughWindows(slow), (order, shop) -> order)
+                            .to("matches");
+                });
+        try (var log = Splashdam.open(directory.resolve("data"));
+                var pipeline = definition.build(Embedded.on(log))) {
+            pipeline.start();
+            assertThat(pipeline.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
+            Files.writeString(shops, "7,2020-01-01T00:00:00Z,x\n", StandardOpenOption.APPEND);
+            assertThat(pipeline.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
+        }
+        append(shops, 0, 50);
+        expectMatches(0, definition);
+
+        reset(definition, new ResetOptions());
+        expectMatches(0, definition);
+    }
+
+    private static KTable<String, Event> throughWindows(KStream<String, Event> rows) {
+        return rows.groupBy((id, row) -> "all")
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(10)))
+                .reduce((a, b) -> b)
+                .toStream((window, row) -> window.key())
+                .toTable();
+    }
+
+    /** Version 0.2.0 has not recorded the time of the owners, and they do not change after the upgrade. */
+    @Test
+    void rowsOfAStartFollowRowsWhoseTimeIsNotRecorded() throws Exception {
+        Path shops = Files.writeString(directory.resolve("shops.csv"), "id,at\n");
+        Path owners = Files.writeString(directory.resolve("owners.csv"), "id,at\n");
+        PipelineBuilder definition = Pipeline.builder("books")
+                .source("shops", FileTail.of(shops).as(CsvLines.of("id")))
+                .source("owners", FileTail.of(owners).as(CsvLines.of("id")))
+                .topic("orders", 3)
+                .application(
+                        "match",
+                        builder -> builder.withTypes(Event.class).stream("orders", Consumed.of(Event.class))
+                                .join(shops(builder, "two joins"), (order, shop) -> order)
+                                .to("matches"));
+        appendDay(owners, 2);
+        appendDay(shops, 1);
+        expectMatches(0, definition);
+        appendDay(shops, 2);
+        try (var log = Splashdam.open(directory.resolve("data"));
+                var logClient = Embedded.on(log).unwrap(LogClient.class);
+                var writer = TopicWriter.of(log, "orders", Serdes.String(), Serdes.String())) {
+            CompactedTopic.write(logClient, "books", "books-connect-offsets", Map.of("\trows\towners", ""), 0);
+            for (int id = 0; id < 20; id++) {
+                var unused = writer.write(String.valueOf(id), "{\"at\":null}", System.currentTimeMillis());
+            }
+        }
+
         expectMatches(20, definition);
     }
 

@@ -44,6 +44,12 @@ public final class LoadPlan {
     /** True if only sources with event times look up the rows. Their events can be days old, so later rows need marks too. */
     final boolean marksLaterRows;
 
+    /**
+     * The {@link #rows} that pass windows in the order of their logical times. Each of their records needs such a time, because
+     * only then does it hold the windows open while newer rows of other partitions overtake it.
+     */
+    final Set<String> beforeWindows = new TreeSet<>();
+
     /** The topics of all sources and plugins. */
     final List<String> written;
 
@@ -91,14 +97,15 @@ public final class LoadPlan {
         }
         // Their readers process nothing before the end of that load, not even the rows of tables.
         interrupted.stream()
-                .filter(topic -> paths.passed(topic).stream().anyMatch(Step::hasWindows))
+                .filter(topic -> paths.passed(topic).stream().anyMatch(Step::closesByTime))
                 .forEach(events::add);
         events.removeAll(rows);
         own.stream().filter(topic -> !rows.contains(topic)).forEach(ofEventSources::add);
         List<String> otherInputs = parts.readers().keySet().stream()
                 .filter(topic -> !rows.contains(topic) && !isOutput(parts, topic))
                 .toList();
-        canReadRowsAlone = interrupted.isEmpty()
+        // An open load of rows ends before they are processed, and may have been begun by the start of another process.
+        canReadRowsAlone = rows.containsAll(interrupted)
                 && own.containsAll(otherInputs)
                 && events.stream().filter(this::fillsTable).noneMatch(table -> paths.mayLookUp(rows, table));
         List<String> joined = parts.readers().keySet().stream()
@@ -109,6 +116,10 @@ public final class LoadPlan {
                         || copies.contains(topic)
                         || !(written.contains(topic) || isOutput(parts, topic)))
                 .forEach(oldEvents::add);
+        rows.stream()
+                .filter(topic -> !tables.contains(topic) && canMark(topic, rows))
+                .filter(topic -> paths.passed(topic).stream().anyMatch(Step::hasWindows))
+                .forEach(beforeWindows::add);
         marksLaterRows = !oldEvents.isEmpty()
                 && rows.stream().allMatch(topic -> own.contains(topic) && canMark(topic, Set.of(topic)))
                 && joined.stream()
@@ -194,9 +205,7 @@ public final class LoadPlan {
      */
     long timeMs(String topic, ToLongFunction<String> earliestMs, ToLongFunction<String> newestMs) {
         boolean isTable = tables.contains(topic);
-        if (!rows.contains(topic)
-                || copies.contains(topic)
-                || (!isTable && paths.passed(topic).stream().anyMatch(Step::needsOrderOfTimestamps))) {
+        if (!rows.contains(topic) || copies.contains(topic) || (!isTable && paths.needsOrderOfTimestamps(topic))) {
             return LoadHeader.NONE;
         }
         long timeMs = earliestMs.applyAsLong(topic);

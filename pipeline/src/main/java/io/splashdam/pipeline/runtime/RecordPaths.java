@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.runtime;
 
 import io.splashdam.pipeline.definition.PipelineApplication;
+import io.splashdam.state.StoreShape;
 import io.splashdam.streams.engine.task.TaskOrder;
 import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.ProcessorNode;
@@ -83,14 +84,21 @@ final class RecordPaths {
             return new Upstream(app.topology()).hasWindows(node);
         }
 
-        /** Returns true for windows that no input holds open. A record that precedes an older one can be late there. */
-        boolean needsOrderOfTimestamps() {
+        /** Returns true for windows and versioned tables. The inputs before them wait for the end of a load. */
+        boolean closesByTime() {
+            return hasWindows()
+                    || (node instanceof ProcessorNode processor
+                            && part.stores().stream()
+                                    .filter(store -> processor.stores().contains(store.name()))
+                                    .anyMatch(store -> store.shape().kind() == StoreShape.Kind.VERSIONED));
+        }
+
+        private boolean waitsForHolds() {
             Map<String, Object> settings = app.config().originals();
-            boolean holdsTime = TaskOrder.isByTime(settings)
+            return TaskOrder.isByTime(settings)
                     && !String.valueOf(settings.get("late.records.wait.ms"))
                             .strip()
                             .equals("0");
-            return hasWindows() && !holdsTime;
         }
     }
 
@@ -111,12 +119,21 @@ final class RecordPaths {
 
     /** Returns the steps that the records of a topic pass. */
     Set<Step> passed(String topic) {
-        return Reachable.from(readers(topic).toList(), step -> steps.stream().filter(step::sendsTo));
+        return passed(readers(topic).toList());
     }
 
-    /** Returns true if the records of some topics arrive at a reader of another one. */
-    boolean reach(Collection<String> topics, String other) {
-        return topics.stream().flatMap(topic -> passed(topic).stream()).anyMatch(step -> step.reads(other));
+    private Set<Step> passed(List<Step> inputs) {
+        return Reachable.from(inputs, step -> steps.stream().filter(step::sendsTo));
+    }
+
+    /**
+     * Returns true if a record could be late for windows, because a newer record of a topic has preceded it. Rows with a
+     * logical time hold windows open for each other, but not for the sorted records of another input.
+     */
+    boolean needsOrderOfTimestamps(String topic) {
+        List<Step> windows = passed(topic).stream().filter(Step::hasWindows).toList();
+        return !windows.stream().allMatch(Step::waitsForHolds)
+                || !Collections.disjoint(passed(otherInputs(topic).toList()), windows);
     }
 
     /** Returns the steps whose results depend on a topic, also through the tables that they look up. */
@@ -162,10 +179,15 @@ final class RecordPaths {
     /** Returns the other inputs of the pipeline on which the joins and processors that a topic passes depend. */
     List<Step> lookedUp(String topic) {
         List<Step> joins = passed(topic).stream().filter(Step::mayJoin).toList();
-        return steps.stream()
-                .filter(step -> step.node instanceof SourceNode && !step.reads(topic))
-                .filter(input -> steps.stream().noneMatch(writer -> writer.sendsTo(input)))
+        return otherInputs(topic)
                 .filter(input -> !Collections.disjoint(affected(List.of(input)), joins))
                 .toList();
+    }
+
+    /** Returns the readers of all other topics that no application writes. */
+    private Stream<Step> otherInputs(String topic) {
+        return steps.stream()
+                .filter(step -> step.node instanceof SourceNode && !step.reads(topic))
+                .filter(input -> steps.stream().noneMatch(writer -> writer.sendsTo(input)));
     }
 }

@@ -71,10 +71,13 @@ final class RowTimes {
         List<String> sources = plan.sourcesOf(List.of(topic)).stream()
                 .map(ConnectorDefinition::name)
                 .toList();
-        if (!plan.ofPlugins.contains(topic)) {
-            return SourceOffsets.newestRowMs(logClient, parts.id(), sources);
+        long recordedMs = plan.ofPlugins.contains(topic)
+                ? LoadHeader.NONE
+                : SourceOffsets.newestRowMs(logClient, parts.id(), sources);
+        if (recordedMs != LoadHeader.NONE) {
+            return recordedMs;
         }
-        // Plugins record nothing, so the times of their rows are known only when these have been processed.
+        // Plugins and version 0.2.0 record nothing. The times of their rows are known when these have been processed.
         return hasUnread(Set.of(topic)) ? LoadHeader.NONE : nextMs(List.of(topic), ResetMarker::committedMs);
     }
 
@@ -106,10 +109,10 @@ final class RowTimes {
     /** Returns the headers for the rows that a source copies now, after its load. Reads from the log. */
     List<Header> ofLaterRows(String topic) {
         // The rows must not overtake unread events.
-        if (!plan.marksLaterRows || hasUnread(plan.oldEvents)) {
-            return List.of();
+        if (plan.marksLaterRows && !hasUnread(plan.oldEvents)) {
+            return headers(topic, Math.max(reachedMs, nextMs(plan.oldEvents, ResetMarker::committedMs)));
         }
-        return headers(topic, Math.max(reachedMs, nextMs(plan.oldEvents, ResetMarker::committedMs)));
+        return plan.beforeWindows.contains(topic) ? headers(topic, System.currentTimeMillis()) : List.of();
     }
 
     private List<Header> headers(String topic, long timeMs) {
