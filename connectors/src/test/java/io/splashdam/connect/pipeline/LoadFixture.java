@@ -6,6 +6,8 @@ import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.ResetOptions;
+import io.splashdam.pipeline.ResetReport;
 import io.splashdam.pipeline.Source;
 import io.splashdam.pipeline.SourceConnector;
 import io.splashdam.pipeline.SourceOutput;
@@ -22,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.serialization.Serdes;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Timeout;
@@ -121,5 +124,19 @@ abstract class LoadFixture {
             lines.append(id + "," + Instant.ofEpochSecond(id) + "," + "x".repeat(200) + "\n");
         }
         Files.writeString(file, lines, StandardOpenOption.APPEND);
+    }
+
+    /** Each day has the ids of the day before, and ten more. */
+    static void appendDay(Path file, int day) throws IOException {
+        Instant at = Instant.parse("2020-01-01T00:00:00Z").plus(Duration.ofDays(day));
+        Files.write(
+                file, IntStream.range(0, 10 * day).mapToObj(id -> id + "," + at).toList(), StandardOpenOption.APPEND);
+    }
+
+    ResetReport reset(PipelineBuilder definition, ResetOptions options) throws Exception {
+        try (var log = Splashdam.open(directory.resolve("data"));
+                var pipeline = definition.build(Embedded.on(log))) {
+            return pipeline.reset(options);
+        }
     }
 }

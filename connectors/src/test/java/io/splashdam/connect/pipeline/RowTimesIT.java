@@ -8,7 +8,6 @@ import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.ResetOptions;
-import io.splashdam.pipeline.ResetReport;
 import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
@@ -23,7 +22,6 @@ import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.processor.api.ContextualFixedKeyProcessor;
 import io.splashdam.streams.processor.api.FixedKeyRecord;
 import io.splashdam.streams.state.Stores;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -31,8 +29,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
-import java.util.stream.IntStream;
 import org.apache.kafka.common.serialization.Serdes;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -374,71 +370,6 @@ class RowTimesIT extends LoadFixture {
         expectMatches(20, definition);
     }
 
-    /** The rows have the timestamps of today. They must not close the windows of a producer's older records. */
-    @Test
-    void rowsDoNotOvertakeAnotherInputOfTheirWindows() throws Exception {
-        Path shops = Files.writeString(directory.resolve("shops.csv"), "id,at\n");
-        appendDay(shops, 1);
-        try (var log = Splashdam.open(directory.resolve("data"))) {
-            write(log, "remote-shops", 100);
-        }
-        var plain = Consumed.of(Event.class);
-        PipelineBuilder definition = Pipeline.builder("books")
-                .source("shops", FileTail.of(shops).as(CsvLines.of("id")))
-                .topic("orders", 1)
-                .application("match", builder -> {
-                    var all = builder.withTypes(Event.class).stream("shops", plain)
-                            .merge(builder.stream("remote-shops", plain));
-                    builder.stream("orders", plain)
-                            .join(throughWindows(all), (order, shop) -> order)
-                            .to("matches");
-                });
-
-        expectMatches(0, definition);
-    }
-
-    /** One shop arrives in a service. The shops of the next start count from an earlier time, and are in all partitions. */
-    @Test
-    void rowsDoNotOvertakeEarlierRowsOfTheirWindowsAfterAReset() throws Exception {
-        Path shops = Files.writeString(directory.resolve("shops.csv"), "id,at,note\n");
-        append(shops, 0, 1000);
-        var plain = Consumed.of(Event.class);
-        PipelineBuilder definition = Pipeline.builder("books")
-                .source("shops", FileTail.of(shops).as(CsvLines.of("id")))
-                .topic("shops", 3)
-                .topic("orders", 3)
-                // With the default, the reset would have to follow two minutes later.
-                .set("late.records.wait.ms", 1)
-                .application("match", builder -> {
-                    // Holds advance between time slices, so the shops have to take several of them.
-                    var slow = builder.withTypes(Event.class).stream("shops", plain)
-                            .peek((id, shop) -> LockSupport.parkNanos(3_000_000));
-                    builder.stream("orders", plain)
-                            .join(throughWindows(slow), (order, shop) -> order)
-                            .to("matches");
-                });
-        try (var log = Splashdam.open(directory.resolve("data"));
-                var pipeline = definition.build(Embedded.on(log))) {
-            pipeline.start();
-            assertThat(pipeline.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
-            Files.writeString(shops, "7,2020-01-01T00:00:00Z,x\n", StandardOpenOption.APPEND);
-            assertThat(pipeline.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
-        }
-        append(shops, 0, 50);
-        expectMatches(0, definition);
-
-        reset(definition, new ResetOptions());
-        expectMatches(0, definition);
-    }
-
-    private static KTable<String, Event> throughWindows(KStream<String, Event> rows) {
-        return rows.groupBy((id, row) -> "all")
-                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(10)))
-                .reduce((a, b) -> b)
-                .toStream((window, row) -> window.key())
-                .toTable();
-    }
-
     /** Version 0.2.0 has not recorded the time of the owners, and they do not change after the upgrade. */
     @Test
     void rowsOfAStartFollowRowsWhoseTimeIsNotRecorded() throws Exception {
@@ -467,20 +398,6 @@ class RowTimesIT extends LoadFixture {
         }
 
         expectMatches(20, definition);
-    }
-
-    /** Each day has the ids of the day before, and ten more. */
-    private static void appendDay(Path file, int day) throws IOException {
-        Instant at = Instant.parse("2020-01-01T00:00:00Z").plus(Duration.ofDays(day));
-        Files.write(
-                file, IntStream.range(0, 10 * day).mapToObj(id -> id + "," + at).toList(), StandardOpenOption.APPEND);
-    }
-
-    private ResetReport reset(PipelineBuilder definition, ResetOptions options) throws Exception {
-        try (var log = Splashdam.open(directory.resolve("data"));
-                var pipeline = definition.build(Embedded.on(log))) {
-            return pipeline.reset(options);
-        }
     }
 
     private static KTable<String, Event> shops(StreamsBuilder builder, String way) {
