@@ -4,7 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
+import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.ResetOptions;
+import io.splashdam.pipeline.ResetReport;
+import io.splashdam.pipeline.Source;
+import io.splashdam.pipeline.SourceConnector;
+import io.splashdam.pipeline.SourceOutput;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicWriter;
@@ -17,7 +23,10 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.serialization.Serdes;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -75,11 +84,59 @@ abstract class LoadFixture {
                 .to("matches");
     }
 
+    /** Returns a source that commits its first records in a load, and continues that load only when it may end. */
+    static SourceConnector unfinished(SourceConnector connector, AtomicBoolean mayEnd) {
+        return committed -> {
+            Source source = connector.open(committed);
+            return new Source() {
+                private boolean hasPolled;
+
+                @Override
+                public void poll(SourceOutput output, long maxBytes) throws IOException {
+                    if (!hasPolled || mayEnd.get()) {
+                        source.poll(output, maxBytes);
+                    }
+                    hasPolled = true;
+                }
+
+                @Override
+                public boolean hasBacklog() {
+                    return !mayEnd.get() || source.hasBacklog();
+                }
+
+                @Override
+                public void close() throws IOException {
+                    source.close();
+                }
+            };
+        };
+    }
+
+    static void awaitCopied(Pipeline pipeline, String source) {
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> pipeline.connectors().status(source).records() > 0);
+    }
+
     static void append(Path file, int first, int step) throws IOException {
         var lines = new StringBuilder();
         for (int id = first; id < first + ORDERS; id += step) {
             lines.append(id + "," + Instant.ofEpochSecond(id) + "," + "x".repeat(200) + "\n");
         }
         Files.writeString(file, lines, StandardOpenOption.APPEND);
+    }
+
+    /** Each day has the ids of the day before, and ten more. */
+    static void appendDay(Path file, int day) throws IOException {
+        Instant at = Instant.parse("2020-01-01T00:00:00Z").plus(Duration.ofDays(day));
+        Files.write(
+                file, IntStream.range(0, 10 * day).mapToObj(id -> id + "," + at).toList(), StandardOpenOption.APPEND);
+    }
+
+    ResetReport reset(PipelineBuilder definition, ResetOptions options) throws Exception {
+        try (var log = Splashdam.open(directory.resolve("data"));
+                var pipeline = definition.build(Embedded.on(log))) {
+            return pipeline.reset(options);
+        }
     }
 }

@@ -8,11 +8,12 @@ import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.ResetOptions;
-import io.splashdam.pipeline.ResetReport;
 import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicWriter;
+import io.splashdam.streams.engine.log.CompactedTopic;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.KStream;
@@ -21,7 +22,6 @@ import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.processor.api.ContextualFixedKeyProcessor;
 import io.splashdam.streams.processor.api.FixedKeyRecord;
 import io.splashdam.streams.state.Stores;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -29,7 +29,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.apache.kafka.common.serialization.Serdes;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -371,18 +370,34 @@ class RowTimesIT extends LoadFixture {
         expectMatches(20, definition);
     }
 
-    /** Each day has the ids of the day before, and ten more. */
-    private static void appendDay(Path file, int day) throws IOException {
-        Instant at = Instant.parse("2020-01-01T00:00:00Z").plus(Duration.ofDays(day));
-        Files.write(
-                file, IntStream.range(0, 10 * day).mapToObj(id -> id + "," + at).toList(), StandardOpenOption.APPEND);
-    }
-
-    private ResetReport reset(PipelineBuilder definition, ResetOptions options) throws Exception {
+    /** Version 0.2.0 has not recorded the time of the owners, and they do not change after the upgrade. */
+    @Test
+    void rowsOfAStartFollowRowsWhoseTimeIsNotRecorded() throws Exception {
+        Path shops = Files.writeString(directory.resolve("shops.csv"), "id,at\n");
+        Path owners = Files.writeString(directory.resolve("owners.csv"), "id,at\n");
+        PipelineBuilder definition = Pipeline.builder("books")
+                .source("shops", FileTail.of(shops).as(CsvLines.of("id")))
+                .source("owners", FileTail.of(owners).as(CsvLines.of("id")))
+                .topic("orders", 3)
+                .application(
+                        "match",
+                        builder -> builder.withTypes(Event.class).stream("orders", Consumed.of(Event.class))
+                                .join(shops(builder, "two joins"), (order, shop) -> order)
+                                .to("matches"));
+        appendDay(owners, 2);
+        appendDay(shops, 1);
+        expectMatches(0, definition);
+        appendDay(shops, 2);
         try (var log = Splashdam.open(directory.resolve("data"));
-                var pipeline = definition.build(Embedded.on(log))) {
-            return pipeline.reset(options);
+                var logClient = Embedded.on(log).unwrap(LogClient.class);
+                var writer = TopicWriter.of(log, "orders", Serdes.String(), Serdes.String())) {
+            CompactedTopic.write(logClient, "books", "books-connect-offsets", Map.of("\trows\towners", ""), 0);
+            for (int id = 0; id < 20; id++) {
+                var unused = writer.write(String.valueOf(id), "{\"at\":null}", System.currentTimeMillis());
+            }
         }
+
+        expectMatches(20, definition);
     }
 
     private static KTable<String, Event> shops(StreamsBuilder builder, String way) {
