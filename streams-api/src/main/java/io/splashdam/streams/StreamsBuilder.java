@@ -92,10 +92,14 @@ public class StreamsBuilder {
      * StreamsBuilder().withTypes(Order.class, Total.class)}. The declaration replaces {@code default.key.serde} and
      * {@code default.value.serde}. Kafka Streams does not have this method.
      *
-     * <p>A class also declares its nested records and enums, its permitted subclasses, and the types of its record
-     * components. Strings, numbers, instants, dates, lists, sets and maps are always declared. Storing any other class
+     * <p>A class also declares its nested records, enums and data classes, its permitted subclasses, and the types of
+     * its fields. Strings, numbers, instants, dates, lists, sets and maps are always declared. Storing any other class
      * stops the application. Output topics get the formats of {@link Consumed#of(Class, Class)}. A store that
      * already has data must keep its serdes, unless they are those of strings.
+     *
+     * <p>A value behaves after a store or a repartitioning as it did before, or its first write stops the application
+     * and names the field. To store a collection with your own comparator, keep that comparator in a {@code static
+     * final} field of a declared class.
      *
      * @throws IllegalStateException if the builder already has a declaration, a stream or a table
      */

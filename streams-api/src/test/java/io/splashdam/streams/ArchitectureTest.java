@@ -85,7 +85,7 @@ class ArchitectureTest {
             Set.of("engine.time"),
             Set.of("engine.topology"),
             Set.of("engine.serde"),
-            Set.of("engine.metrics"));
+            Set.of("engine.metrics", "engine.values"));
 
     @ArchTest
     static void packagesDependOnLowerLayersOnly(JavaClasses classes) {

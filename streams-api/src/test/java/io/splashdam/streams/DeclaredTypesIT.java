@@ -51,6 +51,14 @@ class DeclaredTypesIT {
 
     record Unused() {}
 
+    sealed interface Party {
+        record Payer(long id) implements Party {}
+
+        record Payee(long id) implements Party {}
+
+        record Bank(long code) implements Party {}
+    }
+
     @TempDir
     Path directory;
 
@@ -116,6 +124,44 @@ class DeclaredTypesIT {
         try (var app = new KafkaStreams(topology, config, Embedded.on(log))) {
             app.start();
             assertThat(app.awaitCaughtUp(TIMEOUT)).isTrue();
+        }
+    }
+
+    private static Party party(long number) {
+        return List.<Party>of(new Party.Payer(number / 3), new Party.Payee(number / 3), new Party.Bank(number / 3))
+                .get((int) (number % 3));
+    }
+
+    @Test
+    void keysOfASealedInterfaceMeetTheKeysOfATopic() throws Exception {
+        var first = new StreamsBuilder().withTypes(Party.class);
+        orders(first)
+                .map((id, order) -> KeyValue.pair(party(order.user()), party(order.user())))
+                .to("parties");
+        var second = new StreamsBuilder().withTypes(Order.class, Party.class);
+        KTable<Party, Party> parties = second.table("parties", Consumed.of(Party.class, Party.class));
+        KStream<Party, Order> byParty = orders(second).selectKey((id, order) -> party(order.user()));
+        byParty.join(parties, (order, party) -> party).to("of-stream");
+        byParty.groupByKey()
+                .count()
+                .join(parties, (count, party) -> party)
+                .toStream()
+                .to("of-table");
+
+        try (Splashdam log = Splashdam.inMemory(Map.of())) {
+            Stream.of("parties", "of-stream", "of-table")
+                    .forEach(topic -> Broker.of(log).client().createTopicIfAbsent(topic, 3, Map.of()));
+            write(log);
+            run(first.build(), StreamsConfig.of("first").with("state.dir", directory), log);
+            run(second.build(), config("second"), log);
+
+            Serde<Party> serde = JsonSerde.of(Party.class);
+            for (String topic : List.of("of-stream", "of-table")) {
+                assertThat(TopicReader.latest(log, topic, serde, serde))
+                        .as(topic)
+                        .hasSize(USERS)
+                        .allSatisfy((key, value) -> assertThat(value).isEqualTo(key));
+            }
         }
     }
 

@@ -35,6 +35,10 @@ class TypedDeadLettersIT {
 
     record Total(long cents) {}
 
+    sealed interface Event {}
+
+    record Refund(long cents) implements Event {}
+
     TypedDeadLettersIT(@TempDir Path temp) {
         rig = new Rig(temp);
         rig.create("dead");
@@ -48,7 +52,7 @@ class TypedDeadLettersIT {
 
     private void failBehind(Function<KStream<Long, Total>, KStream<?, ?>> steps) {
         app = rig.start(Rig.Mode.EMBEDDED, builder -> {
-            var in = builder.withTypes(Total.class).stream("in", Consumed.of(String.class));
+            var in = builder.withTypes(Total.class, Event.class).stream("in", Consumed.of(String.class));
             steps.apply(in.map((key, value) -> KeyValue.pair(7L, new Total(1))))
                     .retry(Retry.after(Duration.ofMillis(1)).withDeadLetters("dead"))
                     .foreach((key, value) -> {
@@ -82,6 +86,13 @@ class TypedDeadLettersIT {
         replay(0, json -> json.replace("1", "?"));
         replay(1, json -> json.replace("?", "2"));
         assertThat(attempts).hasSize(4).endsWith(KeyValue.pair(7L, new Total(2)));
+    }
+
+    @Test
+    void aMemberOfASealedInterfaceCanBeEdited() throws Exception {
+        failBehind(totals -> totals.mapValues(total -> new Refund(1)));
+        replay(0, json -> json.replace("1", "2"));
+        assertThat(attempts).endsWith(KeyValue.pair(7L, new Refund(2)));
     }
 
     @Test

@@ -977,7 +977,7 @@ public interface KStream<K, V> {
      * payments.deduplicate((account, payment) -> payment.id(), Duration.ofHours(1))
      * }</pre>
      *
-     * @param id returns a string, number, record or list, which is compared as JSON; or null to forward the record
+     * @param id returns a string, number, record or list, which is compared by its classes and values; or null to forward the record
      */
     default KStream<K, V> deduplicate(KeyValueMapper<? super K, ? super V, ?> id, Duration period) {
         return deduplicate(id, period, Held.with(null, null));

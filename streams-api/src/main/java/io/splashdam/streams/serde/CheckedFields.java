@@ -111,6 +111,8 @@ final class CheckedFields extends DelegatingDeserializer {
             JsonIgnoreProperties.Value ignored =
                     config.getDefaultPropertyIgnorals(bean.getBeanClass(), bean.getClassInfo());
             Map<String, Integer> indexes = new HashMap<>();
+            // The member of a sealed type can also be read by its own class.
+            indexes.put("@type", IGNORED);
             bean.findProperties().forEach(property -> indexes.put(property.getName(), IGNORED));
             bean.getIgnoredPropertyNames().forEach(name -> indexes.put(name, IGNORED));
             if (ignored != null) {
@@ -121,7 +123,7 @@ final class CheckedFields extends DelegatingDeserializer {
                 if (!property.isIgnorable()) {
                     indexes.put(property.getName(), all.size());
                     property.findAliases(config).forEach(alias -> indexes.put(alias.getSimpleName(), all.size()));
-                    all.add(new Field(property.getName(), property.getType().isPrimitive() && !omitsDefault(property)));
+                    all.add(new Field(property.getName(), property.getType().isPrimitive() && !mayBeMissing(property)));
                 }
             });
             boolean expectsUnknown =
@@ -153,8 +155,11 @@ final class CheckedFields extends DelegatingDeserializer {
         return found;
     }
 
-    /** Returns true if the field is not written when it is 0 or false. */
-    private boolean omitsDefault(SettableBeanProperty field) {
+    /** Returns true if the field is not written when it is 0 or false, or if it has a default value. */
+    private boolean mayBeMissing(SettableBeanProperty field) {
+        if (JsonCodec.hasDefaultValue(bean.getBeanClass(), field)) {
+            return true;
+        }
         JsonInclude.Value inclusion = bean.findPropertyInclusion(JsonInclude.Value.empty());
         for (BeanPropertyDefinition property : bean.findProperties()) {
             if (property.getName().equals(field.getName())) {

@@ -3,7 +3,10 @@ package io.splashdam.streams.serde;
 import com.fasterxml.jackson.annotation.JacksonAnnotation;
 import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
 import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
@@ -29,6 +32,24 @@ final class JacksonAnnotations {
                                 + record.getSimpleName() + " has @"
                                 + annotation.annotationType().getSimpleName()))
                 .findFirst();
+    }
+
+    /** Returns true if a class has an annotation with which a field that is written may be read with another value. */
+    static boolean mayLoseValues(Class<?> type) {
+        return ClassUtil.findRawSuperTypes(type, Record.class, true).stream()
+                .flatMap(JacksonAnnotations::elements)
+                .flatMap(element -> Stream.of(element.getDeclaredAnnotations()))
+                .anyMatch(annotation -> !isHarmless(annotation) && !keepsValues(annotation, type));
+    }
+
+    private static boolean keepsValues(Annotation annotation, Class<?> type) {
+        if (annotation instanceof JsonInclude include) {
+            // A missing field is null only in a record. In another class, it has its initial value.
+            return type.isRecord()
+                    && include.value() == JsonInclude.Include.NON_NULL
+                    && include.content() == JsonInclude.Include.ALWAYS;
+        }
+        return annotation instanceof JsonIgnore || annotation instanceof JsonCreator;
     }
 
     private static Stream<AnnotatedElement> elements(Class<?> type) {

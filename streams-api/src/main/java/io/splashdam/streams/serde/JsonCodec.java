@@ -2,17 +2,27 @@ package io.splashdam.streams.serde;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.deser.CreatorProperty;
+import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.metrics.SerdeMeter;
+import io.splashdam.streams.engine.serde.CheckedJson;
+import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.CodecSerde;
 import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.values.JsonDoubts;
+import io.splashdam.streams.engine.values.Kotlin;
+import io.splashdam.streams.engine.values.SealedJson;
+import io.splashdam.streams.engine.values.SealedTypes;
+import io.splashdam.streams.engine.values.ValueModules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
@@ -40,16 +50,58 @@ final class JsonCodec<T> implements CodecSerde<T> {
     /** Null until it is needed. */
     private @Nullable JsonCodec<T> ofKeys;
 
+    /** Null until it is needed. */
+    private volatile @Nullable Codec<T> ofState;
+
     JsonCodec(Class<T> type, ObjectMapper mapper, boolean hasDefaultRules, boolean isOfKeys) {
         this.isOfKeys = isOfKeys;
         this.type = type;
         this.mapper = mapper;
-        this.reader = mapper.readerFor(type);
+        this.reader = hasDefaultRules
+                ? mapper.readerFor(type).with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                : mapper.readerFor(type);
         this.writer = isOfKeys ? SortingGenerator.configure(mapper.writerFor(type)) : mapper.writerFor(type);
         this.quickReader = hasDefaultRules
                 ? reader.withAttribute(RecordReader.ALLOWED, true).with(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
                 : null;
         this.roundTrip = hasDefaultRules ? null : RoundTrip.never("it has a mapper of the application");
+    }
+
+    /** Adds the modules that keep the order of sets, and that convert the classes of Kotlin. */
+    static ObjectMapper withValueModules(ObjectMapper mapper) {
+        return mapper.registerModules(ValueModules.create());
+    }
+
+    /**
+     * Adds the rules that only the default mapper has. Its readers check for trailing text instead, because the
+     * deserializer of a field, such as that of a value class of Kotlin, may call the mapper in the middle of the JSON.
+     */
+    static ObjectMapper asDefault(ObjectMapper mapper) {
+        mapper.disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+        return SealedJson.addTo(mapper, generator -> generator instanceof SortingGenerator);
+    }
+
+    /** Returns true for a parameter of a data class of Kotlin that has a default value. */
+    static boolean hasDefaultValue(Class<?> owner, SettableBeanProperty field) {
+        return field instanceof CreatorProperty && !field.isRequired() && Kotlin.isDataClass(owner);
+    }
+
+    @Override
+    public Codec<T> forState() {
+        Codec<T> known = ofState;
+        return known != null ? known : createForState();
+    }
+
+    /** Synchronized, because the engine compares codecs. A mapper of the application is trusted, as any other serde is. */
+    private synchronized Codec<T> createForState() {
+        if (ofState == null) {
+            JsonDoubts doubts =
+                    quickReader == null ? null : new JsonDoubts(type, mapper, JacksonAnnotations::mayLoseValues);
+            ofState = doubts == null || doubts.isAlwaysPreserved()
+                    ? this
+                    : new CheckedJson<>(this, type, doubts, isOfKeys);
+        }
+        return ofState;
     }
 
     @Override
@@ -102,7 +154,7 @@ final class JsonCodec<T> implements CodecSerde<T> {
                 // Jackson's exception is left out, because it recommends a setting that would read the value as 0.
                 throw unreadable(path(e) + noValue(mismatch.getTargetType()), null);
             }
-            throw unreadable(reason(e), e);
+            throw unreadable(reason(e) + Kotlin.advice(type), e);
         } catch (IOException e) {
             throw unreadable(e.getMessage(), e);
         }
@@ -206,6 +258,6 @@ final class JsonCodec<T> implements CodecSerde<T> {
 
     @Override
     public boolean readsOwnType() {
-        return Codecs.isConcrete(type);
+        return Codecs.isConcrete(type) || (quickReader != null && SealedTypes.isSealed(type));
     }
 }

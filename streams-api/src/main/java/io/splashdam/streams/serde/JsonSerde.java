@@ -27,10 +27,16 @@ import org.apache.kafka.common.serialization.Serializer;
  *
  * <p>So does writing an object with a field that would be left out, because it is not public and has no getter.
  *
+ * <p>A sealed interface needs no annotations. Its JSON names the class: {@code {"@type":"Deposit","cents":5}}. The
+ * classes of Kotlin require {@code jackson-module-kotlin} on the class path.
+ *
+ * <p>In a store or a repartition topic, an object that would behave differently after it has been read stops the
+ * application. An example is a {@code TreeSet} with a comparator, which {@code StreamsBuilder.withTypes} can store.
+ *
  * <p>The text {@code null} in a topic is read like a tombstone.
  */
 public final class JsonSerde<T> implements Serde<T> {
-    static final ObjectMapper DEFAULT_MAPPER = newMapper();
+    static final ObjectMapper DEFAULT_MAPPER = JsonCodec.asDefault(newMapper());
 
     private final JsonCodec<T> codec;
 
@@ -48,7 +54,10 @@ public final class JsonSerde<T> implements Serde<T> {
         return new JsonSerde<>(type, mapper, false);
     }
 
-    /** Returns a new mapper with the rules of {@link #of(Class)}, to which an application can add its own. */
+    /**
+     * Returns a new mapper with the rules of {@link #of(Class)}, to which an application can add its own. It has no
+     * rule for sealed types, so that the application can choose their format.
+     */
     public static ObjectMapper newMapper() {
         SimpleModule module = new SimpleModule("splashdam").setDeserializerModifier(new CheckedFields.Modifier());
         module.setSerializerModifier(new HiddenFields());
@@ -62,7 +71,7 @@ public final class JsonSerde<T> implements Serde<T> {
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
         mapper.coercionConfigFor(LogicalType.Boolean).setCoercion(CoercionInputShape.Integer, CoercionAction.Fail);
         mapper.coercionConfigFor(LogicalType.Enum).setCoercion(CoercionInputShape.EmptyString, CoercionAction.AsNull);
-        return mapper;
+        return JsonCodec.withValueModules(mapper);
     }
 
     /**

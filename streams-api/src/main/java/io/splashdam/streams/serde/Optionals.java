@@ -11,7 +11,9 @@ import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.deser.Deserializers;
+import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.BeanSerializerFactory;
 import com.fasterxml.jackson.databind.ser.Serializers;
 import java.io.IOException;
 import java.util.Optional;
@@ -30,9 +32,11 @@ final class Optionals extends SimpleModule {
             @Override
             public @Nullable JsonSerializer<?> findSerializer(
                     SerializationConfig config, JavaType type, BeanDescription bean) {
-                return type.hasRawClass(Optional.class) && !type.isReferenceType()
-                        ? writer(type.containedTypeOrUnknown(0))
-                        : null;
+                if (!type.hasRawClass(Optional.class) || type.isReferenceType()) {
+                    return null;
+                }
+                JavaType content = type.containedTypeOrUnknown(0);
+                return writer(content, BeanSerializerFactory.instance.createTypeSerializer(config, content));
             }
         });
         context.addDeserializers(new Deserializers.Base() {
@@ -44,7 +48,8 @@ final class Optionals extends SimpleModule {
         });
     }
 
-    private static JsonSerializer<Optional<?>> writer(JavaType content) {
+    /** @param names writes the class of the content, as for a sealed interface. Null if the declared type needs none */
+    private static JsonSerializer<Optional<?>> writer(JavaType content, @Nullable TypeSerializer names) {
         return new JsonSerializer<>() {
             @Override
             public void serialize(Optional<?> value, JsonGenerator out, SerializerProvider provider)
@@ -54,7 +59,11 @@ final class Optionals extends SimpleModule {
                 } else {
                     JavaType actual = provider.constructSpecializedType(
                             content, value.get().getClass());
-                    provider.findTypedValueSerializer(actual, true, null).serialize(value.get(), out, provider);
+                    if (names == null) {
+                        provider.findTypedValueSerializer(actual, true, null).serialize(value.get(), out, provider);
+                    } else {
+                        provider.findValueSerializer(actual, null).serializeWithType(value.get(), out, provider, names);
+                    }
                 }
             }
         };

@@ -1,9 +1,13 @@
 package io.splashdam.streams.engine.dsl;
 
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.engine.serde.SerdeMismatch;
+import io.splashdam.streams.engine.values.ClassFields;
+import io.splashdam.streams.engine.values.Kotlin;
+import io.splashdam.streams.engine.values.SealedTypes;
 import io.splashdam.streams.kstream.Ranked;
 import io.splashdam.streams.kstream.Window;
 import io.splashdam.streams.kstream.Windowed;
@@ -17,9 +21,14 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.Month;
+import java.time.MonthDay;
 import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.Period;
 import java.time.Year;
 import java.time.YearMonth;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.Arrays;
 import java.util.Collections;
@@ -31,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.errors.SerializationException;
@@ -46,46 +56,79 @@ final class DeclaredTypes {
             .flatMap(List::stream)
             .toList();
 
+    /** Also need no declaration, but are named like declared classes, because version 0.2.0 has stored them so. */
+    private static final List<Class<?>> OTHER_TIMES =
+            List.of(ZoneId.class, ZoneOffset.class, OffsetTime.class, MonthDay.class, Period.class);
+
+    private final Set<Class<?>> declared = new HashSet<>();
     private final Map<Class<?>, String> names = new HashMap<>();
     private final Map<String, Class<?>> classes = new HashMap<>();
 
-    DeclaredTypes(List<Class<?>> declared) {
+    DeclaredTypes(List<Class<?>> roots) {
         BUILT_IN.forEach(type -> names.put(type, type.getSimpleName().toLowerCase(Locale.ROOT)));
-        Set<Class<?>> found = new HashSet<>();
-        declared.forEach(type -> collect(TypeFactory.defaultInstance().constructType(type), found));
-        List<String> simple = found.stream().map(Class::getSimpleName).toList();
-        for (Class<?> type : found) {
-            boolean isUnique = Collections.frequency(simple, type.getSimpleName()) == 1;
-            names.put(type, isUnique ? type.getSimpleName() : type.getName());
-            classes.put(type.getName(), type);
-        }
+        // A class that is only found through a plain class must not change the name of another class, which keys
+        // contain.
+        declare(roots, DeclaredTypes::partsOfRecord);
+        declare(roots, type -> Stream.concat(partsOfRecord(type), partsOfClass(type)));
+        addNames(Set.copyOf(OTHER_TIMES));
         names.forEach((type, name) -> classes.put(name, type));
     }
 
-    private void collect(JavaType type, Set<Class<?>> found) {
-        Class<?> raw = type.getRawClass();
-        type.getBindings().getTypeParameters().forEach(each -> collect(each, found));
-        boolean isCollection = type.isCollectionLikeType() || type.isMapLikeType();
-        // Jackson would load the class that the JSON of a Class names.
-        if (!isCollection && !raw.isPrimitive() && raw != Class.class && !names.containsKey(raw) && found.add(raw)) {
-            Stream.of(
-                            components(raw),
-                            Stream.of(raw.getDeclaredClasses()).filter(each -> each.isRecord() || each.isEnum()),
-                            Stream.ofNullable(raw.getPermittedSubclasses()).flatMap(Arrays::stream))
-                    .<Type>flatMap(each -> each)
-                    .forEach(each -> collect(TypeFactory.defaultInstance().constructType(each), found));
+    private void declare(List<Class<?>> roots, Function<Class<?>, Stream<Type>> parts) {
+        Set<Class<?>> found = new HashSet<>();
+        roots.forEach(type -> collect(type, parts, found));
+        addNames(found);
+        declared.addAll(found);
+    }
+
+    private void addNames(Set<Class<?>> found) {
+        List<String> simple = Stream.concat(declared.stream(), found.stream())
+                .distinct()
+                .map(Class::getSimpleName)
+                .toList();
+        for (Class<?> type : found) {
+            boolean isUnique = Collections.frequency(simple, type.getSimpleName()) == 1;
+            names.putIfAbsent(type, isUnique ? type.getSimpleName() : type.getName());
+            classes.put(type.getName(), type);
         }
     }
 
-    private static Stream<JavaType> components(Class<?> type) {
-        return Stream.ofNullable(type.getRecordComponents())
-                .flatMap(Arrays::stream)
+    private static void collect(Type generic, Function<Class<?>, Stream<Type>> parts, Set<Class<?>> found) {
+        JavaType type = TypeFactory.defaultInstance().constructType(generic);
+        Class<?> raw = type.getRawClass();
+        type.getBindings().getTypeParameters().forEach(each -> collect(each, parts, found));
+        boolean isCollection = type.isCollectionLikeType() || type.isMapLikeType();
+        // Jackson would load the class that the JSON of a Class names.
+        if (!isCollection && !raw.isPrimitive() && raw != Class.class && !BUILT_IN.contains(raw) && found.add(raw)) {
+            parts.apply(raw).forEach(each -> collect(each, parts, found));
+        }
+    }
+
+    private static Stream<Type> partsOfRecord(Class<?> type) {
+        return Stream.of(
+                        type.isRecord() ? fields(type) : Stream.<Type>empty(),
+                        Stream.of(type.getDeclaredClasses()).filter(each -> each.isRecord() || each.isEnum()),
+                        Stream.ofNullable(type.getPermittedSubclasses()).flatMap(Arrays::stream))
+                .flatMap(each -> each);
+    }
+
+    private static Stream<Type> partsOfClass(Class<?> type) {
+        return Stream.concat(fields(type), Stream.of(type.getDeclaredClasses()).filter(Kotlin::isDataClass));
+    }
+
+    private static Stream<JavaType> fields(Class<?> type) {
+        return Stream.ofNullable(ClassFields.of(type))
+                .flatMap(List::stream)
                 .map(each -> TypeFactory.defaultInstance().constructType(each.getGenericType()));
+    }
+
+    private static boolean hasComponents(Class<?> type) {
+        return type.isRecord() || Kotlin.isDataClass(type);
     }
 
     /** Returns true for a record whose JSON would lose classes, such as those in {@code Pair<A, B>(A a, B b)}. */
     static boolean isOpen(Class<?> type, Set<Class<?>> seen) {
-        return seen.add(type) && components(type).anyMatch(each -> isOpen(each, seen));
+        return seen.add(type) && hasComponents(type) && fields(type).anyMatch(each -> isOpen(each, seen));
     }
 
     private static boolean isOpen(JavaType type, Set<Class<?>> seen) {
@@ -108,12 +151,25 @@ final class DeclaredTypes {
     }
 
     Stream<Class<?>> declared() {
-        return names.keySet().stream().filter(type -> !BUILT_IN.contains(type));
+        return declared.stream();
+    }
+
+    Stream<Class<?>> enums() {
+        return names.keySet().stream().filter(Class::isEnum);
+    }
+
+    /** Returns the class under which a value is stored. Zones and trees of JSON have classes that nobody declares. */
+    Class<?> classOfValue(Object value) {
+        Class<?> type = SealedTypes.classOf(value);
+        if (value instanceof ZoneId && type != ZoneOffset.class) {
+            return ZoneId.class;
+        }
+        return value instanceof JsonNode && !contains(type) ? JsonNode.class : type;
     }
 
     String namesOfRecords() {
         return declared()
-                .filter(type -> type.isRecord() || type.isEnum())
+                .filter(type -> hasComponents(type) || type.isEnum())
                 .map(this::nameOf)
                 .sorted()
                 .collect(Collectors.joining(","));

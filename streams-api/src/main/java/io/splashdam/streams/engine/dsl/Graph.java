@@ -60,6 +60,7 @@ public final class Graph {
     // of sources with watermarks
 
     private final Map<String, AddedStore> added = new HashMap<>();
+    private @Nullable DeclaredTypes declaredTypes;
     private @Nullable Serde<?> declaredKeys;
     private @Nullable Serde<?> declaredValues;
     boolean needsTransactions;
@@ -335,8 +336,14 @@ public final class Graph {
             throw new IllegalStateException("Call withTypes once, before the first stream or table");
         }
         var types = new DeclaredTypes(classes);
+        declaredTypes = types;
         declaredKeys = TaggedCodec.serde(types, true);
         declaredValues = TaggedCodec.serde(types, false);
+    }
+
+    /** Returns the name under which a class is stored. A declared class keeps its name if it moves. */
+    String nameOf(Class<?> type) {
+        return declaredTypes != null && declaredTypes.contains(type) ? declaredTypes.nameOf(type) : type.getName();
     }
 
     /** Refuses an input that relies on declared types, because its records do not say which type they have. */

@@ -5,20 +5,26 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.StoredRow;
+import io.splashdam.streams.engine.serde.CheckedJson;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.CodecSerde;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.SerdeMismatch;
 import io.splashdam.streams.engine.serde.StandardCodecs;
 import io.splashdam.streams.engine.task.PartitionHash;
+import io.splashdam.streams.engine.values.JsonDoubts.Doubt;
+import io.splashdam.streams.engine.values.LostValue;
+import io.splashdam.streams.engine.values.SealedTypes;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Ranked;
 import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.kstream.internals.SessionWindow;
 import io.splashdam.streams.kstream.internals.WindowSize;
+import io.splashdam.streams.serde.JsonSerde;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -31,10 +37,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts all {@link DeclaredTypes} (ADR 150). It writes a tag with the name of the class, and then the bytes of that
- * class's usual serde. Strings and output topics have no tag. docs/internals/formats.md has the layout. Thread-safe.
+ * class's usual serde. A value that its JSON would not preserve is written field by field (ADR 180). Strings and output topics have no tag. docs/internals/formats.md has the layout. Thread-safe.
  */
 public final class TaggedCodec implements CodecSerde<Object> {
     private final DeclaredTypes types;
+    private final Containers containers;
     private final boolean isKey;
     private final byte[] tagStart;
 
@@ -43,11 +50,20 @@ public final class TaggedCodec implements CodecSerde<Object> {
 
     private final Map<Class<?>, Form> forms = new ConcurrentHashMap<>();
 
-    /** @param parts null unless the class is a record */
-    private record Form(Codec<Object> plain, @Nullable Composite parts, boolean isOpen) {}
+    /**
+     * @param output also names the class if it belongs to a sealed type
+     * @param parts null unless the class can be written field by field
+     * @param isOpen true if it is always written in this way
+     */
+    private record Form(
+            Codec<Object> plain,
+            Codec<Object> output,
+            @Nullable Composite parts,
+            boolean isOpen) {}
 
     private TaggedCodec(DeclaredTypes types, boolean isKey, String tagStart) {
         this.types = types;
+        this.containers = new Containers(types);
         this.isKey = isKey;
         this.tagStart = tagStart.getBytes(ISO_8859_1);
         this.forOutput = tagStart.isEmpty() ? this : new TaggedCodec(types, isKey, "");
@@ -69,7 +85,7 @@ public final class TaggedCodec implements CodecSerde<Object> {
         if (value instanceof String text) {
             StandardCodecs.STRING.serialize(text, into);
         } else if (tagStart.length > 0) {
-            writeTagged(value, classOf(value), into);
+            writeOrRefuse(value, into);
         } else if (value instanceof Windowed<?> key) {
             boolean isSession = key.window() instanceof SessionWindow;
             Codec<?> windowed = isSession ? Codecs.sessionWindowed(this) : Codecs.timeWindowed(this, WindowSize.of(1));
@@ -78,26 +94,125 @@ public final class TaggedCodec implements CodecSerde<Object> {
             // A whole ranking is also written without the windows of its rows.
             serialize(new Ranked<>(row.rank(), key.key(), row.value()), into);
         } else {
-            plain(value).serialize(value, into);
+            form(types.classOfValue(value)).output.serialize(value, into);
         }
     }
 
-    private void writeTagged(Object value, Class<?> type, ByteSink into) {
-        Composite composite = type.isRecord() && form(type).isOpen ? form(type).parts : Composite.of(value, isKey);
-        byte[] name = (composite == null || type.isRecord() ? types.nameOf(type) : composite.name()).getBytes(UTF_8);
-        into.write(tagStart, 0, tagStart.length);
-        into.write(name, 0, name.length);
-        into.writeByte(':');
-        if (composite == null) {
-            form(type).plain.serialize(value, into);
+    private void writeOrRefuse(Object value, ByteSink into) {
+        try {
+            writeTagged(value, Object.class, into);
+        } catch (LostValue e) {
+            throw new SerdeMismatch(e.describe(value));
+        } catch (StackOverflowError e) {
+            throw new SerdeMismatch(new LostValue("it contains itself, or is nested too deeply; make the field that"
+                            + " refers back transient")
+                    .describe(value));
+        }
+    }
+
+    /** @param declared the class that the value must have after it has been read */
+    private void writeTagged(Object value, Class<?> declared, ByteSink into) {
+        Composite container = containers.of(value, isKey);
+        if (container != null) {
+            if (!declared.isAssignableFrom(container.readAs())) {
+                throw new LostValue("this " + declared.getSimpleName() + " would be read as "
+                        + container.readAs().getSimpleName() + "; declare the field as a List, a Set or a Map");
+            }
+            writeTag(container.name(), into);
+            writeParts(container.split().apply(value), isKey && (value instanceof Set || value instanceof Map), into);
             return;
         }
-        List<byte[]> parts = new ArrayList<>();
-        composite.split().apply(value).forEach(part -> parts.add(serializer().serialize("", part)));
-        if (isKey && (value instanceof Set || value instanceof Map)) {
-            parts.sort(Arrays::compare);
+        Class<?> type = types.classOfValue(value);
+        writeTag(types.nameOf(type), into);
+        Form form = form(type);
+        if (form.isOpen && form.parts != null) {
+            writeParts(form.parts.split().apply(value), false, into);
+        } else if (!(form.plain.forState() instanceof CheckedJson<Object> json)) {
+            form.plain.serialize(value, into);
+        } else if (isKey || form.parts == null) {
+            // A key has one form, so that its bytes never change.
+            json.write(value, json.doubt(value), into);
+        } else {
+            writeJsonOrFields(value, json, form.parts, into);
         }
-        parts.forEach(part -> StoredRow.writeSized(part, into));
+    }
+
+    /** Tries the form that is more likely to work first. If both fail, the error of the fields has the better remedy. */
+    private void writeJsonOrFields(Object value, CheckedJson<Object> json, Composite fields, ByteSink into) {
+        Doubt doubt = json.doubt(value);
+        boolean isJsonFirst = doubt == null || !doubt.isLikelyLost();
+        if (isJsonFirst && tryJson(value, json, doubt, into)) {
+            return;
+        }
+        try {
+            writeParts(fields.split().apply(value), false, into);
+        } catch (LostValue e) {
+            if (isJsonFirst || !tryJson(value, json, doubt, into)) {
+                throw e;
+            }
+        }
+    }
+
+    private static boolean tryJson(Object value, CheckedJson<Object> json, @Nullable Doubt doubt, ByteSink into) {
+        try {
+            json.write(value, doubt, into);
+            return true;
+        } catch (LostValue e) {
+            return false;
+        }
+    }
+
+    private void writeTag(String name, ByteSink into) {
+        into.write(tagStart, 0, tagStart.length);
+        into.writeUtf8(name);
+        into.writeByte(':');
+    }
+
+    /** Appends nothing if a part cannot be written. */
+    private void writeParts(Collection<?> parts, boolean isSorted, ByteSink into) {
+        List<byte[]> written = new ArrayList<>();
+        int index = 0;
+        for (Object part : parts) {
+            if (part instanceof Composite.Header header) {
+                written.add(bytesOf(header.value(), Object.class));
+                continue;
+            }
+            try {
+                written.add(part instanceof Composite.Entry entry ? bytesOf(entry) : bytesOf(part, Object.class));
+            } catch (LostValue e) {
+                throw e.in(String.valueOf(part instanceof Composite.Entry entry ? entry.key() : (Object) index));
+            }
+            index++;
+        }
+        if (isSorted) {
+            written.sort(Arrays::compare);
+        }
+        written.forEach(part -> StoredRow.writeSized(part, into));
+    }
+
+    private byte[] bytesOf(Composite.Entry entry) {
+        var bytes = new ByteSink(64);
+        writeTag("list", bytes);
+        StoredRow.writeSized(bytesOf(entry.key(), Object.class), bytes);
+        StoredRow.writeSized(bytesOf(entry.value(), entry.declared()), bytes);
+        return Arrays.copyOf(bytes.array(), bytes.size());
+    }
+
+    private byte @Nullable [] bytesOf(@Nullable Object part, Class<?> declared) {
+        if (part == null) {
+            return null;
+        }
+        var bytes = new ByteSink(64);
+        try {
+            if (part instanceof String text) {
+                StandardCodecs.STRING.serialize(text, bytes);
+            } else {
+                writeTagged(part, declared, bytes);
+            }
+        } catch (SerdeMismatch undeclared) {
+            throw new LostValue(String.valueOf(undeclared.getMessage()));
+        }
+        return Arrays.copyOf(bytes.array(), bytes.size());
     }
 
     @Override
@@ -111,12 +226,12 @@ public final class TaggedCodec implements CodecSerde<Object> {
             nameBytes++;
         }
         String name = new String(bytes, at + tagStart.length, nameBytes, UTF_8);
-        Composite composite = Composite.BY_NAME.get(name);
+        Composite composite = containers.named(name);
         if (composite == null) {
             Form form = form(types.classOf(name));
             composite = form.parts;
-            // The bytes decide, because a new component can make a record open. A length begins below any JSON.
-            if (composite == null || bytes[rest.position()] >= ' ') {
+            // The bytes decide, because the form depends on the value. A length begins below any JSON.
+            if (composite == null || (rest.hasRemaining() && bytes[rest.position()] >= ' ')) {
                 return form.plain.deserialize(bytes, rest.position(), rest.remaining());
             }
         }
@@ -129,22 +244,37 @@ public final class TaggedCodec implements CodecSerde<Object> {
 
     /** Returns the codec that writes an object's class without a tag. */
     public Codec<Object> plain(Object value) {
-        return form(classOf(value)).plain;
+        return form(types.classOfValue(value)).plain;
     }
 
-    private static Class<?> classOf(Object value) {
-        return value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
+    private Form form(Class<?> type) {
+        Form known = forms.get(type);
+        return known != null ? known : forms.computeIfAbsent(type, this::newForm);
+    }
+
+    private Form newForm(Class<?> type) {
+        Serde<?> serde = serdeOf(type);
+        Class<?> sealed = SealedTypes.parentOf(type);
+        Codec<Object> plain = codec(serde);
+        Composite parts = serde instanceof JsonSerde ? ObjectParts.of(type) : null;
+        // The JSON of a data class has its default values, so only its keys need a fixed form.
+        boolean mayBeOpen = parts != null && (isKey || type.isRecord());
+        return new Form(
+                plain,
+                sealed == null ? plain : codec(serdeOf(sealed)),
+                parts,
+                mayBeOpen && DeclaredTypes.isOpen(type, new HashSet<>()));
+    }
+
+    private static Serde<?> serdeOf(Class<?> type) {
+        return Objects.requireNonNull(Consumed.of(type).valueSerde());
     }
 
     // A form only gets objects of its class.
     @SuppressWarnings("unchecked")
-    private Form form(Class<?> type) {
-        return forms.computeIfAbsent(type, any -> {
-            Serde<?> serde = Objects.requireNonNull(Consumed.of(type).valueSerde());
-            var plain = (Codec<Object>) Codecs.forStore(serde, "");
-            Composite parts = type.isRecord() ? Composite.ofRecord(type.getName(), type) : null;
-            return new Form(isKey ? plain.forKeys() : plain, parts, DeclaredTypes.isOpen(type, new HashSet<>()));
-        });
+    private Codec<Object> codec(Serde<?> serde) {
+        var codec = (Codec<Object>) Codecs.forStore(serde, "");
+        return isKey ? codec.forKeys() : codec;
     }
 
     @Override

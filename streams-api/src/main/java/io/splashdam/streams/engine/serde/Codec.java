@@ -65,6 +65,14 @@ public interface Codec<T> {
         return this;
     }
 
+    /**
+     * Returns the codec for stores and repartition topics. It writes the same bytes, but refuses an object that would not
+     * be read as it was written (ADR 180). Each call has the same result.
+     */
+    default Codec<T> forState() {
+        return this;
+    }
+
     /** Returns the JSON fields that this codec writes, by the tags of their classes. A class without a tag has "". */
     default Map<String, String> fields() {
         return Map.of();

@@ -99,7 +99,7 @@ final class DeclaredCodec<T> implements Codec<T> {
 
     @Override
     public Codec<T> format() {
-        return inner;
+        return inner.format();
     }
 
     @Override

@@ -96,8 +96,8 @@ public final class RegistryBinding {
     /** Returns the serde that the application uses in place of this one. */
     @SuppressWarnings({"unchecked", "ReferenceEquality"})
     public <T> Serde<T> bind(Serde<T> serde, Role role) {
-        if (serde instanceof CodecSerde) {
-            return serde;
+        if (serde instanceof CodecSerde<T> codec) {
+            return !role.isOutput() && codec.forState() instanceof CodecSerde<T> checked ? checked : serde;
         }
         Serializer<T> writer = serde.serializer();
         Deserializer<T> reader = serde.deserializer();
@@ -125,8 +125,8 @@ public final class RegistryBinding {
             return (S) copy(found, role);
         }
         if (side instanceof CodecAdapter<?> adapter) {
-            Codec<?> codec = role.isOutput() ? adapter.codec().forOutput() : adapter.codec();
-            Codec<?> bound = role.isKey() ? codec.forKeys() : codec;
+            Codec<?> codec = role.isKey() ? adapter.codec().forKeys() : adapter.codec();
+            Codec<?> bound = role.isOutput() ? codec.forOutput() : codec.forState();
             return bound.equals(adapter.codec()) ? side : (S) new CodecAdapter<>(bound);
         }
         if (side.getClass().getSuperclass() != Object.class) {

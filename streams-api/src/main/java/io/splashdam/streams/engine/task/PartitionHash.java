@@ -26,7 +26,7 @@ public final class PartitionHash {
     }
 
     /** Returns the size of a key's type tag, or 0. It is not hashed, so the key meets equal keys that have no tag. */
-    static int tagBytes(byte[] key, int at, int length) {
+    public static int tagBytes(byte[] key, int at, int length) {
         for (int i = 0; i < length && (i >= KEY_TAG.length() || key[at + i] == (byte) KEY_TAG.charAt(i)); i++) {
             if (key[at + i] == ':') {
                 return i + 1;

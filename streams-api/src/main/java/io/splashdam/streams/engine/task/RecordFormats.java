@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.task;
 
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import java.util.function.Supplier;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
@@ -20,12 +21,21 @@ final class RecordFormats {
     /** Returns the format in which a node reads or writes a topic. A null serde stands for the default serde. */
     RecordFormat of(String node, String topic, @Nullable Serde<?> keySerde, @Nullable Serde<?> valueSerde) {
         DefaultSerdes serdes = environment.serdes();
+        String user = RequiredSerdes.user(topology, node);
+        return of(topic, serdes.key(user, keySerde), () -> serdes.value(user, valueSerde));
+    }
+
+    /** Returns the format of an output topic, for the serdes that {@link DefaultSerdes} has chosen for outputs. */
+    RecordFormat ofOutput(String topic, Serde<?> keySerde, Serde<?> valueSerde) {
+        return of(topic, keySerde, () -> valueSerde);
+    }
+
+    private RecordFormat of(String topic, Serde<?> keySerde, Supplier<Serde<?>> valueSerde) {
         return new RecordFormat(
-                Codecs.forTopic(serdes.key(RequiredSerdes.user(topology, node), keySerde), topicInLog(topic)),
+                Codecs.forTopic(keySerde, topicInLog(topic)),
                 environment.omitsValues() && RequiredSerdes.isValueless(topology, topic)
                         ? OmittedValueSerde.INSTANCE
-                        : context.checked(Codecs.forTopic(
-                                serdes.value(RequiredSerdes.user(topology, node), valueSerde), topicInLog(topic))),
+                        : context.checked(Codecs.forTopic(valueSerde.get(), topicInLog(topic))),
                 topology.hasChangeValues(topic));
     }
 

@@ -56,7 +56,7 @@ final class SinkBuilder {
             Serde<?> keySerde = serdes.outputKey(RequiredSerdes.user(topology, sink.name()), sink.keySerde());
             Serde<?> valueSerde = serdes.outputValue(RequiredSerdes.user(topology, sink.name()), sink.valueSerde());
             return new DynamicTopicSink(topics, topic -> {
-                RecordFormat format = formats.of(sink.name(), topic, keySerde, valueSerde);
+                RecordFormat format = formats.ofOutput(topic, keySerde, valueSerde);
                 return new TopicSink(
                         sink, topic, environment.outputs().topic(topic), format, context.policy, partition);
             });
@@ -72,8 +72,7 @@ final class SinkBuilder {
         SinkTarget target = local != null ? new LocalExchange(local) : output(sink);
         RecordFormat format = topology.isRepartition(topic)
                 ? formats.of(sink.name(), topic, sink.keySerde(), sink.valueSerde())
-                : formats.of(
-                        sink.name(),
+                : formats.ofOutput(
                         topic,
                         serdes.outputKey(RequiredSerdes.user(topology, sink.name()), sink.keySerde()),
                         serdes.outputValue(RequiredSerdes.user(topology, sink.name()), sink.valueSerde()));

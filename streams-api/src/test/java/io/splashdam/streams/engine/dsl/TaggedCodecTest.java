@@ -23,8 +23,10 @@ import java.time.ZoneId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -99,8 +101,10 @@ class TaggedCodecTest {
         for (Object each : List.of(new HashSet<>(), new TreeSet<>(), new TreeMap<>(), new ArrayDeque<>())) {
             assertThat(copy(each, values, values)).isInstanceOf(each.getClass());
         }
-        assertThatThrownBy(() -> copy(new TreeSet<>(String.CASE_INSENSITIVE_ORDER), values, values))
-                .hasMessageContaining("would lose its class or comparator");
+        assertThatThrownBy(() -> copy(new TreeSet<>(Comparator.comparing(String::length)), values, values))
+                .hasMessageContaining("the comparator is unknown");
+        assertThatThrownBy(() -> copy(new IdentityHashMap<>(), values, values))
+                .hasMessageContaining("would lose its class");
     }
 
     @Test
@@ -110,6 +114,20 @@ class TaggedCodecTest {
 
         assertThat(SerdeMismatch.bytes(keys, key.apply(new LinkedHashSet<>(List.of(Size.LARGE, Size.SMALL)))))
                 .isEqualTo(SerdeMismatch.bytes(keys, key.apply(EnumSet.allOf(Size.class))));
+    }
+
+    @Test
+    void keysAndValuesHaveTheBytesOfThePreviousVersion() {
+        var basket = new Basket(List.of(ROUTE), new TreeSet<>(Set.of(Size.LARGE)), Map.of(1L, BigDecimal.TEN), null);
+        var history = new History(ROUTE, new TreeMap<>(), 1);
+        List<Object> keys = List.of(ROUTE, Size.SMALL, basket, history, new Pair<>(EnumSet.allOf(Size.class), null));
+        List<Object> values = List.of(new Opened(), history, new Basket(List.of(ROUTE), Set.of(), Map.of(), null));
+
+        // The hashes were computed with the codec of 0.2.0.
+        assertThat(Arrays.hashCode(SerdeMismatch.bytes(codec(true, TaggedCodecTest.class), keys)))
+                .isEqualTo(-335091659);
+        assertThat(Arrays.hashCode(SerdeMismatch.bytes(codec(false, TaggedCodecTest.class), values)))
+                .isEqualTo(2023892531);
     }
 
     @Test

@@ -9,6 +9,8 @@ import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.time.EventClock;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.function.ToIntFunction;
 
 /**
  * Drops a record if its key has been forwarded with a timestamp that is at most a period away (ADR 149). The store has
@@ -20,11 +22,14 @@ public final class Deduplicate implements Operator {
     private final RawWindowStore forwarded;
     private final Codec<?> keys;
     private final long periodMs;
+    private final ToIntFunction<byte[]> tagBytes;
     private final ByteSink buffer = new ByteSink(64);
     private final SlotList found = new SlotList();
     private long watermarkMs = -1;
 
-    public Deduplicate(OperatorContext context, String store, long periodMs) {
+    /** @param tagBytes returns the size of the beginning of a key that version 0.2.0 has not stored, which may be 0 */
+    public Deduplicate(OperatorContext context, String store, long periodMs, ToIntFunction<byte[]> tagBytes) {
+        this.tagBytes = tagBytes;
         this.context = context;
         this.clock = context.clock();
         this.forwarded = new RawWindowStore(context.store(store));
@@ -45,6 +50,17 @@ public final class Deduplicate implements Operator {
     private boolean isFirst(byte[] key, long timestampMs) {
         forwarded.advance(Math.min(watermarkMs, timestampMs));
         forwarded.advance(clock.after(forwarded.streamTimeMs(), timestampMs));
+        int skipped = tagBytes.applyAsInt(key);
+        if (wasForwarded(key, timestampMs)
+                || (skipped > 0 && wasForwarded(Arrays.copyOfRange(key, skipped, key.length), timestampMs))) {
+            return false;
+        }
+        byte[] value = ByteBuffer.allocate(Long.BYTES).putLong(timestampMs).array();
+        forwarded.put(key, Math.max(forwarded.streamTimeMs(), timestampMs), value);
+        return true;
+    }
+
+    private boolean wasForwarded(byte[] key, long timestampMs) {
         found.clear();
         // While time is held, the store has many later segments. Only a late record is stored after its timestamp.
         long periodEndMs = timestampMs + Math.min(periodMs, Long.MAX_VALUE - timestampMs);
@@ -54,12 +70,10 @@ public final class Deduplicate implements Operator {
         for (int i = 0; i < found.count(); i++) {
             byte[] earlier = forwarded.entries().copyOfValue(found.slot(i));
             if (earlier != null && Math.abs(ByteBuffer.wrap(earlier).getLong() - timestampMs) <= periodMs) {
-                return false;
+                return true;
             }
         }
-        byte[] value = ByteBuffer.allocate(Long.BYTES).putLong(timestampMs).array();
-        forwarded.put(key, Math.max(forwarded.streamTimeMs(), timestampMs), value);
-        return true;
+        return false;
     }
 
     @Override
