@@ -647,6 +647,7 @@
         <module>tests/programs/kafka</module>
         <module>tests/programs/connect</module>
         <module>tests/programs/streams</module>
+        <module>tests/programs/kotlin</module>
         <module>tests/frameworks/avro</module>
         <module>tests/frameworks/boot3</module>
         <module>tests/frameworks/cloud-stream</module>

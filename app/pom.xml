@@ -72,4 +72,16 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <!-- Not for the class path: so that the compiler of Kotlin is there before the long tests of this module run. -->
+      <id>soak</id>
+      <dependencies>
+        <dependency>
+          <groupId>io.splashdam.tests</groupId><artifactId>program-kotlin</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>
