@@ -91,8 +91,9 @@ final class PipelineLoad {
             processRows(topic -> plan.hasOldEvents() && !times.precedesAll(topic));
             return;
         }
+        boolean hasLaterRows = !plan.rows.isEmpty() && !times.isFirstStartInOrder();
         // Unread events must wait for the other sources. They stay unread, so each process finds the same.
-        if (!plan.rows.isEmpty() && plan.canReadRowsAlone && !times.hasUnread(plan.ofEventSources)) {
+        if (hasLaterRows && plan.canReadRowsAlone && !times.hasUnread(plan.ofEventSources)) {
             processRows(topic -> true);
             instance.apps().forEach(KafkaStreams::pause);
         }

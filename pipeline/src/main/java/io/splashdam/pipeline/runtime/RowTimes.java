@@ -26,7 +26,8 @@ final class RowTimes {
     private final LoadPlan plan;
     private final LogClient logClient;
     private final Set<String> firstLoads;
-    private final long reachedMs;
+    private final boolean isNew;
+private final long reachedMs;
 
     /** The time of the rows that this start loads, or {@link LoadHeader#NONE}, by topic. */
     private final Map<String, Long> loadMs = new HashMap<>();
@@ -36,7 +37,7 @@ final class RowTimes {
         this.plan = plan;
         this.logClient = logClient;
         // A first load that was interrupted continues, because no application has processed a record.
-        boolean isNew = parts.applications().stream().allMatch(this::isNew);
+        this.isNew = parts.applications().stream().allMatch(this::isNew);
         this.firstLoads = plan.awaited().stream()
                 .filter(topic -> isNew || !logClient.hasRecords(topic))
                 .collect(Collectors.toSet());
@@ -101,7 +102,12 @@ final class RowTimes {
         return plan.canMark(topic, firstLoads);
     }
 
-    /** Returns the headers for the records that this start loads into a topic. */
+    /** Returns true if no application has ever processed a record, and all rows precede even the oldest event. */
+boolean isFirstStartInOrder() {
+return isNew && plan.rows.stream().allMatch(this::precedesAll);
+}
+
+/** Returns the headers for the records that this start loads into a topic. */
     List<Header> ofLoad(String topic) {
         return headers(topic, loadMs.getOrDefault(topic, LoadHeader.NONE));
     }

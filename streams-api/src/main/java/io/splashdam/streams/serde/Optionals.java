@@ -15,7 +15,9 @@ import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.deser.ContextualDeserializer;
 import com.fasterxml.jackson.databind.deser.Deserializers;
+import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.BeanSerializerFactory;
 import com.fasterxml.jackson.databind.ser.ContextualSerializer;
 import com.fasterxml.jackson.databind.ser.Serializers;
 import java.io.IOException;
@@ -35,9 +37,11 @@ final class Optionals extends SimpleModule {
             @Override
             public @Nullable JsonSerializer<?> findSerializer(
                     SerializationConfig config, JavaType type, BeanDescription bean) {
-                return type.hasRawClass(Optional.class) && !type.isReferenceType()
-                        ? new Writer(type.containedTypeOrUnknown(0), null)
-                        : null;
+                if (!type.hasRawClass(Optional.class) || type.isReferenceType()) {
+return null;
+}
+JavaType content = type.containedTypeOrUnknown(0);
+return new Writer(content, BeanSerializerFactory.instance.createTypeSerializer(config, content), null);
             }
         });
         context.addDeserializers(new Deserializers.Base() {
@@ -56,9 +60,12 @@ final class Optionals extends SimpleModule {
 
     private static final class Writer extends JsonSerializer<Optional<?>> implements ContextualSerializer {
         private final JavaType content;
-        private final @Nullable JsonSerializer<Object> formatted;
+        private final @Nullable TypeSerializer names;
+private final @Nullable JsonSerializer<Object> formatted;
 
-        Writer(JavaType content, @Nullable JsonSerializer<Object> formatted) {
+/** @param names writes the class of the content, as for a sealed interface. Null if the declared type needs none */
+Writer(JavaType content, @Nullable TypeSerializer names, @Nullable JsonSerializer<Object> formatted) {
+this.names = names;
             this.content = content;
             this.formatted = formatted;
         }
@@ -66,7 +73,7 @@ final class Optionals extends SimpleModule {
         @Override
         public JsonSerializer<?> createContextual(SerializerProvider provider, @Nullable BeanProperty field)
                 throws JsonMappingException {
-            return hasFormat(field, content) ? new Writer(content, provider.findValueSerializer(content, field)) : this;
+            return hasFormat(field, content) ? new Writer(content, names, provider.findValueSerializer(content, field)) : this;
         }
 
         @Override
@@ -78,7 +85,11 @@ final class Optionals extends SimpleModule {
             } else {
                 JavaType actual =
                         provider.constructSpecializedType(content, value.get().getClass());
-                provider.findTypedValueSerializer(actual, true, null).serialize(value.get(), out, provider);
+                if (names == null) {
+provider.findTypedValueSerializer(actual, true, null).serialize(value.get(), out, provider);
+} else {
+provider.findValueSerializer(actual, null).serializeWithType(value.get(), out, provider, names);
+}
             }
         }
     }
