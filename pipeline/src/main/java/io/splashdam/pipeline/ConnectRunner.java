@@ -5,6 +5,8 @@ import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.pipeline.task.ConnectorSites;
 import io.splashdam.pipeline.task.ConnectorTask;
 import io.splashdam.pipeline.task.ShownConnector;
+import io.splashdam.pipeline.task.SinkClasses;
+import io.splashdam.pipeline.task.SinkDecoder;
 import io.splashdam.pipeline.task.SinkTask;
 import io.splashdam.pipeline.task.SourceTask;
 import io.splashdam.schemas.client.RegistryClient;
@@ -52,6 +54,7 @@ public final class ConnectRunner implements AutoCloseable {
     private final ConnectorSites sites;
     private final ConnectorHold hold = new ConnectorHold();
     private final ConnectorFailures failures = new ConnectorFailures();
+    private final SinkClasses classes = new SinkClasses();
     private Consumer<ConnectorStatus> failureListener = status -> {};
 
     /**
@@ -98,7 +101,7 @@ public final class ConnectRunner implements AutoCloseable {
                 connector,
                 logClient,
                 settings,
-                registrySettings,
+                new SinkDecoder(connector, settings, classes, registrySettings),
                 InstantSource.system(),
                 random()));
     }
@@ -216,7 +219,7 @@ public final class ConnectRunner implements AutoCloseable {
 
     /** Returns the internal side of this object, for Splashdam's own modules. The result is not part of the public API. */
     public <T> T unwrap(Class<T> type) {
-        return Stream.of(hold, sites, failures)
+        return Stream.of(hold, sites, failures, classes)
                 .filter(type::isInstance)
                 .map(type::cast)
                 .findFirst()

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  *     for the default
  * @param topicConfig {@code topic.config.NAME}: settings of the topics that the connector creates, by Kafka's names
  *     such as {@code max.message.bytes}
+ * @param keyClass {@code key.class}: the class of the keys that a sink reads, as for {@code Consumed.of}; null if it is not declared
+ * @param valueClass {@code value.class}: the class of the JSON values that a sink reads; null if it is not declared
  */
 public record ConnectSettings(
         long commitIntervalMs,
@@ -37,7 +39,9 @@ public record ConnectSettings(
         long retryTimeoutMs,
         long retryMaxDelayMs,
         int topicPartitions,
-        Map<String, String> topicConfig) {
+        Map<String, String> topicConfig,
+        @Nullable Class<?> keyClass,
+        @Nullable Class<?> valueClass) {
     private static final String CONNECT_DEAD_LETTERS = "errors.deadletterqueue.topic.name";
     private static final String TOPIC_CONFIG = "topic.config.";
 
@@ -50,7 +54,9 @@ public record ConnectSettings(
             "errors.dead.letter.queue.topic.name",
             "errors.retry.timeout.ms",
             "errors.retry.delay.max.ms",
-            "topic.partitions");
+            "topic.partitions",
+            "key.class",
+            "value.class");
 
     /** Validates the settings. */
     public ConnectSettings {
@@ -84,7 +90,13 @@ public record ConnectSettings(
 
     /** Returns the default settings. */
     public static ConnectSettings defaults() {
-        return new ConnectSettings(100, 1 << 20, 100, false, null, 300_000, 10_000, -1, Map.of());
+        return new ConnectSettings(100, 1 << 20, 100, false, null, 300_000, 10_000, -1, Map.of(), null, null);
+    }
+
+    /** Returns a copy that declares the classes of the keys and values that a sink reads. Null declares no class. */
+    public ConnectSettings withClasses(@Nullable Class<?> keys, @Nullable Class<?> values) {
+        return new ConnectSettings(commitIntervalMs, maxCommitBytes, pollIntervalMs, skipsBadRecords, deadLetterTopic,
+                retryTimeoutMs, retryMaxDelayMs, topicPartitions, topicConfig, keys, values);
     }
 
     /**
@@ -117,7 +129,9 @@ public record ConnectSettings(
                 number(given, "errors.retry.timeout.ms", retryTimeoutMs),
                 number(given, "errors.retry.delay.max.ms", retryMaxDelayMs),
                 (int) Math.min(Integer.MAX_VALUE, number(given, "topic.partitions", topicPartitions)),
-                topicConfig(given));
+                topicConfig(given),
+                load(given, "key.class", keyClass),
+                load(given, "value.class", valueClass));
         if (!given.isEmpty()) {
             throw new IllegalArgumentException(given.keySet().iterator().next()
                     + " is not a setting of connectors; expected one of "
@@ -140,6 +154,21 @@ public record ConnectSettings(
         });
         given.keySet().removeIf(key -> key.startsWith(TOPIC_CONFIG));
         return config;
+    }
+
+    private static @Nullable Class<?> load(Map<String, String> given, String key, @Nullable Class<?> byDefault) {
+        String name = given.remove(key);
+        if (name == null) {
+            return byDefault;
+        }
+        try {
+            return Class.forName(name.trim(), false, Thread.currentThread().getContextClassLoader());
+        } catch (ClassNotFoundException e) {
+            throw new IllegalArgumentException(
+                    key + "=" + name + ": there is no such class on the class path; expected a full name, such as"
+                            + " java.lang.Long, or org.example.Shop$Row for a nested class",
+                    e);
+        }
     }
 
     private static long number(Map<String, String> given, String key, long byDefault) {

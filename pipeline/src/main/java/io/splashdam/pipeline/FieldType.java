@@ -26,6 +26,10 @@ public record FieldType(Kind kind, int precision, int scale) {
         /** Has the forms of {@link #FLOAT}. */
         DOUBLE,
         DECIMAL,
+        /** A number with any digits, all of which a target has to keep. */
+        BIGDECIMAL,
+        /** An integer of any size. */
+        BIGINTEGER,
         /** A string. An unknown value of a Protobuf enum is a number. */
         TEXT,
         /** A string with hexadecimal digits after {@code \x}. */

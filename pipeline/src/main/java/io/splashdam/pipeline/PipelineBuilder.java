@@ -76,18 +76,40 @@ public final class PipelineBuilder {
         return application(name, builder.build());
     }
 
-    /** Adds a sink that reads a topic. Its progress is stored under the name {@code TOPIC-sink}. */
+    /**
+     * Adds a sink that reads a topic. Its progress is stored under the name {@code TOPIC-sink}. It takes the classes of
+     * keys and values from the serdes of the applications that write the topic.
+     */
     public PipelineBuilder sink(String topic, SinkConnector sink) {
+        return onlySink(topic, sink, ConnectSettings.defaults());
+    }
+
+    /** Adds a sink like {@link #sink(String, SinkConnector)}, whose columns get the types of a class's fields. */
+    public PipelineBuilder sink(String topic, SinkConnector sink, Class<?> values) {
+        return onlySink(topic, sink, ConnectSettings.defaults().withClasses(null, values));
+    }
+
+    /** Adds a sink with the classes of its keys and values, as {@code Consumed.of} takes them. */
+    public PipelineBuilder sink(String topic, SinkConnector sink, Class<?> keys, Class<?> values) {
+        return onlySink(topic, sink, ConnectSettings.defaults().withClasses(keys, values));
+    }
+
+    private PipelineBuilder onlySink(String topic, SinkConnector sink, ConnectSettings settings) {
         if (hasConnector(topic + "-sink")) {
             throw PipelineSettings.usage("topic " + topic + " has two sinks; give the new one a name for its"
                     + " progress: sink(NAME, \"" + topic + "\", …)");
         }
-        return sink(topic + "-sink", topic, sink);
+        return sink(topic + "-sink", List.of(topic), sink, settings);
     }
 
     /** Adds one of several sinks of a topic. Its progress is stored under {@code name}. */
     public PipelineBuilder sink(String name, String topic, SinkConnector sink) {
         return sink(name, List.of(topic), sink, ConnectSettings.defaults());
+    }
+
+    /** Adds one of several sinks of a topic, with the class of its values. */
+    public PipelineBuilder sink(String name, String topic, SinkConnector sink, Class<?> values) {
+        return sink(name, List.of(topic), sink, ConnectSettings.defaults().withClasses(null, values));
     }
 
     /** Adds a sink with settings. Its progress is stored under {@code name}. */

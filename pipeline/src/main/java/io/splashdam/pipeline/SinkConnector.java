@@ -42,12 +42,20 @@ public interface SinkConnector {
         return Decoding.NOTHING;
     }
 
+    /**
+     * Returns true if the target has a column for each field. If the class of the values is known, each field then has
+     * the form of its {@link FieldType.Kind}. Other sinks receive the JSON as it is in the topic.
+     */
+    default boolean hasColumns() {
+        return false;
+    }
+
     /** Specifies which parts of a record are decoded. */
     enum Decoding {
         NOTHING,
         /** A value becomes one line of JSON. */
         VALUES,
-        /** In addition, the key of a record without a value becomes JSON too, or a plain text if it is a string. */
+        /** In addition, the key of a record without a value becomes JSON too, or a plain text if it is a single value. This also applies to a key whose class is known. */
         VALUES_AND_DELETED_KEYS,
         /** All keys are decoded in this way. */
         VALUES_AND_KEYS

@@ -13,7 +13,9 @@ import org.jspecify.annotations.Nullable;
  * Represents a record of a topic that a {@link Sink} is to write. The arrays must not be modified.
  *
  * @param topicId the id of the topic, or an empty string if the brokers do not report it
- * @param fieldTypes the types of the fields of a value that was decoded with a schema, in their order; otherwise empty
+ * @param fieldTypes the types of the value's fields, in their order, as far as its schema or its class defines them
+ * @param keyTypes the types of the key's fields, if the key has been {@linkplain SinkConnector#decoding decoded} and its class
+ *     is known. A key that is a single value has the name {@link #WHOLE_KEY}
  */
 // Instances are never compared, and copying the arrays would cost time for each record.
 @SuppressWarnings("ArrayRecordComponent")
@@ -25,7 +27,24 @@ public record SinkRecord(
         byte @Nullable [] value,
         List<Header> headers,
         String topicId,
-        Map<String, FieldType> fieldTypes) {
+        Map<String, FieldType> fieldTypes,
+        Map<String, FieldType> keyTypes) {
+    /** The name in {@link #keyTypes} for a key without fields. */
+    public static final String WHOLE_KEY = "";
+
+    /** Creates a record whose key has an unknown class. */
+    public SinkRecord(
+            TopicPartition partition,
+            long offset,
+            long timestampMs,
+            byte @Nullable [] key,
+            byte @Nullable [] value,
+            List<Header> headers,
+            String topicId,
+            Map<String, FieldType> fieldTypes) {
+        this(partition, offset, timestampMs, key, value, headers, topicId, fieldTypes, Map.of());
+    }
+
     /** Creates a record without a schema. */
     public SinkRecord(
             TopicPartition partition,

@@ -622,6 +622,6 @@ public class Topology {
 
     /** Returns the internal side of this object, for Splashdam's own modules. The result is not part of the public API. */
     public <T> T unwrap(Class<T> type) {
-        return type.cast(processors);
+        return type.cast(type.isInstance(graph) ? graph : processors);
     }
 }

@@ -52,7 +52,7 @@ final class Rows extends WriteSupport<List<@Nullable Object>> {
             case LONG -> optional(PrimitiveTypeName.INT64);
             case FLOAT -> optional(PrimitiveTypeName.FLOAT);
             case DOUBLE -> optional(PrimitiveTypeName.DOUBLE);
-            case DECIMAL ->
+            case DECIMAL, BIGDECIMAL, BIGINTEGER ->
                 (type.precision() <= MAX_DIGITS_OF_LONG
                                 ? optional(PrimitiveTypeName.INT64)
                                 : optional(PrimitiveTypeName.FIXED_LEN_BYTE_ARRAY)
@@ -105,7 +105,7 @@ final class Rows extends WriteSupport<List<@Nullable Object>> {
             case LONG, TIME, TIMESTAMP, TIMESTAMPTZ -> out.addLong((Long) value);
             case FLOAT -> out.addFloat((Float) value);
             case DOUBLE -> out.addDouble((Double) value);
-            case DECIMAL -> addDecimal(type, (BigDecimal) value);
+            case DECIMAL, BIGDECIMAL, BIGINTEGER -> addDecimal(type, (BigDecimal) value);
             case TEXT, UUID, JSON -> out.addBinary(Binary.fromString((String) value));
             case BYTES -> out.addBinary(Binary.fromConstantByteArray((byte[]) value));
         }

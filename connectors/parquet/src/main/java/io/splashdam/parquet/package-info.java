@@ -1,4 +1,4 @@
-/** Writes the rows of the file sink with Apache Parquet. A file belongs to the thread of its sink. */
+/** Writes and reads the rows of files with Apache Parquet. A file belongs to the thread of its connector. */
 @NullMarked
 package io.splashdam.parquet;
 

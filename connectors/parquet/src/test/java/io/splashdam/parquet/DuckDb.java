@@ -32,6 +32,13 @@ final class DuckDb {
         }
     }
 
+    static void execute(String statement) throws SQLException {
+        try (Connection connection = DriverManager.getConnection("jdbc:duckdb:");
+                Statement sql = connection.createStatement()) {
+            sql.execute("SET autoinstall_known_extensions = false; SET TimeZone = 'UTC'; " + statement);
+        }
+    }
+
     /** Returns the columns, such as {@code id BIGINT, name VARCHAR}. */
     static String columns(String files) throws SQLException {
         return String.join(", ", rows("SELECT column_name || ' ' || column_type FROM (DESCRIBE FROM " + files + ")"));

@@ -5,6 +5,8 @@ import io.splashdam.connect.file.InboxPosition.Stamp;
 import io.splashdam.connect.file.InboxPosition.State;
 import io.splashdam.connect.file.RecordReader.BadHeader;
 import io.splashdam.connect.file.RecordReader.Result;
+import io.splashdam.connect.format.ParquetRows;
+import io.splashdam.connect.format.RowInput.Damaged;
 import io.splashdam.pipeline.RetriableFailure;
 import io.splashdam.pipeline.Source;
 import io.splashdam.pipeline.SourceOutput;
@@ -47,7 +49,11 @@ final class DirectorySource implements Source {
     private final TreeMap<String, LogFile> waiting = new TreeMap<>();
     private final Map<String, LogFile> incomplete = new HashMap<>();
     private @Nullable RecordReader reader;
+    private @Nullable ParquetFile rows;
+
+    /** The file that {@link #reader} or {@link #rows} has opened. */
     private @Nullable LogFile reading;
+
     private String readingKey = "";
     private boolean isEmpty;
     private boolean hasListed;
@@ -88,15 +94,17 @@ final class DirectorySource implements Source {
 
     @Override
     public void poll(SourceOutput output, long maxBytes) throws IOException {
-        if (reader == null && waiting.isEmpty()) {
+        if (reading == null && waiting.isEmpty()) {
             listLoad(output);
         }
         long left = maxBytes;
-        while (left > 0 && (reader != null || !waiting.isEmpty())) {
+        while (left > 0 && (reading != null || !waiting.isEmpty())) {
             RecordReader open = reader;
             LogFile file = reading;
             if (open != null && file != null) {
                 left -= readOn(open, file, output, left);
+            } else if (rows != null && file != null) {
+                left -= readRows(rows, file, output, left);
             } else {
                 Map.Entry<String, LogFile> next = waiting.pollFirstEntry();
                 left -= begin(next.getKey(), next.getValue(), output);
@@ -182,11 +190,16 @@ final class DirectorySource implements Source {
             return whole(key, file, output);
         }
         try {
-            TextFile content = TextFile.open(file.path());
-            Fingerprint known = position == null || content.isGzip() ? Fingerprint.EMPTY : position.fingerprint();
-            reader = position != null && isContinued
-                    ? new RecordReader(content, watch.records(), position.position(), position.line(), known)
-                    : new RecordReader(content, watch.records(), 0, 1, Fingerprint.EMPTY);
+            if (watch.format() instanceof ParquetRows format) {
+                long row = position != null && isContinued ? position.line() : 1;
+                rows = new ParquetFile(file.path(), format, watch.maxRecordBytes(), row);
+            } else {
+                TextFile content = TextFile.open(file.path());
+                Fingerprint known = position == null || content.isGzip() ? Fingerprint.EMPTY : position.fingerprint();
+                reader = position != null && isContinued
+                        ? new RecordReader(content, watch.records(), position.position(), position.line(), known)
+                        : new RecordReader(content, watch.records(), 0, 1, Fingerprint.EMPTY);
+            }
             reading = file;
             readingKey = key;
         } catch (RetriableFailure e) {
@@ -290,6 +303,41 @@ final class DirectorySource implements Source {
         return file.equals(now);
     }
 
+    private long readRows(ParquetFile open, LogFile file, SourceOutput output, long maxBytes) throws IOException {
+        if (!file.equals(LogFile.at(file.path()))) {
+            // A file that has changed must settle again. If it is a copy, reading then continues at the same row.
+            close();
+            return 1;
+        }
+        String name = file.path().getFileName().toString();
+        try {
+            long bytes = open.read(output, name, maxBytes);
+            if (open.isAtEnd()) {
+                finish(readingKey, position(open, file, State.DONE));
+                close();
+            } else {
+                remember(readingKey, position(open, file, State.READING));
+            }
+            return bytes;
+        } catch (Damaged e) {
+            if (!file.equals(LogFile.at(file.path()))) {
+                remember(readingKey, position(open, file, State.READING));
+            } else if (e.isIncomplete() && !watch.isOnce()) {
+                log.warn("{} is not a complete Parquet file yet. It is read when it has grown", file.path());
+                incomplete.put(readingKey, file);
+            } else {
+                output.reject(name, open.place(), new byte[0], e.getMessage() + "; the file is moved to " + watch.bad());
+                finish(readingKey, position(open, file, State.BAD));
+            }
+            close();
+            return 1;
+        }
+    }
+
+    private InboxPosition position(ParquetFile open, LogFile file, State state) {
+        return new InboxPosition(Stamp.of(file), file.size(), open.row(), open.fingerprint(), state);
+    }
+
     private InboxPosition position(RecordReader open, LogFile file, State state) throws IOException {
         InboxPosition before = positions.get(readingKey);
         Fingerprint known =
@@ -360,14 +408,14 @@ final class DirectorySource implements Source {
 
     @Override
     public boolean hasBacklog() {
-        return reader != null || !waiting.isEmpty() || !settling.isEmpty();
+        return reading != null || !waiting.isEmpty() || !settling.isEmpty();
     }
 
     @Override
     public boolean isExhausted() {
         return watch.isOnce()
                 && isEmpty
-                && reader == null
+                && reading == null
                 && waiting.isEmpty()
                 && changes.isEmpty()
                 && toMove.isEmpty();
@@ -376,10 +424,15 @@ final class DirectorySource implements Source {
     @Override
     public void close() throws IOException {
         RecordReader open = reader;
+        ParquetFile openRows = rows;
         reader = null;
+        rows = null;
         reading = null;
         if (open != null) {
             open.close();
+        }
+        if (openRows != null) {
+            openRows.close();
         }
     }
 }

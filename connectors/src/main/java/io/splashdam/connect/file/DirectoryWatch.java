@@ -1,5 +1,7 @@
 package io.splashdam.connect.file;
 
+import io.splashdam.connect.format.FileFormat;
+import io.splashdam.connect.format.ParquetRows;
 import io.splashdam.connect.format.RecordFormat;
 import io.splashdam.pipeline.Source;
 import io.splashdam.pipeline.SourceConnector;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record DirectoryWatch(
         Path directory,
-        @Nullable RecordFormat format,
+        @Nullable FileFormat format,
         @Nullable Charset charset,
         @Nullable Path done,
         Path bad,
@@ -65,7 +67,7 @@ public record DirectoryWatch(
     }
 
     /** Returns a copy that splits each file into records of this format. */
-    public DirectoryWatch as(RecordFormat form) {
+    public DirectoryWatch as(FileFormat form) {
         return new DirectoryWatch(
                 directory, form, charset, done, bad, isOnce, settleMs, maxFileBytes, maxRecordBytes, clock);
     }
@@ -109,9 +111,8 @@ public record DirectoryWatch(
     }
 
     RecordSettings records() {
-        RecordFormat records = format;
-        if (records == null) {
-            throw new IllegalStateException("Expected a format, but whole files are read");
+        if (!(format instanceof RecordFormat records)) {
+            throw new IllegalStateException("Expected a format of text, but it is " + format);
         }
         return new RecordSettings(records, charset, maxRecordBytes);
     }
@@ -127,6 +128,10 @@ public record DirectoryWatch(
     public Source open(Map<String, String> committed) throws IOException {
         if (!Files.isDirectory(directory)) {
             throw new IOException("there is no directory " + directory + "; create it, or name another one");
+        }
+        if (format instanceof ParquetRows) {
+            // A missing module is reported before the first file arrives.
+            ParquetFile.factory();
         }
         return new DirectorySource(this, committed);
     }
@@ -144,7 +149,7 @@ public record DirectoryWatch(
     @Override
     public String position(String sourcePartition, String offset) {
         try {
-            return sourcePartition + ", line " + InboxPosition.parse(offset).line();
+            return sourcePartition + (format instanceof ParquetRows ? ", row " : ", line ") + InboxPosition.parse(offset).line();
         } catch (IOException e) {
             // Another source has written the offset.
             return "";

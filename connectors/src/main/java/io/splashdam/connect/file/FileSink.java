@@ -176,6 +176,11 @@ public record FileSink(
     }
 
     @Override
+    public boolean hasColumns() {
+        return format.hasColumns();
+    }
+
+    @Override
     public String system() {
         return "files in " + directory;
     }

@@ -139,6 +139,13 @@ final class FileSinkWriter implements Sink {
         Columns settled = columns.settled();
         if (!settled.equals(columns)) {
             lock.store(lastFiles.values(), settled);
+            log.warn(
+                    "The types of the columns {} in {} are guessed from the first values; name the class of the values"
+                            + " with value.class{}, or the types with types{}",
+                    columns.guessed(),
+                    sink.directory(),
+                    Remedy.inJava("sink(topic, sink, Row.class)").toString(),
+                    Remedy.inJava("FileSink.withType").toString());
             columns = settled;
             log.info("The files in {} have the columns {}", sink.directory(), settled.types());
         }

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param file the attributes that the file had when it was read
  * @param position the byte after the last record, in the decompressed content
- * @param line the next line, counted from 1
- * @param fingerprint the fingerprint of the stored bytes before {@code position}, or of all bytes of a gzip file
+ * @param line the next line, or the next row of a Parquet file, counted from 1
+ * @param fingerprint the fingerprint of the stored bytes before {@code position}, or of all bytes of a gzip or Parquet file
  * @param crc the checksum of all stored bytes of a finished file, or -1 if it is unknown
  */
 record InboxPosition(Stamp file, long position, long line, Fingerprint fingerprint, State state, long crc) {

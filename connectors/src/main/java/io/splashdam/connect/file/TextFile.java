@@ -67,7 +67,7 @@ final class TextFile implements AutoCloseable {
         return new TextFile(path, channel(path), false);
     }
 
-    private static FileChannel channel(Path path) throws IOException {
+    static FileChannel channel(Path path) throws IOException {
         try {
             return FileChannel.open(path, StandardOpenOption.READ);
         } catch (NoSuchFileException e) {

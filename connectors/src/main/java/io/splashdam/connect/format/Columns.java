@@ -91,6 +91,8 @@ public final class Columns {
                 type.precision() == 0
                         ? parseTypes("decimal(38,18)")
                         : type.precision() > MAX_PRECISION ? TEXT : List.of(type);
+            case BIGDECIMAL -> parseTypes("decimal(38,18)");
+            case BIGINTEGER -> parseTypes("decimal(38,0)");
             // Spark cannot read the UUID of Parquet.
             case UUID -> TEXT;
             default -> List.of(type);
@@ -161,6 +163,13 @@ public final class Columns {
                 ? types.stream().filter(choicesFor(first(types))::contains).toList()
                 : types);
         return changed.equals(choices) ? this : new Columns(changed, isTyped);
+    }
+
+    /** Returns the columns whose types are still being inferred from their values, with the types that they have now. */
+    public Map<String, FieldType> guessed() {
+        Map<String, FieldType> guessed = types();
+        guessed.keySet().removeIf(name -> !isInferred(Objects.requireNonNull(choices.get(name))));
+        return guessed;
     }
 
     /** Returns true if there are no columns. */

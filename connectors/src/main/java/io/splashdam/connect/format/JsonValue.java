@@ -94,6 +94,8 @@ record JsonValue(JsonToken token, String text) {
             case INT, LONG -> token == JsonToken.VALUE_NUMBER_INT;
             case FLOAT, DOUBLE -> token.isNumeric() || isNotFinite();
             case DECIMAL -> type.scale() == 0 ? token == JsonToken.VALUE_NUMBER_INT : token.isNumeric();
+            case BIGDECIMAL -> token.isNumeric();
+            case BIGINTEGER -> token == JsonToken.VALUE_NUMBER_INT;
             // A column would not keep any other offset.
             case TIMESTAMPTZ -> text.endsWith("Z") || text.endsWith("+00:00");
             case BYTES, DATE, TIME, TIMESTAMP, UUID -> !text.isEmpty();
@@ -112,7 +114,7 @@ record JsonValue(JsonToken token, String text) {
                 case LONG -> number().longValueExact();
                 case FLOAT -> exactly(Float.valueOf(text));
                 case DOUBLE -> exactly(Double.valueOf(text));
-                case DECIMAL -> decimal(type);
+                case DECIMAL, BIGDECIMAL, BIGINTEGER -> decimal(type);
                 case TEXT, UUID -> text;
                 case BYTES -> text.startsWith("\\x") ? HexFormat.of().parseHex(text, 2, text.length()) : null;
                 case DATE -> Math.toIntExact(LocalDate.parse(text).toEpochDay());

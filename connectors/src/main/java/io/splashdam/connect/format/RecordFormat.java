@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Splits the text of a file into records and parses each of them. Immutable and thread-safe. */
-public interface RecordFormat {
+public non-sealed interface RecordFormat extends FileFormat {
     /**
      * Returns the index after the record that begins at {@code from}, including its line end, or -1 if the record does
      * not end before {@code to}. Every line end consists of ASCII characters.

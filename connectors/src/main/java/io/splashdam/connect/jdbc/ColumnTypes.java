@@ -26,7 +26,7 @@ final class ColumnTypes {
 
     private ColumnTypes() {}
 
-    /** Returns the type for a value without a schema. JSON has one type of numbers, so 5 may be followed by 5.5. */
+    /** Returns the type for a value without a schema or a class. JSON has one type of numbers, so 5 may be followed by 5.5. */
     static FieldType infer(Object value, boolean isKey) {
         String text = value.toString();
         if (value instanceof Literal literal) {
@@ -53,7 +53,7 @@ final class ColumnTypes {
 
     private static boolean isNumber(FieldType type) {
         return switch (type.kind()) {
-            case INT, LONG, FLOAT, DOUBLE, DECIMAL -> true;
+            case INT, LONG, FLOAT, DOUBLE, DECIMAL, BIGDECIMAL, BIGINTEGER -> true;
             default -> false;
         };
     }
@@ -75,6 +75,8 @@ final class ColumnTypes {
             case FLOAT -> "REAL";
             case DOUBLE -> "DOUBLE PRECISION";
             case DECIMAL -> decimal(type, dialect, text);
+            // A column of text would keep all digits in SQLite too, but would sort 10.5 before 9.5.
+            case BIGDECIMAL, BIGINTEGER -> decimal(NUMBER, dialect, text);
             case TEXT -> text;
             case BYTES ->
                 isStandard ? "BYTEA" : dialect == Dialect.SQLITE ? "BLOB" : isKey ? "VARBINARY(255)" : "LONGBLOB";

@@ -25,7 +25,7 @@ import java.util.Optional;
  * @param columns the columns to write, each from the field with its name; other fields are ignored. If there are none,
  *     all columns of the table are used, and a record with a field that has no column is rejected
  * @param keyColumns a record replaces the row with the same values in these columns. A record without a value deletes
- *     the row that its key names: a JSON object with these fields, or the text of the only column. If there are none, each
+ *     the row that its key names: a JSON object with these fields, or the value of the only column. If there are none, each
  *     record becomes a new row. If there are no {@code columns} either, a record with the fields of the table's primary
  *     key replaces its row
  * @param usesRecordKey {@code pk.mode=record_key}: the key of every record names its row, and not only that of a deletion
@@ -108,6 +108,11 @@ public record JdbcSink(
     @Override
     public Decoding decoding() {
         return usesRecordKey ? Decoding.VALUES_AND_KEYS : Decoding.VALUES_AND_DELETED_KEYS;
+    }
+
+    @Override
+    public boolean hasColumns() {
+        return true;
     }
 
     @Override

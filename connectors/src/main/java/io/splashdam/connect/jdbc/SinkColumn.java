@@ -35,6 +35,15 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
     /** A double keeps every number with so many digits. */
     private static final int EXACT_DIGITS = 15;
 
+    private static final String ROUNDED_BY_SQLITE =
+            "SQLite would round it; use a column of the type TEXT to keep it, or REAL to round it";
+
+    /** The digits after the point of a second. */
+    private static final int MICROSECONDS = 6;
+
+    private static final int NANOSECONDS = 9;
+    private static final Pattern BEYOND_MICROSECONDS = Pattern.compile("\\.\\d{6}0*[1-9]");
+
     private static final int MAX_CHARS_SHOWN = 60;
 
     private static final Set<Integer> TYPES_WITHOUT_EMPTY_TEXT = Set.of(
@@ -86,7 +95,7 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
     /**
      * Returns a value in the form that {@link #bind} takes.
      *
-     * @param type the type of the field in the record's schema, if it has one
+     * @param type the type of the field in the record's schema or class, if it has one
      * @throws BadRowException if the database would accept the value, but store another one
      */
     @Nullable
@@ -95,13 +104,10 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
             return null;
         }
         if (dialect == Dialect.SQLITE) {
-            if (!isText()
-                    && (value instanceof JsonRow.Literal || !isSqliteBlob(column))
-                    && !isKeptBySqlite(value.toString())) {
-                throw mismatch(
-                        value, "SQLite would round it; use a column of the type TEXT to keep it, or REAL to round it");
-            }
-            return value;
+            return isText() ? value : forSqlite(value, type == null ? null : type.kind());
+        }
+        if (type != null && type.scale() == NANOSECONDS) {
+            checkNanoseconds(value);
         }
         if (dialect == Dialect.POSTGRESQL) {
             return PostgresText.of(this, value, type == null ? null : type.kind());
@@ -112,6 +118,54 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
             checkTime(value);
         }
         return value;
+    }
+
+    /** Converts a value for a column that can hold numbers. */
+    private Object forSqlite(Object value, FieldType.@Nullable Kind kind) throws BadRowException {
+        String text = value.toString();
+        boolean isNumber = NUMBER.matcher(text).matches();
+        if (kind == FieldType.Kind.BOOLEAN && text.matches("true|false")) {
+            return new JsonRow.Literal(text);
+        }
+        if (kind == FieldType.Kind.FLOAT || kind == FieldType.Kind.DOUBLE) {
+            // SQLite would sort the text -Infinity after all numbers. It has no number for NaN.
+            return isNumber || text.matches("-?Infinity") ? new JsonRow.Literal(text) : value;
+        }
+        boolean isExact = kind == FieldType.Kind.BIGDECIMAL || kind == FieldType.Kind.BIGINTEGER;
+        boolean asksForRounding =
+                column.scale() > 0 || SQLITE_REAL.matcher(column.typeName()).find();
+        if (isExact && isNumber && !asksForRounding) {
+            return exactlyForSqlite(text);
+        }
+        if ((value instanceof JsonRow.Literal || !isSqliteBlob(column)) && !isKeptBySqlite(text)) {
+            throw mismatch(value, ROUNDED_BY_SQLITE);
+        }
+        return value;
+    }
+
+    /** Accepts a whole number of 64 bits, and a fraction that is read back from a double with the same digits. */
+    private Object exactlyForSqlite(String text) throws BadRowException {
+        BigDecimal exact = new BigDecimal(text);
+        if (exact.compareTo(BigDecimal.valueOf(exact.longValue())) == 0) {
+            return new JsonRow.Literal(Long.toString(exact.longValue()));
+        }
+        double near = exact.doubleValue();
+        if (near == Math.rint(near) || BigDecimal.valueOf(near).compareTo(exact) != 0) {
+            throw mismatch(text, ROUNDED_BY_SQLITE);
+        }
+        return new JsonRow.Literal(text);
+    }
+
+    /** PostgreSQL and MySQL keep microseconds. A column with fewer digits asks for rounding. */
+    private void checkNanoseconds(Object value) throws BadRowException {
+        if (column.isTemporal()
+                && column.scale() == MICROSECONDS
+                && BEYOND_MICROSECONDS.matcher(value.toString()).find()) {
+            throw mismatch(
+                    value,
+                    "it would lose its nanoseconds; call truncatedTo(ChronoUnit.MICROS), or use a column of the type"
+                            + " text to keep them, or one with the precision 3 to round them");
+        }
     }
 
     /** Refuses a number for a date, a time or an interval. PostgreSQL would read 1234 as 12:34, or as seconds. */

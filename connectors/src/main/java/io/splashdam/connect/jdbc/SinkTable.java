@@ -82,7 +82,7 @@ final class SinkTable {
             } else if (names[i] != null) {
                 values[i] = layout.columns()
                         .get(i)
-                        .convert(values[i], record.fieldTypes().get(names[i]));
+                        .convert(values[i], key.typeOf(record, names[i]));
             }
         }
         RowStatement statement = unavailable == null
@@ -111,7 +111,7 @@ final class SinkTable {
             throw new BadRowException("the field " + name + " is the second one for the column "
                     + layout.fields().get(index));
         }
-        // A null without a schema has no type. Its column is added with the first value.
+        // A null without a schema or a class has no type. Its column is added with the first value.
         if (index < 0
                 && !(sink.addsColumns() && value == null && !record.fieldTypes().containsKey(name))) {
             throw new BadRowException("the field " + name + " has no column among " + String.join(", ", layout.fields())
@@ -145,7 +145,7 @@ final class SinkTable {
         @Nullable Object[] values = fields.absent();
         for (int i = 0; i < parts.length; i++) {
             int index = layout.keys().get(i);
-            values[index] = layout.columns().get(index).convert(parts[i], null);
+            values[index] = layout.columns().get(index).convert(parts[i], key.typeOf(record, layout.fields().get(index)));
         }
         return new RowChange(record, statements.delete(), values);
     }

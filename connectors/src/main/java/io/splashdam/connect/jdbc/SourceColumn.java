@@ -104,6 +104,8 @@ record SourceColumn(DatabaseColumn column, Dialect dialect) {
         }
         return switch (column.typeName()) {
             case "bool" -> new Literal(text.equals("t") ? "true" : "false");
+            // JSON's -0 is the integer 0.
+            case "float4", "float8" -> number(text.equals("-0") ? "-0.0" : text);
             case "timestamp", "timestamptz" -> iso(text, column.hasTimeZone());
             default -> isNumber() ? number(text) : text;
         };
@@ -142,6 +144,9 @@ record SourceColumn(DatabaseColumn column, Dialect dialect) {
         if (value instanceof Double number) {
             // SQLite itself writes infinity in JSON as a number that is too large for a double.
             return new Literal(number.isInfinite() ? number > 0 ? "9e999" : "-9e999" : number.toString());
+        }
+        if (value instanceof Integer number && (number == 0 || number == 1) && column.typeName().startsWith("bool")) {
+            return new Literal(Boolean.toString(number == 1));
         }
         if (value instanceof Number number) {
             return new Literal(number.toString());

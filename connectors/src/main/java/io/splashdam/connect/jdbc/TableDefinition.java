@@ -22,6 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +49,9 @@ final class TableDefinition {
 
     /** For each name, the type of the values so far; null if there has been none. */
     private final List<@Nullable FieldType> types = new ArrayList<>();
+
+    /** The indexes of the names whose types have been inferred from values. */
+    private final Set<Integer> guessed = new TreeSet<>();
 
     private JsonRow known = new JsonRow(List.of());
 
@@ -111,7 +115,7 @@ final class TableDefinition {
         List<String> fields = new ArrayList<>();
         List<@Nullable FieldType> found = new ArrayList<>();
         key.forEachField(record, value, sink.usesRecordKey(), (field, each) -> {
-            FieldType type = record.fieldTypes().get(field);
+            FieldType type = key.typeOf(record, field);
             if (type != null || each != null) {
                 fields.add(field);
                 found.add(type != null || each == null ? type : ColumnTypes.infer(each, key.contains(field)));
@@ -125,6 +129,9 @@ final class TableDefinition {
             int index = known.index(fields.get(i));
             if (index >= 0) {
                 types.set(index, ColumnTypes.common(types.get(index), found.get(i)));
+                if (key.typeOf(record, fields.get(i)) == null) {
+                    guessed.add(index);
+                }
             }
         }
     }
@@ -166,6 +173,7 @@ final class TableDefinition {
             parts.add("PRIMARY KEY (" + String.join(", ", keys) + ")");
         }
         execute("CREATE TABLE " + tableName() + " (" + String.join(", ", parts) + ")");
+        warnOfGuesses(0);
         if (keys.isEmpty()) {
             log.warn(
                     "Each record becomes a new row of {}; to replace rows, set key.columns{} and drop the table",
@@ -188,6 +196,23 @@ final class TableDefinition {
     private void alter(DatabaseTable existing) throws IOException, SQLException {
         for (int i = existing.columns().size(); i < names.size(); i++) {
             execute("ALTER TABLE " + existing.sql() + " ADD COLUMN " + column(i));
+        }
+        warnOfGuesses(existing.columns().size());
+    }
+
+    private void warnOfGuesses(int firstNewIndex) {
+        List<String> columns = guessed.stream()
+                .filter(index -> index >= firstNewIndex)
+                .map(names::get)
+                .toList();
+        if (!columns.isEmpty()) {
+            boolean needsKey = sink.usesRecordKey() && columns.stream().anyMatch(key::contains);
+            log.warn(
+                    "The types of the columns {} of table {} are guessed from the first values; name {}{}, or create the table yourself",
+                    columns,
+                    sink.table(),
+                    needsKey ? "the classes with key.class and value.class" : "the class of the values with value.class",
+                    Remedy.inJava("sink(topic, sink, " + (needsKey ? "Key.class, " : "") + "Row.class)").toString());
         }
     }
 

@@ -3,7 +3,9 @@ package io.splashdam.connect.types;
 import io.splashdam.connect.file.DirectoryWatch;
 import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.format.CsvLines;
+import io.splashdam.connect.format.FileFormat;
 import io.splashdam.connect.format.JsonLines;
+import io.splashdam.connect.format.ParquetRows;
 import io.splashdam.connect.format.RecordFormat;
 import io.splashdam.connect.format.TextEncoding;
 import io.splashdam.connect.format.TextLines;
@@ -50,9 +52,10 @@ final class SourceTypes {
 
     private static SourceConnector file(ConnectorProperties connectorProperties) {
         FileTail byDefault = FileTail.of(Path.of(connectorProperties.required("path")));
-        RecordFormat format = format(connectorProperties, "text");
-        if (format == null) {
-            throw new IllegalArgumentException("format=whole: expected text, utf8, json or csv, or type=directory");
+        FileFormat chosen = format(connectorProperties, "text");
+        if (!(chosen instanceof RecordFormat format)) {
+            throw new IllegalArgumentException("format=" + (chosen == null ? "whole" : "parquet")
+                    + ": expected text, utf8, json or csv, or type=directory");
         }
         return new FileTail(
                 byDefault.path(),
@@ -69,11 +72,11 @@ final class SourceTypes {
         DirectoryWatch byDefault = DirectoryWatch.of(Path.of(connectorProperties.required("directory")));
         String done = connectorProperties.optional("done");
         Path moved = done == null ? byDefault.done() : Path.of(done);
-        RecordFormat format = format(connectorProperties, "whole");
+        FileFormat format = format(connectorProperties, "whole");
         boolean deletes = connectorProperties.flag("delete");
         connectorProperties.warnUnless(!deletes, "done", "delete=false");
         connectorProperties.warnUnless(format == null, "max.file.bytes", "format=whole");
-        connectorProperties.warnUnless(format != null, "charset", "format=text, utf8, json or csv");
+        connectorProperties.warnUnless(format instanceof RecordFormat, "charset", "format=text, utf8, json or csv");
         return new DirectoryWatch(
                 byDefault.directory(),
                 format,
@@ -92,11 +95,11 @@ final class SourceTypes {
         return name == null ? null : TextEncoding.charset(name);
     }
 
-    private static @Nullable RecordFormat format(ConnectorProperties connectorProperties, String byDefault) {
+    private static @Nullable FileFormat format(ConnectorProperties connectorProperties, String byDefault) {
         String format = connectorProperties.text("format", byDefault);
         String key = connectorProperties.optional("key");
         String separator = connectorProperties.text("csv.separator", ",").replace("\\t", "\t");
-        connectorProperties.warnUnless(format.equals("json") || format.equals("csv"), "key", "format=json or csv");
+        connectorProperties.warnUnless(format.matches("json|csv|parquet"), "key", "format=json, csv or parquet");
         connectorProperties.warnUnless(format.equals("csv"), "csv.separator", "format=csv");
         if (separator.length() != 1) {
             throw new IllegalArgumentException("csv.separator=" + separator + ": expected one character");
@@ -107,9 +110,10 @@ final class SourceTypes {
             case "utf8" -> new TextLines(true);
             case "json" -> new JsonLines(key);
             case "csv" -> new CsvLines(separator.charAt(0), key);
+            case "parquet" -> new ParquetRows(key);
             default ->
                 throw new IllegalArgumentException("format=" + format + ": expected text, utf8, json or csv"
-                        + (byDefault.equals("whole") ? ", or whole" : ""));
+                        + (byDefault.equals("whole") ? ", or parquet or whole" : ""));
         };
     }
 

@@ -19,6 +19,14 @@ public record ConnectorDefinition(
         @Nullable SourceConnector source,
         @Nullable SinkConnector sink,
         ConnectSettings settings) {
+    /** Throws an {@link IllegalArgumentException} if a source has the settings of a sink. */
+    public ConnectorDefinition {
+        if (source != null && (settings.keyClass() != null || settings.valueClass() != null)) {
+            throw new IllegalArgumentException((settings.keyClass() != null ? "key.class" : "value.class")
+                    + " is a setting of sinks; name the classes where the topic is read");
+        }
+    }
+
     /** Returns the topic of a source. */
     public String topic() {
         return topics.get(0);

@@ -2,14 +2,23 @@ package io.splashdam.pipeline.definition;
 
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
+import io.splashdam.streams.engine.dsl.Graph;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.serde.InheritedSerde;
+import io.splashdam.streams.engine.serde.StandardCodecs;
+import io.splashdam.streams.engine.settings.AppSettings;
+import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +68,38 @@ public record PipelineApplication(String name, StreamsConfig config, Topology de
     /** Returns true if the application chooses topics for each record, so that it may write any topic. */
     public boolean choosesTopics() {
         return sinks().anyMatch(sink -> sink.topicExtractor() != null);
+    }
+
+    /** Returns the codec of each node that writes the keys, or else the values, of an output topic. */
+    List<Codec<?>> writersOf(String topic, boolean isKey) {
+        return sinks().filter(sink -> sink.topic().equals(topic) && !topology().isRepartition(topic))
+                .<Codec<?>>map(sink -> {
+                    Serde<?> own = isKey ? sink.keySerde() : sink.valueSerde();
+                    Serde<?> byDefault = own == null || own instanceof InheritedSerde ? defaultSerde(isKey) : null;
+                    return codec(byDefault != null ? byDefault : own);
+                })
+                .toList();
+    }
+
+    /** Returns the codec that reads the keys of a source. */
+    Codec<?> keyReader(SourceNode source) {
+        return codec(source.keySerde() != null ? source.keySerde() : defaultSerde(true));
+    }
+
+    private @Nullable Serde<?> defaultSerde(boolean isKey) {
+        Serde<?> declared = definition.unwrap(Graph.class).declaredSerde(isKey, null);
+        if (declared != null) {
+            return declared;
+        }
+        DefaultSerdes defaults = new AppSettings(config).serdes();
+        return isKey ? defaults.key() : defaults.value();
+    }
+
+    /** The start of the application reports a missing serde. */
+    private static Codec<?> codec(@Nullable Serde<?> serde) {
+        return serde == null
+                ? StandardCodecs.BYTE_ARRAY
+                : Codecs.forStore(serde, "").format();
     }
 
     private Stream<SinkNode> sinks() {

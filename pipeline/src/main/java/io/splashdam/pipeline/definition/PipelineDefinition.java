@@ -29,8 +29,10 @@ public record PipelineDefinition(PipelineSettings settings, PipelineParts parts)
     public static PipelineDefinition of(
             PipelineSettings settings, Map<String, Object> objects, List<ConnectorDefinition> added) {
         try {
+            // The settings of sinks can name classes too.
+            ClassLoader loader = ApplicationClass.use(settings.classpath());
             List<ConnectorDefinition> connectors = PipelineConnectors.combine(settings.connectors(), added);
-            List<PipelineApplication> applications = applications(settings, objects, connectors);
+            List<PipelineApplication> applications = applications(settings, objects, connectors, loader);
 
             // A single application may change its id.
             StreamsConfig shared = settings.app() == null
@@ -45,6 +47,7 @@ public record PipelineDefinition(PipelineSettings settings, PipelineParts parts)
                     connectors,
                     List.of(),
                     PipelineConnectors.plugins(shared.applicationId(), settings.connectors()));
+            JoinedKeys.unquote(parts);
             return new PipelineDefinition(settings, parts.withTopics(TopicKeys.parse(settings.topics(), parts)));
         } catch (IllegalArgumentException | ConfigException e) {
             throw new PipelineException(Reason.INVALID, String.valueOf(e.getMessage()), e);
@@ -52,8 +55,7 @@ public record PipelineDefinition(PipelineSettings settings, PipelineParts parts)
     }
 
     private static List<PipelineApplication> applications(
-            PipelineSettings settings, Map<String, Object> objects, List<ConnectorDefinition> connectors) {
-        ClassLoader loader = ApplicationClass.use(settings.classpath());
+            PipelineSettings settings, Map<String, Object> objects, List<ConnectorDefinition> connectors, ClassLoader loader) {
         String id = settings.shared().get("application.id");
         String only = settings.app();
         if (only != null) {

@@ -3,7 +3,9 @@ package io.splashdam.pipeline.definition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.plugin.PluginDefinition;
+import io.splashdam.pipeline.row.TopicWriters;
 import io.splashdam.state.remedy.Remedy;
+import io.splashdam.streams.engine.serde.Codec;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -149,6 +151,25 @@ public record PipelineParts(
                         : Stream.ofNullable(each.deadLetterTopic()).toList(),
                 each));
         return writers;
+    }
+
+    /** Returns what the applications and sources reveal about the keys and values of a topic. */
+    public TopicWriters writersOf(String topic) {
+        List<Codec<?>> keys = new ArrayList<>();
+        List<Codec<?>> values = new ArrayList<>();
+        for (PipelineApplication application : applications) {
+            keys.addAll(application.writersOf(topic, true));
+            values.addAll(application.writersOf(topic, false));
+        }
+        return new TopicWriters(keys, values, hasTextSource(topic));
+    }
+
+    /** Returns true if a source writes a topic with keys that are text. */
+    boolean hasTextSource(String topic) {
+        return connectors.stream()
+                .anyMatch(each -> each.source() != null
+                        && each.source().hasTextKeys()
+                        && each.topic().equals(topic));
     }
 
     private static void add(Map<String, List<String>> users, Collection<String> topics, Object user) {

@@ -2,6 +2,7 @@ package io.splashdam.pipeline.row;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.splashdam.pipeline.FieldType;
 import io.splashdam.pipeline.SinkRecord;
 import io.splashdam.state.remedy.Remedy;
 import java.util.Arrays;
@@ -52,6 +53,20 @@ public final class RecordKey {
         });
     }
 
+    /** Returns the type of a field that {@link #forEachField} visits, or null if it is unknown. */
+    public @Nullable FieldType typeOf(SinkRecord record, String field) {
+        FieldType ofValue = record.fieldTypes().get(field);
+        if (ofValue != null || record.keyTypes().isEmpty() || !contains(field)) {
+            return ofValue;
+        }
+        for (Map.Entry<String, FieldType> part : record.keyTypes().entrySet()) {
+            if (columns.size() == 1 || names.index(part.getKey()) == names.index(field)) {
+                return part.getValue();
+            }
+        }
+        return null;
+    }
+
     /** Returns the field of a record's value for each key column. */
     @Nullable
     public Object[] readValue(byte[] value) throws BadRowException {
@@ -72,7 +87,9 @@ public final class RecordKey {
         String text = new String(key, UTF_8);
         if (text.indexOf('\0') >= 0 || !Arrays.equals(text.getBytes(UTF_8), key)) {
             throw new BadRowException(
-                    "the key is binary, so it does not name a row; write keys as text, as JSON or with a schema");
+                    "the key is binary, so it does not name a row; write keys as text, as JSON or with a schema,"
+                            + " or name the class of a number with key.class"
+                            + Remedy.inJava("sink(topic, sink, Long.class, Row.class)"));
         }
         Map<String, @Nullable Object> fields = fields(key);
         @Nullable Object[] values = names.absent();

@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.row;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -16,11 +17,18 @@ public final class RowNames {
     /** Returns a text such as {@code ('2026-03-02', 'Oslo')}, or null if the record names no row without a schema. */
     public @Nullable String of(byte @Nullable [] key, byte @Nullable [] value) {
         try {
-            return Arrays.stream(value == null ? keys.read(key) : keys.readValue(value))
+            return Arrays.stream(value == null ? keys.read(withoutQuotes(key)) : keys.readValue(value))
                     .map(part -> String.valueOf(part).replace("'", "''"))
                     .collect(Collectors.joining("', '", "('", "')"));
         } catch (BadRowException e) {
             return null;
         }
+    }
+
+    /** The deletion with the key {@code "PAID"} of an enum names the same row as a value with that constant. */
+    private static byte @Nullable [] withoutQuotes(byte @Nullable [] key) {
+        return key == null || key.length == 0 || key[0] != '"'
+                ? key
+                : KeyTypes.contentOf(new String(key, StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8);
     }
 }

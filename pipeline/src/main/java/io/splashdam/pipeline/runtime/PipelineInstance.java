@@ -6,6 +6,7 @@ import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.definition.TopicDefinition;
 import io.splashdam.pipeline.task.ConnectorHold;
+import io.splashdam.pipeline.task.SinkClasses;
 import io.splashdam.schemas.client.RegistryClient;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.Lifecycle;
@@ -115,6 +116,7 @@ public final class PipelineInstance implements AutoCloseable {
         if (connector.source() != null) {
             connectors.source(connector.name(), connector.topic(), connector.source(), connector.settings());
         } else if (connector.sink() != null) {
+            connector.topics().forEach(topic -> connectors.unwrap(SinkClasses.class).add(topic, parts.writersOf(topic)));
             connectors.sink(connector.name(), connector.topics(), connector.sink(), connector.settings());
         }
     }

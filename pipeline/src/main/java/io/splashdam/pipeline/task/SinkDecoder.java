@@ -6,41 +6,60 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.FieldType;
 import io.splashdam.pipeline.RejectedRecords;
 import io.splashdam.pipeline.RetriableFailure;
 import io.splashdam.pipeline.Sink;
+import io.splashdam.pipeline.SinkConnector;
 import io.splashdam.pipeline.SinkConnector.Decoding;
 import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.pipeline.row.BadRowException;
+import io.splashdam.pipeline.row.KeyTypes;
+import io.splashdam.pipeline.row.RowTypes;
+import io.splashdam.pipeline.row.RowTypes.Typed;
 import io.splashdam.schemas.client.RegistryClient;
 import io.splashdam.schemas.client.WireFormat;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.SerializationException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes records to a sink, with JSON in place of what has a schema. The optional jars of the schemas are loaded for the
- * first such record. Used by the thread of a task.
+ * Passes records to a sink, with JSON in place of what has a schema, and with the types of their schema or class. The
+ * optional jars of the schemas are loaded for the first record with a schema. Used by the thread of a task.
  */
-final class SinkDecoder {
+public final class SinkDecoder {
     private static final JsonFactory JSON = new JsonFactory();
     private static final int MAX_CACHED_TYPES = 1000;
 
     private final Decoding decoding;
+    private final boolean hasColumns;
+    private final Function<String, Classes> findClasses;
+    private final Map<String, Classes> classesByTopic = new HashMap<>();
     private final Map<String, ?> registrySettings;
     private final IdentityHashMap<Map<String, String>, Map<String, FieldType>> fieldTypes = new IdentityHashMap<>();
     private @Nullable RegistryClient registry;
 
-    SinkDecoder(Decoding decoding, Map<String, ?> registrySettings) {
-        this.decoding = registrySettings.containsKey(RegistryClient.URL) ? decoding : Decoding.NOTHING;
+    private record Classes(KeyTypes keys, RowTypes values) {}
+
+    /** Creates the decoder of one sink. */
+    public SinkDecoder(
+            SinkConnector connector, ConnectSettings settings, SinkClasses classes, Map<String, ?> registrySettings) {
+        this.decoding = connector.decoding();
+        this.hasColumns = connector.hasColumns();
+        this.findClasses = topic -> new Classes(
+                classes.writersOf(topic).keyTypes(settings.keyClass()),
+                classes.writersOf(topic).valueTypes(settings.valueClass()));
         this.registrySettings = registrySettings;
     }
 
@@ -54,6 +73,8 @@ final class SinkDecoder {
                 decoded.add(decode(record));
             } catch (SerializationException e) {
                 reasons.put(record, "cannot be decoded: " + e.getMessage());
+            } catch (BadRowException e) {
+                reasons.put(record, String.valueOf(e.getMessage()));
             }
         }
         if (!reasons.isEmpty()) {
@@ -71,34 +92,41 @@ final class SinkDecoder {
         }
     }
 
-    private SinkRecord decode(SinkRecord record) throws IOException {
-        byte[] key = record.key();
-        byte[] value = record.value();
+    private SinkRecord decode(SinkRecord record) throws IOException, BadRowException {
+        Classes classes = classesByTopic.computeIfAbsent(record.partition().topic(), findClasses);
+        Typed value = record.value() == null ? null : value(record.value(), classes.values());
         boolean needsKey =
                 decoding == Decoding.VALUES_AND_KEYS || (decoding == Decoding.VALUES_AND_DELETED_KEYS && value == null);
-        Map<String, FieldType> types = Map.of();
-        if (needsKey && key != null && hasSchema(key)) {
-            key = withoutQuotes(row(key)).getBytes(UTF_8);
-        }
-        if (decoding != Decoding.NOTHING && value != null && hasSchema(value)) {
-            String row = row(value);
-            types = fieldTypes(value);
-            value = row.getBytes(UTF_8);
-        }
+        Typed key = needsKey && record.key() != null ? key(record.key(), classes.keys()) : null;
         return new SinkRecord(
                 record.partition(),
                 record.offset(),
                 record.timestampMs(),
-                key,
-                value,
+                key == null ? record.key() : key.bytes(),
+                value == null ? null : value.bytes(),
                 record.headers(),
                 record.topicId(),
-                types);
+                value == null ? Map.of() : value.types(),
+                key == null ? Map.of() : key.types());
+    }
+
+    private Typed key(byte[] key, KeyTypes types) throws IOException, BadRowException {
+        if (!types.isBinary() && hasSchema(key)) {
+            return new Typed(withoutQuotes(row(key)).getBytes(UTF_8), Map.of());
+        }
+        return types.convert(key);
+    }
+
+    private Typed value(byte[] value, RowTypes types) throws IOException, BadRowException {
+        if (decoding != Decoding.NOTHING && hasSchema(value)) {
+            return new Typed(row(value).getBytes(UTF_8), fieldTypes(value));
+        }
+        return hasColumns ? types.convert(value) : types.unchanged(value);
     }
 
     /** Confluent's wire format begins with a zero, and text does not. */
-    private static boolean hasSchema(byte[] bytes) {
-        return bytes.length > 0 && bytes[0] == 0;
+    private boolean hasSchema(byte[] bytes) {
+        return bytes.length > 0 && bytes[0] == 0 && registrySettings.containsKey(RegistryClient.URL);
     }
 
     /** Returns the same instance for records of the same type. The registry has cached the schema for {@link #row}. */

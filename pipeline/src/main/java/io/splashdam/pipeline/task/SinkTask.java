@@ -92,7 +92,7 @@ public final class SinkTask extends ConnectorTask {
             SinkConnector connector,
             LogClient logClient,
             ConnectSettings settings,
-            Map<String, ?> registrySettings,
+            SinkDecoder decoder,
             InstantSource clock,
             RandomGenerator random) {
         super(name, settings, clock, random);
@@ -103,7 +103,7 @@ public final class SinkTask extends ConnectorTask {
         this.system = connector.system();
         this.logClient = logClient;
         this.deadLetters = new DeadLetters("sink", name, settings, clock);
-        this.decoder = new SinkDecoder(connector.decoding(), registrySettings);
+        this.decoder = decoder;
     }
 
     @Override

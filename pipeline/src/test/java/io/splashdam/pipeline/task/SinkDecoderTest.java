@@ -3,6 +3,9 @@ package io.splashdam.pipeline.task;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.ConnectSettings;
+import io.splashdam.pipeline.Sink;
+import io.splashdam.pipeline.SinkConnector;
 import io.splashdam.pipeline.SinkConnector.Decoding;
 import io.splashdam.pipeline.SinkRecord;
 import java.io.File;
@@ -20,7 +23,18 @@ class SinkDecoderTest {
         @Override
         public Object call() throws Exception {
             var record = new SinkRecord(new TopicPartition("t", 0), 0, 0, null, new byte[] {0, 0, 0, 0, 1}, List.of());
-            new SinkDecoder(Decoding.VALUES, Map.of("schema.registry.url", "http://127.0.0.1:1"))
+            SinkConnector connector = new SinkConnector() {
+                @Override
+                public Sink open(Context context) {
+                    throw new UnsupportedOperationException();
+                }
+
+                @Override
+                public Decoding decoding() {
+                    return Decoding.VALUES;
+                }
+            };
+            new SinkDecoder(connector, ConnectSettings.defaults(), new SinkClasses(), Map.of("schema.registry.url", "http://127.0.0.1:1"))
                     .write(null, List.of(record), Map.of());
             return record;
         }

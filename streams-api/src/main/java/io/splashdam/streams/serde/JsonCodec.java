@@ -8,14 +8,17 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import com.fasterxml.jackson.databind.node.TextNode;
 import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.metrics.SerdeMeter;
 import io.splashdam.streams.engine.serde.CodecSerde;
 import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.serde.JsonClass;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -112,6 +115,9 @@ final class JsonCodec<T> implements CodecSerde<T> {
         if (!isOfKeys) {
             return chosen.readValue(bytes, at, length);
         }
+        if (quickReader != null && ColumnTexts.isPlainKey(type, bytes, at, length)) {
+            return chosen.readValue(TextNode.valueOf(new String(bytes, at, length, StandardCharsets.UTF_8)));
+        }
         try (var parser = new ExactDoubles(chosen.createParser(bytes, at, length))) {
             return chosen.readValue(parser);
         }
@@ -202,6 +208,11 @@ final class JsonCodec<T> implements CodecSerde<T> {
     @Override
     public String name() {
         return "JSON of " + type.getName();
+    }
+
+    @Override
+    public JsonClass jsonClass() {
+        return new JsonClass(type, mapper);
     }
 
     @Override

@@ -62,6 +62,7 @@ public final class JsonSerde<T> implements Serde<T> {
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
         mapper.coercionConfigFor(LogicalType.Boolean).setCoercion(CoercionInputShape.Integer, CoercionAction.Fail);
         mapper.coercionConfigFor(LogicalType.Enum).setCoercion(CoercionInputShape.EmptyString, CoercionAction.AsNull);
+        ColumnTexts.addTo(mapper);
         return mapper;
     }
 

@@ -167,6 +167,11 @@ public final class TaggedCodec implements CodecSerde<Object> {
         return true;
     }
 
+    /** Returns the classes that the application has declared, and those in them. */
+    public List<Class<?>> declaredClasses() {
+        return types.declared().toList();
+    }
+
     @Override
     public Map<String, String> fields() {
         Map<String, String> fields = new HashMap<>();

@@ -70,6 +70,11 @@ public interface Codec<T> {
         return Map.of();
     }
 
+    /** Returns the class that this codec writes as JSON, or null if it writes anything else. */
+    default @Nullable JsonClass jsonClass() {
+        return null;
+    }
+
     /** Returns the name for error messages. */
     default String name() {
         return getClass().getSimpleName();

@@ -1,0 +1,127 @@
+package io.splashdam.parquet;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.splashdam.connect.format.RecordFormat.BadFormat;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.charset.CharacterCodingException;
+import java.time.DateTimeException;
+import org.apache.parquet.example.data.Group;
+import org.apache.parquet.schema.LogicalTypeAnnotation;
+import org.apache.parquet.schema.LogicalTypeAnnotation.JsonLogicalTypeAnnotation;
+import org.apache.parquet.schema.LogicalTypeAnnotation.ListLogicalTypeAnnotation;
+import org.apache.parquet.schema.LogicalTypeAnnotation.MapKeyValueTypeAnnotation;
+import org.apache.parquet.schema.LogicalTypeAnnotation.MapLogicalTypeAnnotation;
+import org.apache.parquet.schema.Type;
+import org.apache.parquet.schema.Type.Repetition;
+
+/** Writes a row as a JSON object. Structs and maps become objects, and lists become arrays. */
+final class RowJson {
+    private static final JsonFactory JSON = new JsonFactory();
+
+    private final JsonGenerator out;
+
+    private RowJson(JsonGenerator out) {
+        this.out = out;
+    }
+
+    static byte[] of(Group row) throws IOException, BadFormat {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
+        try (JsonGenerator out = JSON.createGenerator(bytes)) {
+            new RowJson(out).struct(row);
+        }
+        return bytes.toByteArray();
+    }
+
+    private void struct(Group group) throws IOException, BadFormat {
+        out.writeStartObject();
+        for (int field = 0; field < group.getType().getFieldCount(); field++) {
+            out.writeFieldName(group.getType().getFieldName(field));
+            field(group, field);
+        }
+        out.writeEndObject();
+    }
+
+    private void field(Group group, int field) throws IOException, BadFormat {
+        int count = group.getFieldRepetitionCount(field);
+        if (group.getType().getType(field).isRepetition(Repetition.REPEATED)) {
+            out.writeStartArray();
+            for (int index = 0; index < count; index++) {
+                value(group, field, index);
+            }
+            out.writeEndArray();
+        } else if (count == 0) {
+            out.writeNull();
+        } else {
+            value(group, field, 0);
+        }
+    }
+
+    private void value(Group group, int field, int index) throws IOException, BadFormat {
+        Type type = group.getType().getType(field);
+        LogicalTypeAnnotation logical = type.getLogicalTypeAnnotation();
+        if (logical instanceof JsonLogicalTypeAnnotation) {
+            out.writeRawValue(scalar(group, field, index).toString());
+        } else if (type.isPrimitive()) {
+            write(scalar(group, field, index));
+        } else if (logical instanceof ListLogicalTypeAnnotation) {
+            list(group.getGroup(field, index));
+        } else if (logical instanceof MapLogicalTypeAnnotation || logical instanceof MapKeyValueTypeAnnotation) {
+            map(group.getGroup(field, index));
+        } else {
+            struct(group.getGroup(field, index));
+        }
+    }
+
+    /** Older writers leave out the group around each element. These rules are those of Parquet's LogicalTypes.md. */
+    private void list(Group list) throws IOException, BadFormat {
+        Type repeated = list.getType().getType(0);
+        if (repeated.isPrimitive()
+                || repeated.asGroupType().getFieldCount() > 1
+                || repeated.getName().equals("array")
+                || repeated.getName().endsWith("_tuple")) {
+            field(list, 0);
+            return;
+        }
+        out.writeStartArray();
+        for (int index = 0; index < list.getFieldRepetitionCount(0); index++) {
+            field(list.getGroup(0, index), 0);
+        }
+        out.writeEndArray();
+    }
+
+    private void map(Group map) throws IOException, BadFormat {
+        out.writeStartObject();
+        for (int index = 0; index < map.getFieldRepetitionCount(0); index++) {
+            Group entry = map.getGroup(0, index);
+            if (entry.getType().getFieldCount() != 2 || !entry.getType().getType(0).isPrimitive()) {
+                throw new BadFormat("the column " + map.getType().getName() + " is a map with nested keys or without"
+                        + " values, which JSON cannot represent; export it as a list");
+            }
+            out.writeFieldName(scalar(entry, 0, 0).toString());
+            field(entry, 1);
+        }
+        out.writeEndObject();
+    }
+
+    private static Object scalar(Group group, int field, int index) throws BadFormat {
+        try {
+            return Scalars.of(group, field, index);
+        } catch (CharacterCodingException | DateTimeException e) {
+            Type type = group.getType().getType(field);
+            throw new BadFormat("the column " + type.getName() + " has a value that is not valid for its type "
+                    + type.getLogicalTypeAnnotation());
+        }
+    }
+
+    /** The generator writes NaN and infinity as strings. */
+    private void write(Object scalar) throws IOException {
+        if (scalar instanceof BigDecimal decimal) {
+            out.writeNumber(decimal.toPlainString());
+        } else {
+            out.writeObject(scalar);
+        }
+    }
+}

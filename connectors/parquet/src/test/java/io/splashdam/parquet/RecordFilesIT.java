@@ -1,0 +1,165 @@
+package io.splashdam.parquet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.broker.Splashdam;
+import io.splashdam.connect.CollectingOutput;
+import io.splashdam.connect.file.DirectoryWatch;
+import io.splashdam.connect.file.FileSink;
+import io.splashdam.connect.file.FileSink.Format;
+import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.format.JsonLines;
+import io.splashdam.connect.format.ParquetRows;
+import io.splashdam.connect.pipeline.EveryType;
+import io.splashdam.pipeline.Pipeline;
+import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.Source;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.kstream.Consumed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Writes records of a known class as Parquet, and reads the files again. */
+class RecordFilesIT {
+    record Reading(String sensor, Double level) {}
+
+    @TempDir
+    Path temp;
+
+    @Test
+    void aDoubleThatIsNullAtFirstIsADouble() throws Exception {
+        Path input = Files.writeString(temp.resolve("in.jsonl"), "{\"sensor\":\"a\",\"level\":null}\n");
+        PipelineBuilder pipeline = Pipeline.builder("levels")
+                .set("state.dir", temp.resolve("state"))
+                .source("in", FileTail.of(input).as(new JsonLines("sensor")))
+                .application("copy", builder -> builder.withTypes(Reading.class).stream("in", Consumed.of(Reading.class))
+                        .mapValues(reading -> reading)
+                        .to("out"))
+                .sink("out", FileSink.into(temp.resolve("out")).as(Format.PARQUET));
+        try (Splashdam splashdam = Splashdam.inMemory()) {
+            run(pipeline, splashdam);
+            Files.writeString(
+                    input,
+                    "{\"sensor\":\"b\",\"level\":9.5}\n{\"sensor\":\"c\",\"level\":10.5}\n",
+                    StandardOpenOption.APPEND);
+            run(pipeline, splashdam);
+        }
+
+        assertThat(DuckDb.rows("SELECT max(level) FROM '" + temp + "/out/*.parquet'"))
+                .containsExactly("10.5");
+    }
+
+    @Test
+    void filesHaveTheTypesOfTheClassAndAreReadIntoEqualRecords() throws Exception {
+        Path input = Files.write(temp.resolve("in.jsonl"), EveryType.lines());
+        PipelineBuilder pipeline = Pipeline.builder("every")
+                .source("in", FileTail.of(input).as(new JsonLines(null)))
+                .sink("in", FileSink.into(temp.resolve("out")).as(Format.PARQUET), EveryType.class);
+        try (Splashdam splashdam = Splashdam.inMemory()) {
+            run(pipeline, splashdam);
+        }
+
+        assertThat(DuckDb.columns("'" + temp + "/out/*.parquet'"))
+                .isEqualTo("id INTEGER, paid BOOLEAN, small INTEGER, large BIGINT, ratio FLOAT, level DOUBLE,"
+                        + " price DECIMAL(38,18), serial DECIMAL(38,0), name VARCHAR, month VARCHAR, uuid VARCHAR,"
+                        + " bytes BLOB, at TIMESTAMP WITH TIME ZONE, day DATE, time TIME, local TIMESTAMP,"
+                        + " shifted VARCHAR, zoned VARCHAR, duration VARCHAR, part JSON, parts JSON, counts JSON,"
+                        + " maybe BIGINT");
+        EveryType.assertRows(read(watch("out")).values);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"snappy", "zstd, PARQUET_VERSION V2", "gzip", "uncompressed"})
+    void theTypesOfAnotherWriterBecomeJson(String compression) throws Exception {
+        Path file = Files.createDirectory(temp.resolve("in")).resolve("a.parquet");
+        DuckDb.execute("""
+                COPY (SELECT 7 AS id, 18446744073709551615::UBIGINT AS large, 3.50 AS price, 'nan'::DOUBLE AS level,
+                    '2027-01-02 10:00:00.5'::TIMESTAMP_NS AS "local", '2027-01-02 10:00+02'::TIMESTAMPTZ AS "at",
+                    '00000000-0000-0001-8000-000000000002'::UUID AS uuid, INTERVAL '1 day 90 minutes' AS took,
+                    [1, NULL] AS numbers, [{'a': []::TEXT[]}] AS parts, MAP {1: 'x'} AS names, NULL::TEXT AS absent)
+                TO '%s' (COMPRESSION %s)""".formatted(file, compression));
+
+        CollectingOutput output = read(watch("in"));
+
+        assertThat(output.keys).containsExactly("7");
+        assertThat(output.values).containsExactly("""
+                {"id":7,"large":18446744073709551615,"price":3.50,"level":"NaN","local":"2027-01-02T10:00:00.5",\
+                "at":"2027-01-02T08:00:00Z","uuid":"00000000-0000-0001-8000-000000000002","took":"P1DT1H30M",\
+                "numbers":[1,null],"parts":[{"a":[]}],"names":{"1":"x"},"absent":null}""");
+    }
+
+    @Test
+    void eachRowArrivesOnceAcrossRestartsAndRowGroups() throws Exception {
+        Path file = Files.createDirectory(temp.resolve("in")).resolve("a.parquet");
+        DuckDb.execute("COPY (SELECT range AS id FROM range(5000)) TO '" + file + "' (ROW_GROUP_SIZE 2048)");
+        CollectingOutput output = new CollectingOutput();
+
+        while (Files.exists(file)) {
+            try (Source source = watch("in").once().open(Map.copyOf(output.offsets))) {
+                source.poll(output, 10_000);
+            }
+        }
+
+        assertThat(output.keys)
+                .isEqualTo(IntStream.range(0, 5000).mapToObj(String::valueOf).toList());
+    }
+
+    @Test
+    void aRejectionNamesTheFileAndTheRowAndAServiceWaitsForAnIncompleteFile() throws Exception {
+        Path file = Files.createDirectory(temp.resolve("in")).resolve("a.parquet");
+        DuckDb.execute("COPY (SELECT unnest([1, NULL, 3]) AS id) TO '" + file + "'");
+        byte[] content = Files.readAllBytes(file);
+        Files.write(file, Arrays.copyOf(content, content.length / 2));
+        Path other = Files.writeString(temp.resolve("in/b.parquet"), "id\n1\n");
+        CollectingOutput output = new CollectingOutput();
+
+        try (Source source = watch("in").open(Map.of())) {
+            while (Files.exists(other)) {
+                source.poll(output, 1 << 20);
+                source.onCommitted();
+            }
+            Files.write(file, content);
+            while (Files.exists(file)) {
+                source.poll(output, 1 << 20);
+                source.onCommitted();
+            }
+        }
+
+        assertThat(output.keys).containsExactly("1", "3");
+        assertThat(output.rejected).hasSize(2);
+        assertThat(output.rejected.get(0)).contains("b.parquet row 1", "is not a Parquet file");
+        assertThat(output.rejected.get(1)).contains("a.parquet row 2", "has no field id");
+        assertThat(temp.resolve("in/bad/b.parquet")).exists();
+    }
+
+    private DirectoryWatch watch(String directory) {
+        return DirectoryWatch.of(temp.resolve(directory)).as(ParquetRows.of("id")).withSettleMs(0);
+    }
+
+    private static CollectingOutput read(DirectoryWatch watch) throws IOException {
+        CollectingOutput output = new CollectingOutput();
+        try (Source source = watch.once().open(Map.of())) {
+            while (!source.isExhausted()) {
+                source.poll(output, 1 << 20);
+                source.onCommitted();
+            }
+        }
+        assertThat(output.rejected).isEmpty();
+        return output;
+    }
+
+    private static void run(PipelineBuilder pipeline, Splashdam splashdam) throws InterruptedException {
+        try (Pipeline run = pipeline.build(Embedded.on(splashdam))) {
+            run.runToEnd();
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package io.splashdam.connect.file;
+
+import io.splashdam.connect.format.JsonLines;
+import io.splashdam.connect.format.ParquetRows;
+import io.splashdam.connect.format.RecordFormat.BadFormat;
+import io.splashdam.connect.format.RecordFormat.Parsed;
+import io.splashdam.connect.format.RowInput;
+import io.splashdam.pipeline.SourceOutput;
+import io.splashdam.pipeline.SourceRecord;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.ServiceLoader;
+import org.jspecify.annotations.Nullable;
+
+/** Passes the rows of an open Parquet file to a source's output. Owned by one thread. */
+final class ParquetFile implements AutoCloseable {
+    private final Path path;
+    private final FileChannel channel;
+    private final Fingerprint fingerprint;
+    private final JsonLines keys;
+    private final int maxRecordBytes;
+    private @Nullable RowInput input;
+    private long row;
+    private boolean isAtEnd;
+
+    /** Opens a file, to continue at a row that is counted from 1. */
+    ParquetFile(Path path, ParquetRows format, int maxRecordBytes, long row) throws IOException {
+        this.path = path;
+        this.keys = new JsonLines(format.key());
+        this.maxRecordBytes = maxRecordBytes;
+        this.row = row;
+        try (TextFile stored = TextFile.openRaw(path)) {
+            this.fingerprint = Fingerprint.of(stored, stored.storedBytes());
+        }
+        this.channel = TextFile.channel(path);
+    }
+
+    /** Loads the optional module that reads Parquet. */
+    static RowInput.Factory factory() throws IOException {
+        return ServiceLoader.load(RowInput.Factory.class, ParquetFile.class.getClassLoader())
+                .findFirst()
+                .orElseThrow(
+                        () -> new IOException("format=parquet requires the dependency io.splashdam:splashdam-parquet"));
+    }
+
+    /** Returns the next row, counted from 1. */
+    long row() {
+        return row;
+    }
+
+    /** Returns the fingerprint of the whole file when it was opened. */
+    Fingerprint fingerprint() {
+        return fingerprint;
+    }
+
+    boolean isAtEnd() {
+        return isAtEnd;
+    }
+
+    /**
+     * Passes rows to {@code output} until about {@code maxBytes} were read or the file ends. Returns their bytes.
+     *
+     * @throws RowInput.Damaged if the file cannot be read from {@link #row} on
+     */
+    long read(SourceOutput output, String sourcePartition, long maxBytes) throws IOException {
+        if (input == null) {
+            input = factory().open(channel, row - 1);
+        }
+        long bytes = 0;
+        while (bytes < maxBytes && !isAtEnd) {
+            bytes += 1 + readRow(input, output, sourcePartition);
+        }
+        return bytes;
+    }
+
+    private int readRow(RowInput rows, SourceOutput output, String sourcePartition) throws IOException {
+        byte[] json = new byte[0];
+        try {
+            byte[] next = rows.next();
+            if (next == null) {
+                isAtEnd = true;
+                return 0;
+            }
+            json = next;
+            if (json.length > maxRecordBytes) {
+                throw new BadFormat("has " + json.length + " bytes, more than max.record.bytes=" + maxRecordBytes);
+            }
+            Parsed parsed = Objects.requireNonNull(keys.parse(json, List.of()));
+            output.offer(sourcePartition, SourceRecord.of(parsed.key(), parsed.value()), this::place);
+        } catch (BadFormat e) {
+            output.reject(sourcePartition, place(), json, String.valueOf(e.getMessage()));
+        }
+        row++;
+        return json.length;
+    }
+
+    String place() {
+        return path + " row " + row;
+    }
+
+    @Override
+    public void close() throws IOException {
+        channel.close();
+    }
+}

@@ -1,0 +1,176 @@
+package io.splashdam.pipeline.row;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.splashdam.pipeline.FieldType;
+import io.splashdam.pipeline.FieldType.Kind;
+import io.splashdam.pipeline.row.JsonRow.Literal;
+import io.splashdam.pipeline.row.JsonRow.Nested;
+import io.splashdam.pipeline.row.RowClass.Field;
+import io.splashdam.streams.engine.dsl.TaggedCodec;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.JsonClass;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives the JSON objects of a topic the types of their class (ADR 181). Owned by the thread of a sink.
+ *
+ * <p>An application with {@code withTypes} can write any of its classes to a topic. An object then has the declared class
+ * with exactly its fields. If several classes are possible, only the fields on which they agree have a type.
+ */
+public final class RowTypes {
+    private static final int MAX_CACHED_SHAPES = 1000;
+    private static final int MAX_CHARS_SHOWN = 60;
+
+    /** Numbers of these kinds have only one form in JSON. */
+    private static final Set<Kind> EXACT_NUMBERS = EnumSet.of(Kind.INT, Kind.LONG, Kind.BIGDECIMAL, Kind.BIGINTEGER);
+
+    private final List<RowClass> classes = new ArrayList<>();
+    private final boolean isChosenByFields;
+    private final Map<List<String>, Shape> shapes = new HashMap<>();
+    private final Map<String, FieldType> typesInTopic = new LinkedHashMap<>();
+
+    /** Holds a key or a value in the form that a sink gets, and the types of its fields. */
+    // Instances are never compared.
+    @SuppressWarnings("ArrayRecordComponent")
+    public record Typed(byte[] bytes, Map<String, FieldType> types) {}
+
+    /** Holds what is known about the objects with one list of names. */
+    private record Shape(Map<String, Field> fields, Map<String, FieldType> types) {}
+
+    /** Creates the types for what some codecs write. There are none if the class of any codec is unknown. */
+    public RowTypes(List<Codec<?>> writers) {
+        isChosenByFields = writers.stream().anyMatch(TaggedCodec.class::isInstance);
+        if (writers.stream().noneMatch(writer -> classesOf(writer).isEmpty())) {
+            writers.forEach(writer -> classesOf(writer).forEach(each -> classes.addAll(RowClass.of(each))));
+        }
+        if (!isChosenByFields) {
+            List<String> names =
+                    classes.stream().flatMap(each -> each.names().stream()).toList();
+            typesInTopic.putAll(shape(names).types());
+            // Jackson writes bytes as Base64.
+            typesInTopic.replaceAll((name, type) -> type.kind() == Kind.BYTES ? FieldType.of(Kind.TEXT) : type);
+        }
+    }
+
+    private static List<JsonClass> classesOf(Codec<?> writer) {
+        if (writer instanceof TaggedCodec tagged) {
+            return tagged.declaredClasses().stream()
+                    .map(type -> new JsonClass(type, RowClass.DEFAULT_MAPPER))
+                    .toList();
+        }
+        return Optional.ofNullable(writer.jsonClass()).stream().toList();
+    }
+
+    /** Returns a value unchanged, with the types that are known without reading it. */
+    public Typed unchanged(byte[] value) {
+        return new Typed(value, Collections.unmodifiableMap(typesInTopic));
+    }
+
+    /**
+     * Returns an object whose fields have the forms of their kinds. A topology may have copied the texts of a CSV file,
+     * so the field {@code "paid":"true"} becomes {@code "paid":true}, for example. Fields that the class lacks are kept.
+     *
+     * @throws BadRowException if a field does not fit its class
+     */
+    public Typed convert(byte[] object) throws BadRowException {
+        if (classes.isEmpty()) {
+            return new Typed(object, Map.of());
+        }
+        List<String> names = new ArrayList<>();
+        List<@Nullable Object> values = new ArrayList<>();
+        try {
+            JsonRow.forEachField(object, (name, value) -> {
+                names.add(name);
+                values.add(value);
+            });
+        } catch (BadRowException e) {
+            // The sink reports this, with the remedy for its target.
+            return new Typed(object, Map.of());
+        }
+        if (shapes.size() > MAX_CACHED_SHAPES) {
+            shapes.clear();
+        }
+        Shape shape = shapes.computeIfAbsent(names, this::shape);
+        StringJoiner json = new StringJoiner(",", "{", "}");
+        for (int i = 0; i < names.size(); i++) {
+            String name = names.get(i);
+            json.add(json(name) + ":" + convert(name, values.get(i), shape.fields().get(name)));
+        }
+        return new Typed(json.toString().getBytes(UTF_8), shape.types());
+    }
+
+    private Shape shape(List<String> names) {
+        Map<String, List<Optional<Field>>> candidates = new HashMap<>();
+        for (RowClass each : classes) {
+            if (!isChosenByFields || Set.copyOf(each.names()).equals(Set.copyOf(names))) {
+                JsonRow declared = new JsonRow(each.names());
+                names.stream().filter(name -> declared.index(name) >= 0).forEach(name -> {
+                    Field field = each.typed().get(each.names().get(declared.index(name)));
+                    candidates.computeIfAbsent(name, any -> new ArrayList<>()).add(Optional.ofNullable(field));
+                });
+            }
+        }
+        Map<String, Field> fields = new HashMap<>();
+        Map<String, FieldType> types = new LinkedHashMap<>();
+        for (String name : names) {
+            agreed(candidates.getOrDefault(name, List.of())).ifPresent(field -> {
+                fields.put(name, field);
+                types.put(name, field.type());
+            });
+        }
+        return new Shape(fields, Collections.unmodifiableMap(types));
+    }
+
+    private static Optional<Field> agreed(List<Optional<Field>> candidates) {
+        long classCount = candidates.stream()
+                .map(candidate -> candidate.map(Field::javaType))
+                .distinct()
+                .count();
+        return classCount == 1 ? candidates.get(0) : Optional.empty();
+    }
+
+    private static String convert(String name, @Nullable Object value, @Nullable Field field) throws BadRowException {
+        String json = json(value);
+        if (field == null || value == null || isInItsForm(value, field)) {
+            return json;
+        }
+        try {
+            Object read = field.reader().readValue(json);
+            Object content = read instanceof Optional<?> optional ? optional.orElse(null) : read;
+            return content instanceof byte[] bytes
+                    ? json("\\x" + HexFormat.of().formatHex(bytes))
+                    : field.writer().writeValueAsString(read);
+        } catch (JsonProcessingException e) {
+            String shown = json.length() <= MAX_CHARS_SHOWN ? json : json.substring(0, MAX_CHARS_SHOWN) + "…";
+            throw new BadRowException("the field " + name + " has " + shown + ", which is no "
+                    + field.javaType().getRawClass().getSimpleName() + "; correct the value, or the class of the field");
+        }
+    }
+
+    private static boolean isInItsForm(Object value, Field field) {
+        if (value instanceof Literal) {
+            return EXACT_NUMBERS.contains(field.type().kind());
+        }
+        return value instanceof Nested || field.javaType().hasRawClass(String.class);
+    }
+
+    private static String json(@Nullable Object value) {
+        return value instanceof String text
+                ? '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"'
+                : String.valueOf(value);
+    }
+}
