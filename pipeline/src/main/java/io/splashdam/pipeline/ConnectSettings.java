@@ -95,8 +95,18 @@ public record ConnectSettings(
 
     /** Returns a copy that declares the classes of the keys and values that a sink reads. Null declares no class. */
     public ConnectSettings withClasses(@Nullable Class<?> keys, @Nullable Class<?> values) {
-        return new ConnectSettings(commitIntervalMs, maxCommitBytes, pollIntervalMs, skipsBadRecords, deadLetterTopic,
-                retryTimeoutMs, retryMaxDelayMs, topicPartitions, topicConfig, keys, values);
+        return new ConnectSettings(
+                commitIntervalMs,
+                maxCommitBytes,
+                pollIntervalMs,
+                skipsBadRecords,
+                deadLetterTopic,
+                retryTimeoutMs,
+                retryMaxDelayMs,
+                topicPartitions,
+                topicConfig,
+                keys,
+                values);
     }
 
     /**

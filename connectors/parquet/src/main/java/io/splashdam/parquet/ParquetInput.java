@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.util.Iterator;
+import java.util.Objects;
 import org.apache.parquet.example.data.Group;
 import org.apache.parquet.example.data.simple.convert.GroupRecordConverter;
 import org.apache.parquet.format.Util;
@@ -121,7 +122,7 @@ public final class ParquetInput implements RowInput {
     private static IOException failure(RuntimeException thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
             if (cause instanceof UncheckedIOException unchecked) {
-                return unchecked.getCause();
+                return Objects.requireNonNull(unchecked.getCause());
             }
         }
         return new Damaged("is damaged: " + thrown.toString().replaceAll("\\s+", " "), false, thrown);

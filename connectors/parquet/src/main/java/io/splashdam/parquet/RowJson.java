@@ -96,7 +96,8 @@ final class RowJson {
         out.writeStartObject();
         for (int index = 0; index < map.getFieldRepetitionCount(0); index++) {
             Group entry = map.getGroup(0, index);
-            if (entry.getType().getFieldCount() != 2 || !entry.getType().getType(0).isPrimitive()) {
+            if (entry.getType().getFieldCount() != 2
+                    || !entry.getType().getType(0).isPrimitive()) {
                 throw new BadFormat("the column " + map.getType().getName() + " is a map with nested keys or without"
                         + " values, which JSON cannot represent; export it as a list");
             }

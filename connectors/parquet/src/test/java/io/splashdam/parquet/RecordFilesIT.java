@@ -41,9 +41,11 @@ class RecordFilesIT {
         PipelineBuilder pipeline = Pipeline.builder("levels")
                 .set("state.dir", temp.resolve("state"))
                 .source("in", FileTail.of(input).as(new JsonLines("sensor")))
-                .application("copy", builder -> builder.withTypes(Reading.class).stream("in", Consumed.of(Reading.class))
-                        .mapValues(reading -> reading)
-                        .to("out"))
+                .application(
+                        "copy",
+                        builder -> builder.withTypes(Reading.class).stream("in", Consumed.of(Reading.class))
+                                .mapValues(reading -> reading)
+                                .to("out"))
                 .sink("out", FileSink.into(temp.resolve("out")).as(Format.PARQUET));
         try (Splashdam splashdam = Splashdam.inMemory()) {
             run(pipeline, splashdam);
@@ -142,7 +144,9 @@ class RecordFilesIT {
     }
 
     private DirectoryWatch watch(String directory) {
-        return DirectoryWatch.of(temp.resolve(directory)).as(ParquetRows.of("id")).withSettleMs(0);
+        return DirectoryWatch.of(temp.resolve(directory))
+                .as(ParquetRows.of("id"))
+                .withSettleMs(0);
     }
 
     private static CollectingOutput read(DirectoryWatch watch) throws IOException {

@@ -326,7 +326,8 @@ final class DirectorySource implements Source {
                 log.warn("{} is not a complete Parquet file yet. It is read when it has grown", file.path());
                 incomplete.put(readingKey, file);
             } else {
-                output.reject(name, open.place(), new byte[0], e.getMessage() + "; the file is moved to " + watch.bad());
+                output.reject(
+                        name, open.place(), new byte[0], e.getMessage() + "; the file is moved to " + watch.bad());
                 finish(readingKey, position(open, file, State.BAD));
             }
             close();

@@ -149,7 +149,9 @@ public record DirectoryWatch(
     @Override
     public String position(String sourcePartition, String offset) {
         try {
-            return sourcePartition + (format instanceof ParquetRows ? ", row " : ", line ") + InboxPosition.parse(offset).line();
+            return sourcePartition
+                    + (format instanceof ParquetRows ? ", row " : ", line ")
+                    + InboxPosition.parse(offset).line();
         } catch (IOException e) {
             // Another source has written the offset.
             return "";

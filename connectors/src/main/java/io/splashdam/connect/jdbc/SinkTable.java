@@ -80,9 +80,7 @@ final class SinkTable {
                 values[i] = JsonRow.ABSENT;
                 unavailable = names[i];
             } else if (names[i] != null) {
-                values[i] = layout.columns()
-                        .get(i)
-                        .convert(values[i], key.typeOf(record, names[i]));
+                values[i] = layout.columns().get(i).convert(values[i], key.typeOf(record, names[i]));
             }
         }
         RowStatement statement = unavailable == null
@@ -145,7 +143,9 @@ final class SinkTable {
         @Nullable Object[] values = fields.absent();
         for (int i = 0; i < parts.length; i++) {
             int index = layout.keys().get(i);
-            values[index] = layout.columns().get(index).convert(parts[i], key.typeOf(record, layout.fields().get(index)));
+            values[index] = layout.columns()
+                    .get(index)
+                    .convert(parts[i], key.typeOf(record, layout.fields().get(index)));
         }
         return new RowChange(record, statements.delete(), values);
     }

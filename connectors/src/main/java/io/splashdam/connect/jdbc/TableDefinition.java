@@ -211,8 +211,11 @@ final class TableDefinition {
                     "The types of the columns {} of table {} are guessed from the first values; name {}{}, or create the table yourself",
                     columns,
                     sink.table(),
-                    needsKey ? "the classes with key.class and value.class" : "the class of the values with value.class",
-                    Remedy.inJava("sink(topic, sink, " + (needsKey ? "Key.class, " : "") + "Row.class)").toString());
+                    needsKey
+                            ? "the classes with key.class and value.class"
+                            : "the class of the values with value.class",
+                    Remedy.inJava("sink(topic, sink, " + (needsKey ? "Key.class, " : "") + "Row.class)")
+                            .toString());
         }
     }
 

@@ -50,14 +50,17 @@ public record EveryType(
     /** Returns the JSON of {@link #rows}. */
     public static List<String> lines() {
         return rows().stream()
-                .map(row -> new String(JsonSerde.of(EveryType.class).serializer().serialize("", row), StandardCharsets.UTF_8))
+                .map(row -> new String(
+                        JsonSerde.of(EveryType.class).serializer().serialize("", row), StandardCharsets.UTF_8))
                 .toList();
     }
 
     /** Checks that JSON objects are read as {@link #rows}. A column does not keep the scale of a decimal. */
     public static void assertRows(List<String> objects) {
         List<EveryType> read = objects.stream()
-                .map(json -> JsonSerde.of(EveryType.class).deserializer().deserialize("", json.getBytes(StandardCharsets.UTF_8)))
+                .map(json -> JsonSerde.of(EveryType.class)
+                        .deserializer()
+                        .deserialize("", json.getBytes(StandardCharsets.UTF_8)))
                 .toList();
         Assertions.assertThat(read)
                 .usingRecursiveComparison()
@@ -72,8 +75,29 @@ public record EveryType(
         Part part = new Part("a \"b\", c", new BigDecimal("0.12345678901234567890123"));
         return List.of(
                 new EveryType(
-                        0, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null,
-                        null, null, null, null, null, null, Optional.empty()),
+                        0,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        Optional.empty()),
                 new EveryType(
                         1,
                         false,

@@ -122,8 +122,7 @@ class RecordTablesIT {
 
     @Test
     void aDeclaredClassConvertsTextsAndOnlyASinkWithoutOneSaysThatItGuesses() throws Exception {
-        PipelineBuilder pipeline = reading(
-                        "prices", List.of("{\"id\":\"1\",\"unit_price\":\"9.5\",\"paid\":\"true\"}"))
+        PipelineBuilder pipeline = reading("prices", List.of("{\"id\":\"1\",\"unit_price\":\"9.5\",\"paid\":\"true\"}"))
                 .sink("in", table(sqlite(), "declared"), Price.class)
                 .sink("other", "in", table(sqlite(), "unknown"));
 
@@ -153,6 +152,8 @@ class RecordTablesIT {
         run(reading("c", List.of(third)).sink("in", table(sqlite(), "kept"), Price.class));
         run(reading("d", List.of(nanos)).sink("in", table(postgres.database(), "millis"), Visit.class));
         assertThat(read(sqlite(), "kept")).singleElement(as(STRING)).contains("0.33333333333333333333");
-        assertThat(read(postgres.database(), "millis")).singleElement(as(STRING)).contains("10:00:00.123+00:00");
+        assertThat(read(postgres.database(), "millis"))
+                .singleElement(as(STRING))
+                .contains("10:00:00.123+00:00");
     }
 }

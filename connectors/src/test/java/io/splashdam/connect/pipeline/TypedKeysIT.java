@@ -57,8 +57,7 @@ class TypedKeysIT {
 
     @BeforeEach
     void readChanges() throws Exception {
-        Path changes =
-                Files.writeString(temp.resolve("changes.csv"), "number,isDeletion\n0,false\n1,false\n0,true\n");
+        Path changes = Files.writeString(temp.resolve("changes.csv"), "number,isDeletion\n0,false\n1,false\n0,true\n");
         pipeline = Pipeline.builder("keys")
                 .set("state.dir", temp.resolve("state"))
                 .source("changes", FileTail.of(changes).as(CsvLines.of("number")));

@@ -34,7 +34,12 @@ final class JoinedKeys {
             for (SourceNode source : sources) {
                 KeyTypes keys = parts.writersOf(source.topics().get(0)).keyTypes(null);
                 if (keys.mayHaveQuotes() && application.keyReader(source).equals(StandardCodecs.STRING)) {
-                    application.definition().unwrap(Graph.class).builder().edit().replace(unquoting(source, keys));
+                    application
+                            .definition()
+                            .unwrap(Graph.class)
+                            .builder()
+                            .edit()
+                            .replace(unquoting(source, keys));
                 }
             }
         }

@@ -55,7 +55,10 @@ public record PipelineDefinition(PipelineSettings settings, PipelineParts parts)
     }
 
     private static List<PipelineApplication> applications(
-            PipelineSettings settings, Map<String, Object> objects, List<ConnectorDefinition> connectors, ClassLoader loader) {
+            PipelineSettings settings,
+            Map<String, Object> objects,
+            List<ConnectorDefinition> connectors,
+            ClassLoader loader) {
         String id = settings.shared().get("application.id");
         String only = settings.app();
         if (only != null) {

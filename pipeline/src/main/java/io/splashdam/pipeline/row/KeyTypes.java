@@ -126,7 +126,8 @@ public final class KeyTypes {
         }
         String json = new String(key, UTF_8);
         // The text of a time does not tell which of the declared types has written it.
-        boolean isOfUnknownClass = writer instanceof TaggedCodec && TIME.matcher(json).matches();
+        boolean isOfUnknownClass =
+                writer instanceof TaggedCodec && TIME.matcher(json).matches();
         String text = unquote(json);
         return new Typed(text.equals(json) ? key : text.getBytes(UTF_8), isOfUnknownClass ? Map.of() : wholeType);
     }

@@ -119,7 +119,8 @@ record RowClass(List<String> names, Map<String, Field> typed) {
         if (raw.isEnum() || raw.getPackageName().equals("java.time")) {
             return Optional.of(FieldType.of(Kind.TEXT));
         }
-        boolean isNested = type.isContainerType() || raw.isSealed() || used.properties().hasNext();
+        boolean isNested =
+                type.isContainerType() || raw.isSealed() || used.properties().hasNext();
         return isNested ? Optional.of(FieldType.of(Kind.JSON)) : Optional.empty();
     }
 

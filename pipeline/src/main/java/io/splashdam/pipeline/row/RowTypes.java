@@ -108,7 +108,8 @@ public final class RowTypes {
         StringJoiner json = new StringJoiner(",", "{", "}");
         for (int i = 0; i < names.size(); i++) {
             String name = names.get(i);
-            json.add(json(name) + ":" + convert(name, values.get(i), shape.fields().get(name)));
+            json.add(json(name) + ":"
+                    + convert(name, values.get(i), shape.fields().get(name)));
         }
         return new Typed(json.toString().getBytes(UTF_8), shape.types());
     }
@@ -157,7 +158,8 @@ public final class RowTypes {
         } catch (JsonProcessingException e) {
             String shown = json.length() <= MAX_CHARS_SHOWN ? json : json.substring(0, MAX_CHARS_SHOWN) + "…";
             throw new BadRowException("the field " + name + " has " + shown + ", which is no "
-                    + field.javaType().getRawClass().getSimpleName() + "; correct the value, or the class of the field");
+                    + field.javaType().getRawClass().getSimpleName()
+                    + "; correct the value, or the class of the field");
         }
     }
 

@@ -116,7 +116,9 @@ public final class PipelineInstance implements AutoCloseable {
         if (connector.source() != null) {
             connectors.source(connector.name(), connector.topic(), connector.source(), connector.settings());
         } else if (connector.sink() != null) {
-            connector.topics().forEach(topic -> connectors.unwrap(SinkClasses.class).add(topic, parts.writersOf(topic)));
+            connector
+                    .topics()
+                    .forEach(topic -> connectors.unwrap(SinkClasses.class).add(topic, parts.writersOf(topic)));
             connectors.sink(connector.name(), connector.topics(), connector.sink(), connector.settings());
         }
     }

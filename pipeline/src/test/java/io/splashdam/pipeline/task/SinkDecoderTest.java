@@ -34,7 +34,11 @@ class SinkDecoderTest {
                     return Decoding.VALUES;
                 }
             };
-            new SinkDecoder(connector, ConnectSettings.defaults(), new SinkClasses(), Map.of("schema.registry.url", "http://127.0.0.1:1"))
+            new SinkDecoder(
+                            connector,
+                            ConnectSettings.defaults(),
+                            new SinkClasses(),
+                            Map.of("schema.registry.url", "http://127.0.0.1:1"))
                     .write(null, List.of(record), Map.of());
             return record;
         }

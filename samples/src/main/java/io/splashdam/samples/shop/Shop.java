@@ -77,7 +77,11 @@ public final class Shop {
     private static Pipeline checkout(Splashdam splashdam) {
         return Pipeline.builder("checkout")
                 .application("checkout", Checkout.topology(new CardService()))
-                .sink("city-minutes", Checkout.CITY_MINUTES, JdbcSink.into(Database.at(DATABASE), "cities"))
+                .sink(
+                        "city-minutes",
+                        Checkout.CITY_MINUTES,
+                        JdbcSink.into(Database.at(DATABASE), "cities"),
+                        Checkout.CityCount.class)
                 .set("app.checkout.application.id", "checkout")
                 .set("commit.interval.ms", 500)
                 .set("processing.exception.handler", "continue")

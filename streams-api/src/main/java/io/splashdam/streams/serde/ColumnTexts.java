@@ -53,7 +53,8 @@ final class ColumnTexts {
     }
 
     private static boolean hasJson(JsonParser in) throws IOException {
-        boolean isField = in.hasToken(JsonToken.VALUE_STRING) && in.getParsingContext().inObject();
+        boolean isField =
+                in.hasToken(JsonToken.VALUE_STRING) && in.getParsingContext().inObject();
         return isField && (in.getText().startsWith("{") || in.getText().startsWith("["));
     }
 
