@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class RowTypes {
     private static final int MAX_CACHED_SHAPES = 1000;
     private static final int MAX_CHARS_SHOWN = 60;
+    private static final Pattern NESTED = Pattern.compile("[\\[{]");
 
     /** Numbers of these kinds have only one form in JSON. */
     private static final Set<Kind> EXACT_NUMBERS = EnumSet.of(Kind.INT, Kind.LONG, Kind.BIGDECIMAL, Kind.BIGINTEGER);
@@ -150,7 +152,9 @@ public final class RowTypes {
             return json;
         }
         try {
-            Object read = field.reader().readValue(json);
+            boolean containsJson = field.type().kind() == Kind.JSON
+                    && NESTED.matcher(value.toString()).lookingAt();
+            Object read = field.reader().readValue(containsJson ? value.toString() : json);
             Object content = read instanceof Optional<?> optional ? optional.orElse(null) : read;
             return content instanceof byte[] bytes
                     ? json("\\x" + HexFormat.of().formatHex(bytes))
