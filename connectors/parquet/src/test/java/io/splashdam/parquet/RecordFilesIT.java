@@ -1,6 +1,7 @@
 package io.splashdam.parquet;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.CollectingOutput;
@@ -8,6 +9,7 @@ import io.splashdam.connect.file.DirectoryWatch;
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.connect.file.FileSink.Format;
 import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.connect.format.ParquetRows;
 import io.splashdam.connect.pipeline.EveryType;
@@ -65,18 +67,38 @@ class RecordFilesIT {
         Path input = Files.write(temp.resolve("in.jsonl"), EveryType.lines());
         PipelineBuilder pipeline = Pipeline.builder("every")
                 .source("in", FileTail.of(input).as(new JsonLines(null)))
-                .sink("in", FileSink.into(temp.resolve("out")).as(Format.PARQUET), EveryType.class);
+                .sink("in", FileSink.into(temp.resolve("out")).as(Format.PARQUET), EveryType.class)
+                .sink("csv", "in", FileSink.into(temp.resolve("csv")).as(Format.CSV), EveryType.class);
         try (Splashdam splashdam = Splashdam.inMemory()) {
             run(pipeline, splashdam);
         }
 
         assertThat(DuckDb.columns("'" + temp + "/out/*.parquet'"))
                 .isEqualTo("id INTEGER, paid BOOLEAN, small INTEGER, large BIGINT, ratio FLOAT, level DOUBLE,"
-                        + " price DECIMAL(38,18), serial DECIMAL(38,0), name VARCHAR, month VARCHAR, uuid VARCHAR,"
+                        + " unitPrice DECIMAL(38,18), serial DECIMAL(38,0), name VARCHAR, month VARCHAR, uuid VARCHAR,"
                         + " bytes BLOB, at TIMESTAMP WITH TIME ZONE, day DATE, time TIME, local TIMESTAMP,"
                         + " shifted VARCHAR, zoned VARCHAR, duration VARCHAR, part JSON, parts JSON, counts JSON,"
                         + " maybe BIGINT");
         EveryType.assertRows(read(watch("out")).values);
+        EveryType.assertRows(read(watch("csv").as(CsvLines.of("id"))).values);
+    }
+
+    @Test
+    void aValueThatDoesNotFitItsClassNamesTheFileAndTheRow() throws Exception {
+        Path file = Files.createDirectory(temp.resolve("in")).resolve("a.parquet");
+        DuckDb.execute("COPY (FROM (VALUES (1, 'a', '1.5'), (2, 'b', 'high')) t(id, sensor, level)) TO '" + file + "'");
+        PipelineBuilder pipeline = Pipeline.builder("levels")
+                .set("state.dir", temp.resolve("state"))
+                .source("in", watch("in"))
+                .application(
+                        "copy",
+                        builder ->
+                                builder.stream("in", Consumed.of(Reading.class)).foreach((id, reading) -> {}));
+
+        try (Splashdam splashdam = Splashdam.inMemory()) {
+            assertThatThrownBy(() -> run(pipeline, splashdam))
+                    .hasMessageContainingAll("a.parquet row 2", "level", "high");
+        }
     }
 
     @ParameterizedTest

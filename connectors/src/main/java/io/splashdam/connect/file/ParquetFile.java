@@ -7,12 +7,14 @@ import io.splashdam.connect.format.RecordFormat.Parsed;
 import io.splashdam.connect.format.RowInput;
 import io.splashdam.pipeline.SourceOutput;
 import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.streams.engine.time.LineHeader;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.ServiceLoader;
+import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /** Passes the rows of an open Parquet file to a source's output. Owned by one thread. */
@@ -25,6 +27,7 @@ final class ParquetFile implements AutoCloseable {
     private @Nullable RowInput input;
     private long row;
     private boolean isAtEnd;
+    private boolean hasPassedRow;
 
     /** Opens a file, to continue at a row that is counted from 1. */
     ParquetFile(Path path, ParquetRows format, int maxRecordBytes, long row) throws IOException {
@@ -89,7 +92,12 @@ final class ParquetFile implements AutoCloseable {
                 throw new BadFormat("has " + json.length + " bytes, more than max.record.bytes=" + maxRecordBytes);
             }
             Parsed parsed = Objects.requireNonNull(keys.parse(json, List.of()));
-            output.offer(sourcePartition, SourceRecord.of(parsed.key(), parsed.value()), this::place);
+            Header origin = LineHeader.ofRow(String.valueOf(path.getFileName()), row, !hasPassedRow);
+            hasPassedRow = true;
+            output.offer(
+                    sourcePartition,
+                    SourceRecord.of(parsed.key(), parsed.value()).with(origin),
+                    this::place);
         } catch (BadFormat e) {
             output.reject(sourcePartition, place(), json, String.valueOf(e.getMessage()));
         }

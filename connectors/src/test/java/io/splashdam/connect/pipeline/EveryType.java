@@ -28,7 +28,7 @@ public record EveryType(
         Long large,
         Float ratio,
         Double level,
-        BigDecimal price,
+        BigDecimal unitPrice,
         BigInteger serial,
         String name,
         Month month,

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   _sdl   orders.csv:17      UTF-8; the name of the file without its directory, and the first line of the record
  *   _sdl   orders.csv:2*      the first row that a source has read since it opened a file with fixed columns
+ *   _sdl   orders.parquet:r5  the fifth row of a file that has no lines; a * may follow here too
  * </pre>
  */
 public final class LineHeader {
@@ -21,6 +22,7 @@ public final class LineHeader {
     static final String KEY = "_sdl";
 
     private static final char FIRST_ROW = '*';
+    private static final String ROW = "r";
 
     private LineHeader() {}
 
@@ -32,6 +34,12 @@ public final class LineHeader {
     /** Returns the header of a row whose columns readers are to compare with their classes. */
     public static Header ofFirstRow(String file, long line) {
         return new RecordHeader(KEY, (file + ':' + line + FIRST_ROW).getBytes(UTF_8));
+    }
+
+    /** Returns the header of a row of Parquet, which is counted from 1. {@code isFirst} means the same as {@link #ofFirstRow}. */
+    public static Header ofRow(String file, long row, boolean isFirst) {
+        String text = file + ':' + ROW + row;
+        return new RecordHeader(KEY, (isFirst ? text + FIRST_ROW : text).getBytes(UTF_8));
     }
 
     /** Returns true for a header of {@link #ofFirstRow}. */
@@ -58,7 +66,12 @@ public final class LineHeader {
         }
         String text = new String(value, 0, value.length - (isFirstRow(header) ? 1 : 0), UTF_8);
         int colon = text.lastIndexOf(':');
-        return colon < 0 ? null : text.substring(0, colon) + " line " + text.substring(colon + 1);
+        if (colon < 0) {
+            return null;
+        }
+        String number = text.substring(colon + 1);
+        return text.substring(0, colon)
+                + (number.startsWith(ROW) ? " row " + number.substring(ROW.length()) : " line " + number);
     }
 
     /** Returns the end of a position in a message, such as {@code , from orders.csv line 17}, or an empty text. */
