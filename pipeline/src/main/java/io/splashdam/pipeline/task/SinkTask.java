@@ -100,7 +100,7 @@ public final class SinkTask extends ConnectorTask {
             SinkConnector connector,
             LogClient logClient,
             ConnectSettings settings,
-            Map<String, ?> registrySettings,
+            SinkDecoder decoder,
             InstantSource clock,
             RandomGenerator random) {
         super(name, settings, clock, random);
@@ -112,7 +112,7 @@ public final class SinkTask extends ConnectorTask {
         this.logClient = logClient;
         this.rowOrder = new RowOrderCheck(name, system, () -> new Withdrawal(logClient, applicationId));
         this.deadLetters = new DeadLetters("sink", name, settings, clock);
-        this.decoder = new SinkDecoder(connector.decoding(), registrySettings);
+        this.decoder = decoder;
     }
 
     @Override

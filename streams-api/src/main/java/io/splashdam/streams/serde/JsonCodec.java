@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.deser.CreatorProperty;
 import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.metrics.SerdeMeter;
@@ -25,9 +26,11 @@ import io.splashdam.streams.engine.values.Kotlin;
 import io.splashdam.streams.engine.values.SealedJson;
 import io.splashdam.streams.engine.values.SealedTypes;
 import io.splashdam.streams.engine.values.ValueModules;
+import io.splashdam.streams.engine.serde.JsonClass;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -170,6 +173,9 @@ final class JsonCodec<T> implements CodecSerde<T> {
         if (!isOfKeys) {
             return chosen.readValue(bytes, at, length);
         }
+        if (quickReader != null && ColumnTexts.isPlainKey(type, bytes, at, length)) {
+            return chosen.readValue(TextNode.valueOf(new String(bytes, at, length, StandardCharsets.UTF_8)));
+        }
         try (var parser = new ExactDoubles(chosen.createParser(bytes, at, length))) {
             return chosen.readValue(parser);
         }
@@ -288,6 +294,11 @@ final class JsonCodec<T> implements CodecSerde<T> {
     @Override
     public String name() {
         return "JSON of " + type.getName();
+    }
+
+    @Override
+    public JsonClass jsonClass() {
+        return new JsonClass(type, mapper);
     }
 
     @Override

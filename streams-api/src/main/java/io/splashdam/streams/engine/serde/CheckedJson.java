@@ -103,6 +103,11 @@ public record CheckedJson<T>(CodecSerde<T> json, Class<T> type, JsonDoubts doubt
     }
 
     @Override
+    public @Nullable JsonClass jsonClass() {
+        return json.jsonClass();
+    }
+
+    @Override
     public boolean readsOwnType() {
         return json.readsOwnType();
     }
