@@ -156,7 +156,8 @@ public final class GroupClock {
 
     /** Called before a record is processed, with its timestamp and its logical time. */
     public void beforeRecord(PartitionClock input, long timestampMs, long ofRecordMs) {
-        if (input.hasNewInputHold() || (awaitsOnlyInputs && hasNewHoldOfWriters())) {
+        boolean advancesBelow = !awaitsOnlyInputs && ofRecordMs != logicalTimeMs;
+        if (input.hasNewInputHold() || (!advancesBelow && hasNewHoldOfWriters())) {
             // The records in exchanges are covered only by the hold that applies now.
             drainExchanges.run();
             advance(logicalTimeMs);
