@@ -27,7 +27,7 @@ final class RowTimes {
     private final LogClient logClient;
     private final Set<String> firstLoads;
     private final boolean isNew;
-private final long reachedMs;
+    private final long reachedMs;
 
     /** The time of the rows that this start loads, or {@link LoadHeader#NONE}, by topic. */
     private final Map<String, Long> loadMs = new HashMap<>();
@@ -103,11 +103,11 @@ private final long reachedMs;
     }
 
     /** Returns true if no application has ever processed a record, and all rows precede even the oldest event. */
-boolean isFirstStartInOrder() {
-return isNew && plan.rows.stream().allMatch(this::precedesAll);
-}
+    boolean isFirstStartInOrder() {
+        return isNew && plan.rows.stream().allMatch(this::precedesAll);
+    }
 
-/** Returns the headers for the records that this start loads into a topic. */
+    /** Returns the headers for the records that this start loads into a topic. */
     List<Header> ofLoad(String topic) {
         return headers(topic, loadMs.getOrDefault(topic, LoadHeader.NONE));
     }

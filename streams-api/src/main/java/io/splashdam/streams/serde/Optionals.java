@@ -38,10 +38,10 @@ final class Optionals extends SimpleModule {
             public @Nullable JsonSerializer<?> findSerializer(
                     SerializationConfig config, JavaType type, BeanDescription bean) {
                 if (!type.hasRawClass(Optional.class) || type.isReferenceType()) {
-return null;
-}
-JavaType content = type.containedTypeOrUnknown(0);
-return new Writer(content, BeanSerializerFactory.instance.createTypeSerializer(config, content), null);
+                    return null;
+                }
+                JavaType content = type.containedTypeOrUnknown(0);
+                return new Writer(content, BeanSerializerFactory.instance.createTypeSerializer(config, content), null);
             }
         });
         context.addDeserializers(new Deserializers.Base() {
@@ -61,11 +61,11 @@ return new Writer(content, BeanSerializerFactory.instance.createTypeSerializer(c
     private static final class Writer extends JsonSerializer<Optional<?>> implements ContextualSerializer {
         private final JavaType content;
         private final @Nullable TypeSerializer names;
-private final @Nullable JsonSerializer<Object> formatted;
+        private final @Nullable JsonSerializer<Object> formatted;
 
-/** @param names writes the class of the content, as for a sealed interface. Null if the declared type needs none */
-Writer(JavaType content, @Nullable TypeSerializer names, @Nullable JsonSerializer<Object> formatted) {
-this.names = names;
+        /** @param names writes the class of the content, as for a sealed interface. Null if the declared type needs none */
+        Writer(JavaType content, @Nullable TypeSerializer names, @Nullable JsonSerializer<Object> formatted) {
+            this.names = names;
             this.content = content;
             this.formatted = formatted;
         }
@@ -73,7 +73,9 @@ this.names = names;
         @Override
         public JsonSerializer<?> createContextual(SerializerProvider provider, @Nullable BeanProperty field)
                 throws JsonMappingException {
-            return hasFormat(field, content) ? new Writer(content, names, provider.findValueSerializer(content, field)) : this;
+            return hasFormat(field, content)
+                    ? new Writer(content, names, provider.findValueSerializer(content, field))
+                    : this;
         }
 
         @Override
@@ -86,10 +88,10 @@ this.names = names;
                 JavaType actual =
                         provider.constructSpecializedType(content, value.get().getClass());
                 if (names == null) {
-provider.findTypedValueSerializer(actual, true, null).serialize(value.get(), out, provider);
-} else {
-provider.findValueSerializer(actual, null).serializeWithType(value.get(), out, provider, names);
-}
+                    provider.findTypedValueSerializer(actual, true, null).serialize(value.get(), out, provider);
+                } else {
+                    provider.findValueSerializer(actual, null).serializeWithType(value.get(), out, provider, names);
+                }
             }
         }
     }

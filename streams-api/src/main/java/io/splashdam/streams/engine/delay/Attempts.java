@@ -77,14 +77,20 @@ public final class Attempts {
         return attempt == null ? 1 : Integer.parseInt(attempt);
     }
 
-    /** Returns the headers for the next attempt. */
-    static List<Header> next(List<Header> headers, String name, @Nullable Position origin, Throwable reason) {
-        int attempt = of(headers, name) + 1;
-        Headers next = new RecordHeaders(headers)
+    /** Returns the headers without those of an attempt. */
+    static List<Header> without(List<Header> headers) {
+        return List.of(new RecordHeaders(headers)
                 .remove(ATTEMPT)
                 .remove(REASON)
                 .remove(ORIGIN)
-                .remove(NAME);
+                .remove(NAME)
+                .toArray());
+    }
+
+    /** Returns the headers for the next attempt. */
+    static List<Header> next(List<Header> headers, String name, @Nullable Position origin, Throwable reason) {
+        int attempt = of(headers, name) + 1;
+        Headers next = new RecordHeaders(without(headers));
         next.add(ATTEMPT, bytes(Integer.toString(attempt)))
                 .add(REASON, bytes(reason.toString()))
                 .add(NAME, bytes(name));

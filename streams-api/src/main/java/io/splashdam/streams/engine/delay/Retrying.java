@@ -112,7 +112,8 @@ public final class Retrying implements Operator, OperatorFailureHandler, ReplayT
 
     @Override
     public void process(Row in) {
-        output.forward(in);
+        // An earlier application can have an operator with the same name.
+        output.forward(Attempts.of(in.headers(), name) == 1 ? in : in.withHeaders(Attempts.without(in.headers())));
     }
 
     @Override

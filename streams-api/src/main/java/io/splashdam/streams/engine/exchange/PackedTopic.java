@@ -4,6 +4,7 @@ import io.splashdam.broker.record.RowBlock;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.task.Outputs;
+import io.splashdam.streams.engine.time.LoadHeader;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
@@ -52,6 +53,14 @@ final class PackedTopic implements Outputs.TopicOutput {
 
     @Override
     public void append(int partition, Row serialized) {
+        List<Header> headers = serialized.headers();
+        if (LoadHeader.load(headers) != null) {
+            // Readers look for loads before they unpack a block.
+            send(partition);
+            Row block = alone(serialized.withHeaders(headers.subList(1, headers.size())));
+            topic.append(partition, block.withHeaders(headers.subList(0, 1)));
+            return;
+        }
         BlockBuilder block = blocks[partition];
         if (block == null) {
             block = factory.get();

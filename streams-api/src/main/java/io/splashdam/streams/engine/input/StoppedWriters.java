@@ -41,7 +41,8 @@ public final class StoppedWriters {
     public Set<String> among(Set<String> applicationIds, long nowMs) {
         Set<String> stopped = new HashSet<>(applicationIds);
         stopped.removeIf(id -> !order.isFound(id));
-        if (stopped.isEmpty() || parts.stream().anyMatch(this::ignoresHolds)) {
+        // The records of this application would not carry the hold to the windows of a later one.
+        if (stopped.isEmpty() || order.hasWindowsBehind() || parts.stream().anyMatch(this::ignoresHolds)) {
             return Set.of();
         }
         try {

@@ -112,7 +112,7 @@ final class SinkBuilder {
                     topology.isRepartition(topic)
                             ? PositionHeader.NO_WRITER
                             : order.part(part.id()).writer(partition));
-            if (!topology.isRepartition(topic)) {
+            if (operator.exchange() == null) {
                 operator.passLoads(new PassedLoad(environment.order().latestLoad()));
             }
         } else if (order.namesWriters(topic)) {

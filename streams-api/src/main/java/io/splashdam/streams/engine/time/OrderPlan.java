@@ -488,6 +488,11 @@ public final class OrderPlan {
         return claimed.contains(topic) && writer.isFirstWriter(topic);
     }
 
+    /** See {@link Chain#hasWindowsBehind}. */
+    public boolean hasWindowsBehind() {
+        return chain.hasWindowsBehind();
+    }
+
     public boolean isFound(Part part) {
         return isFound(part.application().id());
     }

@@ -10,6 +10,7 @@ import io.splashdam.streams.engine.time.Load;
 import io.splashdam.streams.engine.time.LoadHeader;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -36,6 +37,9 @@ final class LoadingSource implements Disruption {
     private final Set<Path> paths;
     private final boolean hasShortWait;
 
+    /** A start with several streams pauses its applications. A load beside running ones is then always a later one. */
+    private final boolean hasOneStream;
+
     /** The records of each load that have not been committed. */
     private final Deque<List<SourceRecord>> loads = new ArrayDeque<>();
 
@@ -57,6 +61,7 @@ final class LoadingSource implements Disruption {
         this.clock = clock;
         this.paths = paths;
         this.hasShortWait = scenario.pipeline().inputWaitMs().get() == InputWait.SHORT_MS;
+        this.hasOneStream = Collections.frequency(scenario.pipeline().inputs().values(), Pipeline.Kind.STREAM) == 1;
         log.createTopicIfAbsent(OFFSETS, 1, Map.of());
         split(scenario.input());
         start();
@@ -126,7 +131,7 @@ final class LoadingSource implements Disruption {
         pending = committed.isOpen()
                 ? new LoadState(committed.number(), committed.transactions() + 1, staysOpen)
                 : new LoadState(Math.max(committed.number() + 1, clock.millis()), 1, staysOpen);
-        Load load = new Load(ORIGIN, pending.number(), isAtStart);
+        Load load = new Load(ORIGIN, pending.number(), isAtStart && hasOneStream);
         Set<TopicPartition> named = new HashSet<>();
         for (SourceRecord record : left.subList(0, pendingRecords)) {
             Trace.print("loading %s", record);

@@ -174,7 +174,12 @@ class OrderSimulationTest {
                 10_000_423,
                 10_001_722,
                 10_003_970,
-                10_008_133
+                10_008_133,
+                410_000_731,
+                410_002_782,
+                410_002_877,
+                420_000_216,
+                420_000_826
             })
     void seedThatHasFailedInTheSoak(long seed) {
         run(seed, 1);

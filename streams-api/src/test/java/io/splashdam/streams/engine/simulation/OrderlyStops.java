@@ -23,6 +23,7 @@ final class OrderlyStops implements Disruption {
 
     private final List<Deployment> started;
     private final String lastId;
+    private final int applications;
     private final SimulatedLog log;
     private final Random random;
     private final InstantSource clock;
@@ -48,6 +49,7 @@ final class OrderlyStops implements Disruption {
             InstantSource clock,
             Set<Path> paths) {
         this.started = started;
+        this.applications = pipeline.applications().size();
         this.lastId = List.copyOf(pipeline.applications().keySet())
                 .get(pipeline.applications().size() - 1);
         this.log = log;
@@ -83,7 +85,8 @@ final class OrderlyStops implements Disruption {
     private void stop() {
         List<Deployment> writers =
                 started.stream().filter(each -> !each.id().equals(lastId)).toList();
-        if (!writers.isEmpty()) {
+        // A writer is passed for good if the applications behind its reader are not known yet.
+        if (!writers.isEmpty() && (started.size() == applications || applications == 2)) {
             stopped = writers.get(random.nextInt(writers.size()));
             stopped.stop();
             record(Renewals.stop(stopped.id(), INSTANCE, clock.millis()));
