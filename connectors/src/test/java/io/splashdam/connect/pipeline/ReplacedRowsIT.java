@@ -70,6 +70,15 @@ class ReplacedRowsIT extends SavedStateFixture {
         assertThat(rows("item, price from prices")).containsExactlyInAnyOrderElementsOf(lastOfEachItem(EVENTS));
     }
 
+    /** The records of a row reach one partition, but from several tasks. */
+    @Test
+    void aNewKeyWithoutARepartitioningFailsTheRunToo() {
+        writeEvents(4, EVENTS);
+
+        assertThatThrownBy(() -> runToEnd(prices(events -> events.selectKey((id, event) -> event.item()))))
+                .hasMessageContainingAll("row item=item", "selectKey(…).repartition()");
+    }
+
     @Test
     void thePrimaryKeyOfAnExistingTableIsCheckedToo() throws Exception {
         execute("create table prices (item text primary key, price integer)");

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * (ADR 183). Owned by the thread of the connector's task.
  *
  * <p>A row keeps its first record, and the first one that has another partition or value. If a row has two partitions and
- * two values, a record differs in both from one of these, in whatever order the partitions are read.
+ * two values, a record differs in both from one of these, in whatever order the partitions are read. A row also keeps its
+ * newest record, to notice an older one that another task has written behind it.
  */
 final class RecentRows {
     private static final int WRITE_OVERHEAD_BYTES = 200;
@@ -39,12 +40,19 @@ final class RecentRows {
     /**
      * Describes a record that has written or deleted a row.
      *
+     * @param writer the task that has written it, as far as its header says
      * @param key the key as it is in the topic
      * @param value the decoded value, or null for a deletion
      */
     // Instances are never compared.
     @SuppressWarnings("ArrayRecordComponent")
-    record Write(TopicPartition partition, long offset, byte @Nullable [] key, byte @Nullable [] value) {}
+    record Write(
+            TopicPartition partition,
+            long offset,
+            long timestampMs,
+            long writer,
+            byte @Nullable [] key,
+            byte @Nullable [] value) {}
 
     /** @param row a text such as {@code day=2026-03-02, city=Oslo} */
     record Conflict(String row, Write earlier, Write later) {}
@@ -68,24 +76,33 @@ final class RecentRows {
      * @param decoded the same record as the sink has received it
      */
     @Nullable
-    Conflict add(SinkRecord stored, SinkRecord decoded) {
+    Conflict add(SinkRecord stored, long writer, SinkRecord decoded) {
         String row = rowOf(decoded);
         if (row == null) {
             return null;
         }
-        Write write = new Write(stored.partition(), stored.offset(), stored.key(), decoded.value());
+        Write write = new Write(
+                stored.partition(), stored.offset(), stored.timestampMs(), writer, stored.key(), decoded.value());
         List<Write> writes = rows.computeIfAbsent(row, any -> new ArrayList<>(2));
         bytes -= bytesOf(row, writes);
         Conflict conflict = findConflict(row, writes, write);
         if (conflict != null) {
             writes.clear();
         }
-        if (writes.isEmpty() || (writes.size() == 1 && !isRepetition(writes.get(0), write))) {
-            writes.add(write);
-        }
+        keep(writes, write);
         bytes += bytesOf(row, writes);
         forgetOldest();
         return conflict;
+    }
+
+    private void keep(List<Write> writes, Write next) {
+        boolean isDistinct = writes.isEmpty() || (writes.size() == 1 && !isRepetition(writes.get(0), next));
+        if (isDistinct) {
+            writes.add(next);
+        } else if (writes.size() > 1 && writes.stream().allMatch(each -> each.timestampMs < next.timestampMs)) {
+            writes.subList(2, writes.size()).clear();
+            writes.add(next);
+        }
     }
 
     /** Returns null if the record names no row, as when it leaves the key to the database. */
@@ -109,11 +126,18 @@ final class RecentRows {
 
     private @Nullable Conflict findConflict(String row, List<Write> writes, Write later) {
         for (Write earlier : writes) {
-            if (!earlier.partition.equals(later.partition) && !hasMovedKey(earlier, later) && differ(earlier, later)) {
+            if (lacksOrder(earlier, later) && differ(earlier, later)) {
                 return new Conflict(row, earlier, later);
             }
         }
         return null;
+    }
+
+    /** Tasks interleave by chance in one partition. After a rescaling, another task continues a row, but with newer records. */
+    private static boolean lacksOrder(Write earlier, Write later) {
+        return earlier.partition.equals(later.partition)
+                ? earlier.writer != later.writer && later.timestampMs < earlier.timestampMs
+                : !hasMovedKey(earlier, later);
     }
 
     /** A key is in two partitions of its topic after the topic has grown. The program is not at fault then. */

@@ -5,9 +5,14 @@ import io.splashdam.pipeline.SinkRecord;
 import io.splashdam.pipeline.task.RecentRows.Conflict;
 import io.splashdam.pipeline.task.RecentRows.Write;
 import io.splashdam.state.remedy.Remedy;
+import io.splashdam.streams.engine.time.Position;
+import io.splashdam.streams.engine.time.PositionHeader;
+import io.splashdam.streams.engine.time.TimedPosition;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +32,7 @@ final class RowOrderCheck {
     private final String connector;
     private final String system;
     private final Supplier<Withdrawal> returns;
+    private final TimedPosition ignored = new TimedPosition(new Position());
     private Map<String, String> topicIds = Map.of();
     private boolean hasSeveralPartitions;
     private @Nullable RecentRows rows;
@@ -52,8 +58,10 @@ final class RowOrderCheck {
      * Checks the records that a sink has written.
      *
      * @param decoded for each of the stored records, what the sink has received
+     * @param headers returns the headers of a stored record, including the one that names its writer
      */
-    void onWritten(Sink sink, List<SinkRecord> stored, List<SinkRecord> decoded) {
+    void onWritten(
+            Sink sink, List<SinkRecord> stored, List<SinkRecord> decoded, Function<SinkRecord, List<Header>> headers) {
         Sink.RowFields fields = sink.rowFields().orElse(null);
         if (fields == null || !hasSeveralPartitions || finding != null) {
             return;
@@ -61,8 +69,11 @@ final class RowOrderCheck {
         RecentRows recent = rows != null && rows.fields().equals(fields) ? rows : new RecentRows(fields, MAX_BYTES);
         rows = recent;
         for (int i = 0; i < stored.size(); i++) {
+            SinkRecord record = stored.get(i);
+            long writer = PositionHeader.read(
+                    headers.apply(record), record.partition().partition(), ignored);
             // The key of a return's tombstone need not name its row.
-            Conflict conflict = Withdrawal.isMarked(stored.get(i)) ? null : recent.add(stored.get(i), decoded.get(i));
+            Conflict conflict = Withdrawal.isMarked(record) ? null : recent.add(record, writer, decoded.get(i));
             if (conflict != null && !isCorrected(conflict)) {
                 report(conflict);
                 return;
@@ -93,7 +104,8 @@ final class RowOrderCheck {
         String row = conflict.row();
         finding = "The row " + (row.length() > MAX_ROW_CHARS ? row.substring(0, MAX_ROW_CHARS) + "…" : row) + " of "
                 + system + " has got different values from " + position(conflict.earlier()) + " and "
-                + position(conflict.later()) + ". Partitions have no common order, so this row and others can be stale."
+                + position(conflict.later())
+                + ". Partitions and their writing tasks have no common order, so this row and others can be stale."
                 + " Write them to one topic whose key is the key of the row, with selectKey(…).repartition() before to(…)."
                 + " To correct the rows, then use " + Remedy.RESET_PIPELINE;
         rows = null;

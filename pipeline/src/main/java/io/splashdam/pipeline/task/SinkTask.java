@@ -67,8 +67,8 @@ public final class SinkTask extends ConnectorTask {
     private final InputLags lags = new InputLags();
     private final List<SinkRecord> pendingRecords = new ArrayList<>();
 
-    /** The lines of the pending records that come from files. The sink does not see these headers. */
-    private final Map<SinkRecord, Header> pendingLines = new IdentityHashMap<>();
+    /** All headers of the pending records. The sink does not see those that name their lines and writers. */
+    private final Map<SinkRecord, List<Header>> pendingHeaders = new IdentityHashMap<>();
 
     private final Map<TopicPartition, Long> nextOffsets = new HashMap<>();
     private @Nullable OutputTransaction transaction;
@@ -289,6 +289,10 @@ public final class SinkTask extends ConnectorTask {
         }
     }
 
+    private List<Header> allHeaders(SinkRecord pending) {
+        return pendingHeaders.getOrDefault(pending, pending.headers());
+    }
+
     private boolean isDue() {
         return pendingBytes >= settings.maxCommitBytes()
                 || pendingRecords.size() >= MAX_RECORDS
@@ -311,9 +315,8 @@ public final class SinkTask extends ConnectorTask {
                     PositionHeader.remove(rows.headers(row)),
                     topicId);
             pendingRecords.add(record);
-            Header line = LineHeader.find(rows.headers(row));
-            if (line != null) {
-                pendingLines.put(record, line);
+            if (record.headers().size() < rows.headers(row).size()) {
+                pendingHeaders.put(record, rows.headers(row));
             }
             pendingBytes += RECORD_OVERHEAD_BYTES + length(record.key()) + length(record.value());
             if (pendingBytes >= settings.maxCommitBytes() || pendingRecords.size() >= MAX_RECORDS) {
@@ -349,7 +352,7 @@ public final class SinkTask extends ConnectorTask {
         boolean isWritten = false;
         while (!isWritten) {
             try {
-                rowOrder.onWritten(to, left, decoder.write(to, left, next));
+                rowOrder.onWritten(to, left, decoder.write(to, left, next), this::allHeaders);
                 isWritten = true;
             } catch (RejectedRecords e) {
                 reject(e, commit, left);
@@ -387,7 +390,7 @@ public final class SinkTask extends ConnectorTask {
         for (SinkRecord record : left) {
             String reason = failure.reasons().get(record);
             if (reason != null && !withdrawal().includes(record)) {
-                deadLetters.reject(commit, record, pendingLines.get(record), reason);
+                deadLetters.reject(commit, record, LineHeader.find(allHeaders(record)), reason);
                 count++;
             } else if (reason != null && Withdrawal.undoneValue(record.headers()) != null) {
                 log.warn(
@@ -406,7 +409,7 @@ public final class SinkTask extends ConnectorTask {
 
     private void clearPending() {
         pendingRecords.clear();
-        pendingLines.clear();
+        pendingHeaders.clear();
         nextOffsets.clear();
         pendingBytes = 0;
     }

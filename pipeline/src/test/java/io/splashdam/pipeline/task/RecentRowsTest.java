@@ -86,7 +86,7 @@ class RecentRowsTest {
     }
 
     private static RecentRows.Conflict add(RecentRows rows, SinkRecord record) {
-        return rows.add(record, record);
+        return rows.add(record, 0, record);
     }
 
     private static SinkRecord price(int partition, String key, String item, int price) {

@@ -54,12 +54,15 @@ public record Neighbors(
                 .map(each -> behind.contains(each) ? each.unawaited().without("timed", any -> true) : each);
         Stream<String> inputs = Stream.concat(
                 own.stream().flatMap(Neighbors::inputs), declared.stream().flatMap(each -> each.topics("inputs")));
+        List<TopologySummary> before = List.copyOf(
+                Reachable.from(writers.apply(inputs).toList(), each -> writers.apply(each.topics("inputs"))));
+        // An application with found writers must not pass one that has stopped if windows follow (ADR 178).
+        boolean dependsOnReaders = !before.isEmpty() || own.stream().anyMatch(Neighbors::dependsOnReaders);
         return new Neighbors(
-                List.copyOf(
-                        Reachable.from(writers.apply(inputs).toList(), each -> writers.apply(each.topics("inputs")))),
+                before,
                 outputs,
                 claimed,
-                own.stream().anyMatch(Neighbors::dependsOnReaders)
+                dependsOnReaders
                         && behind.stream()
                                 .anyMatch(each -> !each.list("windows").isEmpty()));
     }

@@ -179,7 +179,7 @@ class OrderSimulationTest {
                 410_002_782,
                 410_002_877,
                 420_000_216,
-                420_000_826
+                420_002_906
             })
     void seedThatHasFailedInTheSoak(long seed) {
         run(seed, 1);
