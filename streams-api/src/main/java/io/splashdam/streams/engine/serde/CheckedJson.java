@@ -5,6 +5,7 @@ import io.splashdam.streams.engine.values.Difference;
 import io.splashdam.streams.engine.values.JsonDoubts;
 import io.splashdam.streams.engine.values.JsonDoubts.Doubt;
 import io.splashdam.streams.engine.values.LostValue;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.errors.SerializationException;
 import org.jspecify.annotations.Nullable;
@@ -105,6 +106,16 @@ public record CheckedJson<T>(CodecSerde<T> json, Class<T> type, JsonDoubts doubt
     @Override
     public @Nullable JsonClass jsonClass() {
         return json.jsonClass();
+    }
+
+    @Override
+    public boolean readsJson() {
+        return json.readsJson();
+    }
+
+    @Override
+    public List<String> missingFields(byte[] bytes, int at, int length) {
+        return json.missingFields(bytes, at, length);
     }
 
     @Override
