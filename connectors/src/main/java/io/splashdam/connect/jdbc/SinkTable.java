@@ -119,8 +119,11 @@ final class SinkTable {
                     + layout.fields().get(index));
         }
         // A null without a schema or a class has no type. Its column is added with the first value.
-        if (index < 0
-                && !(sink.addsColumns() && value == null && !record.fieldTypes().containsKey(name))) {
+        // The program has not declared the field that names a class, so a table need not have a column for it.
+        boolean needsNoColumn = sink.addsColumns()
+                ? value == null && !record.fieldTypes().containsKey(name)
+                : name.equals(JsonRow.CLASS_FIELD);
+        if (index < 0 && !needsNoColumn) {
             throw new BadRowException("the field " + name + " has no column among " + String.join(", ", layout.fields())
                     + "; " + remedy(name));
         }

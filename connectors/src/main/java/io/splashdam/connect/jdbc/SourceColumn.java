@@ -145,11 +145,6 @@ record SourceColumn(DatabaseColumn column, Dialect dialect) {
             // SQLite itself writes infinity in JSON as a number that is too large for a double.
             return new Literal(number.isInfinite() ? number > 0 ? "9e999" : "-9e999" : number.toString());
         }
-        if (value instanceof Integer number
-                && (number == 0 || number == 1)
-                && column.typeName().startsWith("bool")) {
-            return new Literal(Boolean.toString(number == 1));
-        }
         if (value instanceof Number number) {
             return new Literal(number.toString());
         }

@@ -129,7 +129,7 @@ class RecordTablesIT {
         assertThat(guessesOf(pipeline))
                 .singleElement(as(STRING))
                 .contains("[id, unit_price, paid] of table unknown", "value.class", "sink(topic, sink, Row.class)");
-        assertThat(read(sqlite(), "declared")).containsExactly("{\"id\":1,\"unit_price\":9.5,\"paid\":true}");
+        assertThat(read(sqlite(), "declared")).containsExactly("{\"id\":1,\"unit_price\":9.5,\"paid\":1}");
     }
 
     @Test

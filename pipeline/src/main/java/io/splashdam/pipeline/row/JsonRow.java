@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import io.splashdam.streams.engine.values.SealedTypes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JsonRow {
     public static final Object ABSENT = new Object();
+
+    /** The field that names the member of a sealed type. */
+    public static final String CLASS_FIELD = SealedTypes.PROPERTY;
 
     /** Has no limits for single values, because the size of a record is already limited. */
     private static final JsonFactory JSON = JsonFactory.builder()

@@ -67,7 +67,7 @@ record RowClass(List<String> names, Map<String, Field> typed) {
 
     /** These annotations can give a field any JSON. */
     private static final List<Class<? extends Annotation>> OWN_FORMATS =
-            List.of(JsonFormat.class, JsonSerialize.class, JsonDeserialize.class, JsonRawValue.class);
+            List.of(JsonSerialize.class, JsonDeserialize.class, JsonRawValue.class);
 
     /** Describes a field. The reader and the writer convert a single value of its class. */
     record Field(JavaType javaType, FieldType type, ObjectReader reader, ObjectWriter writer) {}
@@ -100,8 +100,24 @@ record RowClass(List<String> names, Map<String, Field> typed) {
         }
         JavaType declared = property.getType();
         JavaType content = declared.hasRawClass(Optional.class) ? declared.containedTypeOrUnknown(0) : declared;
-        return typeOf(content, mapper)
-                .map(type -> new Field(content, type, mapper.readerFor(declared), mapper.writerFor(declared)));
+        JsonFormat.Value format = property.findPropertyFormat(mapper.getSerializationConfig(), content.getRawClass());
+        boolean hasFormat = !format.equals(JsonFormat.Value.empty());
+        if (hasFormat && !isTime(content.getRawClass())) {
+            return Optional.empty();
+        }
+        ObjectReader reader = hasFormat ? timeReader(content, format) : mapper.readerFor(content);
+        return typeOf(content, mapper).map(type -> new Field(content, type, reader, mapper.writerFor(content)));
+    }
+
+    /** A database would read {@code 01/02/2026}, or a time without a zone, by its own rules. It therefore gets ISO 8601. */
+    private static ObjectReader timeReader(JavaType type, JsonFormat.Value format) {
+        ObjectMapper mapper = JsonSerde.newMapper();
+        mapper.configOverride(type.getRawClass()).setFormat(format);
+        return mapper.readerFor(type);
+    }
+
+    private static boolean isTime(Class<?> type) {
+        return type.getPackageName().equals("java.time");
     }
 
     /** Returns the type of the column for a class. It is absent if the class does not decide the JSON. */
@@ -116,7 +132,7 @@ record RowClass(List<String> names, Map<String, Field> typed) {
         if (TYPES.containsKey(raw)) {
             return Optional.of(TYPES.get(raw));
         }
-        if (raw.isEnum() || raw.getPackageName().equals("java.time")) {
+        if (raw.isEnum() || isTime(raw)) {
             return Optional.of(FieldType.of(Kind.TEXT));
         }
         boolean isNested =

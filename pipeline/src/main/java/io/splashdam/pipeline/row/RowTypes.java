@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -118,8 +119,10 @@ public final class RowTypes {
 
     private Shape shape(List<String> names) {
         Map<String, List<Optional<Field>>> candidates = new HashMap<>();
+        Set<String> ownNames = new HashSet<>(names);
+        ownNames.remove(JsonRow.CLASS_FIELD);
         for (RowClass each : classes) {
-            if (!isChosenByFields || Set.copyOf(each.names()).equals(Set.copyOf(names))) {
+            if (!isChosenByFields || Set.copyOf(each.names()).equals(ownNames)) {
                 JsonRow declared = new JsonRow(each.names());
                 names.stream().filter(name -> declared.index(name) >= 0).forEach(name -> {
                     Field field = each.typed().get(each.names().get(declared.index(name)));
@@ -129,6 +132,9 @@ public final class RowTypes {
         }
         Map<String, Field> fields = new HashMap<>();
         Map<String, FieldType> types = new LinkedHashMap<>();
+        if (names.contains(JsonRow.CLASS_FIELD)) {
+            types.put(JsonRow.CLASS_FIELD, FieldType.of(Kind.TEXT));
+        }
         for (String name : names) {
             agreed(candidates.getOrDefault(name, List.of())).ifPresent(field -> {
                 fields.put(name, field);
@@ -155,8 +161,7 @@ public final class RowTypes {
             boolean containsJson = field.type().kind() == Kind.JSON
                     && NESTED.matcher(value.toString()).lookingAt();
             Object read = field.reader().readValue(containsJson ? value.toString() : json);
-            Object content = read instanceof Optional<?> optional ? optional.orElse(null) : read;
-            return content instanceof byte[] bytes
+            return read instanceof byte[] bytes
                     ? json("\\x" + HexFormat.of().formatHex(bytes))
                     : field.writer().writeValueAsString(read);
         } catch (JsonProcessingException e) {

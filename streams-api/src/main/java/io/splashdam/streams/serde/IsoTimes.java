@@ -80,13 +80,12 @@ final class IsoTimes {
         });
     }
 
-    /** Returns the rules of a field. Refuses an annotation that would have no effect. */
+    /** Returns the rules of a field, or those of the mapper for a whole value. Refuses an annotation that would have no effect. */
     private static TimeText rulesOf(@Nullable BeanProperty field, Class<?> type, DatabindContext context)
             throws JsonMappingException {
-        if (field == null) {
-            return TimeText.STANDARD;
-        }
-        JsonFormat.Value format = field.findPropertyFormat(context.getConfig(), type);
+        JsonFormat.Value format = field == null
+                ? context.getDefaultPropertyFormat(type)
+                : field.findPropertyFormat(context.getConfig(), type);
         if (format.hasPattern() && !TemporalAccessor.class.isAssignableFrom(type)) {
             return badFormat(field, type, "a " + type.getSimpleName() + " has no pattern; remove it", context);
         }
@@ -97,9 +96,11 @@ final class IsoTimes {
         }
     }
 
-    private static <R> R badFormat(BeanProperty field, Class<?> type, @Nullable String reason, DatabindContext context)
+    private static <R> R badFormat(
+            @Nullable BeanProperty field, Class<?> type, @Nullable String reason, DatabindContext context)
             throws JsonMappingException {
-        return context.reportBadDefinition(type, "@JsonFormat of " + field.getName() + ": " + reason);
+        String owner = field == null ? type.getSimpleName() : field.getName();
+        return context.reportBadDefinition(type, "@JsonFormat of " + owner + ": " + reason);
     }
 
     private static final class Reader<T> extends JsonDeserializer<T> implements ContextualDeserializer {
@@ -136,7 +137,7 @@ final class IsoTimes {
 
         T read(String text, DeserializationContext context) throws JsonMappingException {
             try {
-                return parse.apply(rules, text);
+                return parse.apply(rules.forText(text), text);
             } catch (TimeText.Mismatch e) {
                 throw ExactScalars.refusal(context, type, text, String.valueOf(e.getMessage()));
             } catch (DateTimeException e) {

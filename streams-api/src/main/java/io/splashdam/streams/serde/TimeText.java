@@ -1,6 +1,7 @@
 package io.splashdam.streams.serde;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
+import java.text.ParsePosition;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -109,6 +110,20 @@ final class TimeText {
 
     boolean hasPattern() {
         return formatter != null;
+    }
+
+    /**
+     * Returns the rules without the pattern if a text does not look like it. Tables and Parquet files give their times as
+     * ISO 8601, whichever pattern a field has.
+     */
+    TimeText forText(String text) {
+        if (formatter == null) {
+            return this;
+        }
+        var position = new ParsePosition(0);
+        boolean looksLikePattern =
+                formatter.parseUnresolved(text, position) != null && position.getIndex() == text.length();
+        return looksLikePattern ? this : new TimeText("", null, zone);
     }
 
     /** Describes the texts that can be read. */

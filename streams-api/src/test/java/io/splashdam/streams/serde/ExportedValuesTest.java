@@ -94,6 +94,16 @@ class ExportedValuesTest {
         refused(Patterns.class, "{'day':'30.02.2026'}", "at /day", "30.02.2026", "dd.MM.yyyy");
     }
 
+    record DayFirst(@JsonFormat(pattern = "yyyy-dd-MM") LocalDate day) {}
+
+    @Test
+    void aFieldWithAPatternAlsoReadsIsoUnlessTheTextLooksLikeThePattern() {
+        assertThat(read(Patterns.class, "{'day':'2026-03-01'}").day()).isEqualTo("2026-03-01");
+        assertThat(read(DayFirst.class, "{'day':'2026-03-01'}").day()).isEqualTo("2026-01-03");
+        refused(DayFirst.class, "{'day':'2026-01-13'}", "2026-01-13", "yyyy-dd-MM");
+        refused(Patterns.class, "{'day':'01/03/2026'}", "01/03/2026", "dd.MM.yyyy");
+    }
+
     record NoZone(@JsonFormat(pattern = "yyyy-MM-dd HH:mm") Instant at) {}
 
     record WrongZone(@JsonFormat(timezone = "Europe/Bern") Instant at) {}
