@@ -14,7 +14,6 @@ import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.JsonClass;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -37,9 +36,7 @@ public final class RowTypes {
     private static final int MAX_CACHED_SHAPES = 1000;
     private static final int MAX_CHARS_SHOWN = 60;
     private static final Pattern NESTED = Pattern.compile("[\\[{]");
-
-    /** Numbers of these kinds have only one form in JSON. */
-    private static final Set<Kind> EXACT_NUMBERS = EnumSet.of(Kind.INT, Kind.LONG, Kind.BIGDECIMAL, Kind.BIGINTEGER);
+    private static final Pattern INTEGER = Pattern.compile("-?\\d+");
 
     private final List<RowClass> classes = new ArrayList<>();
     private final boolean isChosenByFields;
@@ -173,8 +170,14 @@ public final class RowTypes {
     }
 
     private static boolean isInItsForm(Object value, Field field) {
-        if (value instanceof Literal) {
-            return EXACT_NUMBERS.contains(field.type().kind());
+        if (value instanceof Literal literal) {
+            return switch (field.type().kind()) {
+                case BOOLEAN -> literal.isBoolean();
+                // pandas writes 5.0, which PostgreSQL does not accept as an integer.
+                case INT, LONG, BIGINTEGER -> INTEGER.matcher(literal.text()).matches();
+                case BIGDECIMAL -> !literal.isBoolean();
+                default -> false;
+            };
         }
         return value instanceof Nested || field.javaType().hasRawClass(String.class);
     }

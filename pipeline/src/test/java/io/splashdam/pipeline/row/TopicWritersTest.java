@@ -57,6 +57,14 @@ class TopicWritersTest {
     }
 
     @Test
+    void anIntegerOfPandasLosesItsPoint() throws Exception {
+        RowTypes types = TopicWriters.NONE.valueTypes(Sum.class);
+
+        assertThat(convert(types, "{\"cents\":5.0}")).isEqualTo("{\"cents\":5} {cents=long}");
+        assertThatThrownBy(() -> convert(types, "{\"cents\":5.5}")).hasMessageContainingAll("cents", "5.5", "long");
+    }
+
+    @Test
     void declaredTypesWithTheSameFieldsGiveOnlyTheTypesOnWhichTheyAgree() throws Exception {
         TopicWriters writers = writers(new StreamsBuilder().withTypes(Sum.class, Mean.class), Serdes.String());
         String json = "{\"city\":\"Oslo\",\"cents\":5}";

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JacksonAnnotation;
 import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -48,6 +49,13 @@ final class JacksonAnnotations {
             return type.isRecord()
                     && include.value() == JsonInclude.Include.NON_NULL
                     && include.content() == JsonInclude.Include.ALWAYS;
+        }
+        if (annotation instanceof JsonFormat format) {
+            // A zone alone only applies to texts that have none.
+            return format.pattern().isEmpty()
+                    && format.shape() == JsonFormat.Shape.ANY
+                    && format.with().length == 0
+                    && format.without().length == 0;
         }
         return annotation instanceof JsonIgnore || annotation instanceof JsonCreator;
     }

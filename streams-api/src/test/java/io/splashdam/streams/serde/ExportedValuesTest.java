@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.Codecs;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -67,6 +69,13 @@ class ExportedValuesTest {
         assertThat(write(new Berlin(NOON))).isEqualTo("{'at':'2026-01-01T12:00:00Z'}");
         refused(Berlin.class, "{'at':'2026-10-25 02:30:00'}", "occurs twice in Europe/Berlin");
         refused(Berlin.class, "{'at':'2026-03-29 02:30:00'}", "does not exist in Europe/Berlin");
+    }
+
+    @Test
+    void aStoreNeedNotReadBackATimeWithADeclaredZone() {
+        Codec<Berlin> codec = Codecs.forStore(JsonSerde.of(Berlin.class), "");
+
+        assertThat(codec.forState()).isSameAs(codec);
     }
 
     record Patterns(
