@@ -184,7 +184,10 @@ public final class InputContext implements PartitionClock.WallClock {
     }
 
     void onLoad(Load load) {
-        latestLoad = load;
+        // A partition that is behind can still name an earlier load.
+        if (latestLoad == null || !latestLoad.origin().equals(load.origin()) || latestLoad.number() < load.number()) {
+            latestLoad = load;
+        }
     }
 
     /** Returns the load that an ordered input has named last, or null. */
