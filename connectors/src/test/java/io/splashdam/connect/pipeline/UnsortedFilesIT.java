@@ -37,6 +37,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -140,6 +142,41 @@ class UnsortedFilesIT {
             drop(layout, ORDERS);
 
             awaitAll(log, pipeline);
+        }
+    }
+
+    /** The first version sees no disorder, and is stopped in its backlog. */
+    @Test
+    void aCorrectedExtractorScansTheUnreadInputAgain() throws Exception {
+        drop(Layout.SHUFFLED, ORDERS);
+        var inbox = inbox(directory);
+        var hasBegun = new AtomicBoolean();
+        Function<Boolean, PipelineBuilder> version = isCorrected -> Pipeline.builder("count")
+                .source("orders", inbox)
+                .application(
+                        "days",
+                        builder -> builder.withTypes(Order.class).stream(
+                                        "orders",
+                                        Consumed.of(Order.class)
+                                                .withEventTime(order -> isCorrected ? order.placed() : NEW_YEAR))
+                                .peek((shop, order) -> {
+                                    if (!isCorrected) {
+                                        hasBegun.set(true);
+                                        LockSupport.parkNanos(5_000_000);
+                                    }
+                                })
+                                .groupByKey()
+                                .windowedBy(CalendarWindows.days(OSLO))
+                                .count());
+        try (var log = Splashdam.open(directory.resolve("data"))) {
+            try (var first = version.apply(false).build(Embedded.on(log))) {
+                first.start();
+                Awaitility.await().atMost(LIMIT).untilTrue(hasBegun);
+            }
+            try (var second = version.apply(true).build(Embedded.on(log))) {
+                assertThat(second.runToEnd().application("days").read()).isBetween(ORDERS / 2L, ORDERS - 1L);
+                assertThat(second.app().droppedRecords()).isEmpty();
+            }
         }
     }
 

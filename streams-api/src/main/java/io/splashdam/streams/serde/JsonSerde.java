@@ -1,9 +1,11 @@
 package io.splashdam.streams.serde;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.CoercionAction;
 import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.type.LogicalType;
 import org.apache.kafka.common.errors.SerializationException;
@@ -67,7 +69,9 @@ public final class JsonSerde<T> implements Serde<T> {
         SimpleModule module = new SimpleModule("splashdam").setDeserializerModifier(new CheckedFields.Modifier());
         module.setSerializerModifier(new HiddenFields());
         IsoTimes.addTo(module);
-        ObjectMapper mapper = new ObjectMapper()
+        ObjectMapper mapper = JsonMapper.builder()
+                .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
+                .build()
                 .registerModules(module, new Optionals())
                 .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                 .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)

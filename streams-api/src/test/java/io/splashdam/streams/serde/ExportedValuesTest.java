@@ -42,6 +42,19 @@ class ExportedValuesTest {
         assertThat(read(OffsetTime.class, "'12:00:00+02'")).hasToString("12:00+02:00");
     }
 
+    enum Unit {
+        PIECE,
+        MB,
+        Mb
+    }
+
+    @Test
+    void anEnumMayHaveAnyCase() {
+        assertThat(read(Unit.class, "'piece'")).isEqualTo(Unit.PIECE);
+        assertThat(read(Unit.class, "'Mb'")).isEqualTo(Unit.Mb);
+        refused(Unit.class, "'pieces'", "pieces", "PIECE");
+    }
+
     @Test
     void aDateAndItsMidnightAreTheSame() {
         assertThat(read(LocalDateTime.class, "'2026-01-02'")).isEqualTo("2026-01-02T00:00:00");

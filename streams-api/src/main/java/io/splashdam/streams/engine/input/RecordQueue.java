@@ -239,7 +239,7 @@ public final class RecordQueue {
 
     public CommitMetadata commitMetadata(long offset) {
         CommitMetadata metadata = clock.addEntries(task.commitMetadata(clock.partitionTimeMs()));
-        metadata = scanned == null ? metadata : scanned.hold().addEntries(metadata, offset);
+        metadata = scanned == null ? metadata : scanned.hold().addEntry(metadata);
         metadata = endMark > 0 ? metadata.with(EndMarks.ENTRY, endMark) : metadata;
         metadata = unpositioned == null ? metadata : unpositioned.outliers().addEntry(metadata);
         metadata = task.isTentative() ? metadata.with(MergeState.TENTATIVE, 1) : metadata;

@@ -4,9 +4,7 @@ import static io.splashdam.streams.engine.time.HeldTimes.NOTHING;
 import static io.splashdam.streams.engine.time.WatermarkInput.NONE;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * Holds time for the records of an input partition that have not been processed, so that they cannot become late (ADR 175).
@@ -21,15 +19,8 @@ import java.util.TreeMap;
 public final class InputHold {
     private static final int MAX_RANGES = 256;
 
-    /** The metadata of an offset is small. */
-    private static final int MAX_COMMITTED_RANGES = 8;
-
-    // The entries in the metadata. Offsets are relative to the committed one.
+    /** The entry in the metadata for the hold of the arrivals. A scan is not committed, because the next run may extract other times. */
     private static final String ARRIVED = CommitMetadata.OF_INPUT + "arrived";
-    private static final String SCANNED = CommitMetadata.OF_INPUT + "scanned";
-    private static final String SCANNED_TIME = CommitMetadata.OF_INPUT + "newest";
-    private static final String RANGE_OFFSET = CommitMetadata.OF_INPUT + "o";
-    private static final String RANGE_TIME = CommitMetadata.OF_INPUT + "t";
 
     private final InputWait wait;
     private final Arrivals arrivals;
@@ -51,9 +42,6 @@ public final class InputHold {
 
     /** The greatest scanned timestamp of each writer. Each writer has an order of its own. */
     private final Map<Long, long[]> scannedMs = new HashMap<>();
-
-    /** The time from which the scan of a writer continues. */
-    private long scanFromMs = NONE;
 
     /** What the scan holds, whether it is running or has ended. */
     private long scanHeldMs = NONE;
@@ -85,35 +73,15 @@ public final class InputHold {
      * @param committed the metadata of that offset
      */
     public void startAt(long offset, CommitMetadata committed) {
-        Map<String, Long> entries = committed.emittedMs();
         position = offset;
-        scannedOffset = offset + entries.getOrDefault(SCANNED, 0L);
-        scanFromMs = entries.getOrDefault(SCANNED_TIME, NONE);
+        scannedOffset = offset;
         newestMs = committed.partitionTimeMs();
-        for (int i = 0; entries.containsKey(RANGE_OFFSET + i); i++) {
-            unread.add(offset + entries.getOrDefault(RANGE_OFFSET + i, 0L), entries.getOrDefault(RANGE_TIME + i, NONE));
-        }
-        arrivals.resume(newestMs, entries.getOrDefault(ARRIVED, NOTHING));
+        arrivals.resume(newestMs, committed.emittedMs().getOrDefault(ARRIVED, NOTHING));
     }
 
     /** Adds what {@link #startAt} needs to the metadata of an offset. */
-    public CommitMetadata addEntries(CommitMetadata metadata, long offset) {
-        Map<String, Long> entries = new TreeMap<>(metadata.emittedMs());
-        if (arrivals.oldestMs() != NOTHING) {
-            entries.put(ARRIVED, arrivals.oldestMs());
-        }
-        if (scannedOffset > offset) {
-            entries.put(SCANNED, scannedOffset - offset);
-            entries.put(
-                    SCANNED_TIME,
-                    scannedMs.values().stream().mapToLong(timeMs -> timeMs[0]).reduce(scanFromMs, Math::max));
-            List<UnreadTimes.Range> ranges = unread.coarsened(MAX_COMMITTED_RANGES);
-            for (int i = 0; i < ranges.size(); i++) {
-                entries.put(RANGE_OFFSET + i, ranges.get(i).lastOffset() - offset);
-                entries.put(RANGE_TIME + i, ranges.get(i).oldestMs());
-            }
-        }
-        return metadata.withEntries(entries);
+    public CommitMetadata addEntry(CommitMetadata metadata) {
+        return arrivals.oldestMs() == NOTHING ? metadata : metadata.with(ARRIVED, arrivals.oldestMs());
     }
 
     public InputWait rule() {
@@ -155,7 +123,7 @@ public final class InputHold {
     }
 
     private long[] timeOf(long writer) {
-        return scannedMs.computeIfAbsent(writer, any -> new long[] {Math.max(scanFromMs, newestMs)});
+        return scannedMs.computeIfAbsent(writer, any -> new long[] {newestMs});
     }
 
     /** Called for each scanned record whose timestamp can advance time. */
@@ -224,7 +192,6 @@ public final class InputHold {
         }
         if (scan == Scan.NONE && offset >= scannedOffset) {
             scannedMs.clear();
-            scanFromMs = NONE;
         }
     }
 

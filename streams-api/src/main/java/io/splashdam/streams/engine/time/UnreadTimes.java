@@ -23,7 +23,7 @@ final class UnreadTimes {
     private int mergedBits;
 
     /** Says that no record from the previous range up to an offset is older than a timestamp. */
-    record Range(long lastOffset, long oldestMs) {}
+    private record Range(long lastOffset, long oldestMs) {}
 
     UnreadTimes(int maxRanges) {
         this.maxRanges = maxRanges;
@@ -71,12 +71,5 @@ final class UnreadTimes {
             }
         }
         return HeldTimes.NOTHING;
-    }
-
-    /** Returns at most {@code count} ranges that cover the same records. */
-    List<Range> coarsened(int count) {
-        UnreadTimes fewer = new UnreadTimes(count);
-        ranges.forEach(range -> fewer.add(range.lastOffset, range.oldestMs));
-        return List.copyOf(fewer.ranges);
     }
 }

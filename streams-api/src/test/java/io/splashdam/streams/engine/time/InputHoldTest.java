@@ -38,8 +38,7 @@ class InputHoldTest {
         start(CommitMetadata.NONE, YESTERDAY_MS + 9_000, YESTERDAY_MS, YESTERDAY_MS + 5_000);
         process(YESTERDAY_MS + 9_000);
 
-        start(commit());
-        assertThat(hold.scanOffset()).as("the backlog is not scanned again").isEqualTo(3);
+        start(commit(), YESTERDAY_MS, YESTERDAY_MS + 5_000);
         assertThat(hold.heldMs()).isEqualTo(YESTERDAY_MS);
         process(YESTERDAY_MS);
         assertThat(hold.heldMs()).isEqualTo(YESTERDAY_MS + 5_000);
@@ -216,6 +215,6 @@ class InputHoldTest {
 
     private CommitMetadata commit() {
         CommitMetadata metadata = new CommitMetadata(newestMs, Map.of());
-        return CommitMetadata.decode(hold.addEntries(metadata, offset).encode());
+        return CommitMetadata.decode(hold.addEntry(metadata).encode());
     }
 }

@@ -25,7 +25,6 @@ class UnreadTimesTest {
         Arrays.setAll(timesMs, offset -> 10L * offset + random.nextInt(100));
         UnreadTimes times = of(timesMs, 16);
 
-        assertThat(times.coarsened(4)).hasSizeBetween(2, 4);
         for (int offset = 0; offset < timesMs.length; offset += 7) {
             times.removeBefore(offset);
             long exactMs = oldestFrom(timesMs, offset);
