@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.StringJoiner;
 
 /** Asks DuckDB about files. */
-final class DuckDb {
+public final class DuckDb {
     private DuckDb() {}
 
     /** Returns each row with {@code |} between its values, which DuckDB has converted to text. */
@@ -40,7 +40,7 @@ final class DuckDb {
     }
 
     /** Returns the columns, such as {@code id BIGINT, name VARCHAR}. */
-    static String columns(String files) throws SQLException {
+    public static String columns(String files) throws SQLException {
         return String.join(", ", rows("SELECT column_name || ' ' || column_type FROM (DESCRIBE FROM " + files + ")"));
     }
 }

@@ -12,7 +12,6 @@ import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.connect.format.ParquetRows;
-import io.splashdam.connect.pipeline.EveryType;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.Source;
@@ -60,27 +59,6 @@ class RecordFilesIT {
 
         assertThat(DuckDb.rows("SELECT max(level) FROM '" + temp + "/out/*.parquet'"))
                 .containsExactly("10.5");
-    }
-
-    @Test
-    void filesHaveTheTypesOfTheClassAndAreReadIntoEqualRecords() throws Exception {
-        Path input = Files.write(temp.resolve("in.jsonl"), EveryType.lines());
-        PipelineBuilder pipeline = Pipeline.builder("every")
-                .source("in", FileTail.of(input).as(new JsonLines(null)))
-                .sink("in", FileSink.into(temp.resolve("out")).as(Format.PARQUET), EveryType.class)
-                .sink("csv", "in", FileSink.into(temp.resolve("csv")).as(Format.CSV), EveryType.class);
-        try (Splashdam splashdam = Splashdam.inMemory()) {
-            run(pipeline, splashdam);
-        }
-
-        assertThat(DuckDb.columns("'" + temp + "/out/*.parquet'"))
-                .isEqualTo("id INTEGER, paid BOOLEAN, small INTEGER, large BIGINT, ratio FLOAT, level DOUBLE,"
-                        + " unitPrice DECIMAL(38,18), serial DECIMAL(38,0), name VARCHAR, month VARCHAR, uuid VARCHAR,"
-                        + " bytes BLOB, at TIMESTAMP WITH TIME ZONE, day DATE, time TIME, local TIMESTAMP,"
-                        + " shifted VARCHAR, zoned VARCHAR, duration VARCHAR, part JSON, parts JSON, counts JSON,"
-                        + " maybe BIGINT");
-        EveryType.assertRows(read(watch("out")).values);
-        EveryType.assertRows(read(watch("csv").as(CsvLines.of("id"))).values);
     }
 
     @Test

@@ -106,9 +106,6 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
         if (dialect == Dialect.SQLITE) {
             return isText() ? value : forSqlite(value, type == null ? null : type.kind());
         }
-        if (type != null && type.scale() == NANOSECONDS) {
-            checkNanoseconds(value);
-        }
         if (dialect == Dialect.POSTGRESQL) {
             return PostgresText.of(this, value, type == null ? null : type.kind());
         }
@@ -156,16 +153,11 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
         return new JsonRow.Literal(text);
     }
 
-    /** PostgreSQL and MySQL keep microseconds. A column with fewer digits asks for rounding. */
-    private void checkNanoseconds(Object value) throws BadRowException {
-        if (column.isTemporal()
-                && column.scale() == MICROSECONDS
-                && BEYOND_MICROSECONDS.matcher(value.toString()).find()) {
-            throw mismatch(
-                    value,
-                    "it would lose its nanoseconds; call truncatedTo(ChronoUnit.MICROS), or use a column of the type"
-                            + " text to keep them, or one with the precision 3 to round them");
-        }
+    /** Returns true if the column rounds a time to microseconds. A column with fewer digits has been declared to round. */
+    boolean losesNanoseconds(@Nullable Object value, @Nullable FieldType type) {
+        boolean mayHaveThem = value != null && type != null && type.scale() == NANOSECONDS;
+        boolean hasMicroseconds = dialect != Dialect.SQLITE && column.isTemporal() && column.scale() == MICROSECONDS;
+        return mayHaveThem && hasMicroseconds && BEYOND_MICROSECONDS.matcher(String.valueOf(value)).find();
     }
 
     /** Refuses a number for a date, a time or an interval. PostgreSQL would read 1234 as 12:34, or as seconds. */

@@ -1,5 +1,6 @@
 package io.splashdam.connect.jdbc;
 
+import io.splashdam.pipeline.FieldType;
 import io.splashdam.pipeline.Sink;
 import io.splashdam.pipeline.SinkRecord;
 import io.splashdam.pipeline.row.BadRowException;
@@ -11,12 +12,18 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Converts records to changes of a sink's table, as it was when it was found. Owned by the thread of the connector's task. */
 final class SinkTable {
+    private static final Logger log = LoggerFactory.getLogger(SinkTable.class);
+
     private final JdbcSink sink;
     private final SinkLayout layout;
     private final JsonRow fields;
@@ -25,6 +32,9 @@ final class SinkTable {
     private final SinkStatements statements;
     private final TableWriter writer;
     private final boolean isIdempotent;
+
+    /** The columns about which a warning has been logged. */
+    private final Set<SinkColumn> roundingColumns = new HashSet<>();
 
     private SinkTable(JdbcSink sink, DatabaseTable table, Connection connection) throws IOException, SQLException {
         this.sink = sink;
@@ -89,13 +99,27 @@ final class SinkTable {
                 values[i] = JsonRow.ABSENT;
                 unavailable = names[i];
             } else if (names[i] != null) {
-                values[i] = layout.columns().get(i).convert(values[i], key.typeOf(record, names[i]));
+                values[i] = convert(layout.columns().get(i), values[i], key.typeOf(record, names[i]));
             }
         }
         RowStatement statement = unavailable == null
                 ? statements.write(values)
                 : statements.updateOnly(values, DebeziumPlaceholder.noRow(unavailable));
         return new RowChange(record, statement, values);
+    }
+
+    /** {@code Instant.now()} has nanoseconds, which most databases cannot store, so rounding them is no error (ADR 184). */
+    private @Nullable Object convert(SinkColumn column, @Nullable Object value, @Nullable FieldType type)
+            throws BadRowException {
+        if (column.losesNanoseconds(value, type) && roundingColumns.add(column)) {
+            log.warn(
+                    "The column {} of table {} rounds times such as {} to microseconds; call"
+                            + " truncatedTo(ChronoUnit.MICROS), or use a column of the type text to keep the nanoseconds",
+                    column.column().name(),
+                    sink.table(),
+                    value);
+        }
+        return column.convert(value, type);
     }
 
     /**

@@ -20,6 +20,7 @@ import io.splashdam.connect.jdbc.Tables;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.Source;
+import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Consumed;
 import java.io.IOException;
@@ -35,11 +36,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** Creates tables for records of a known class, and reads the tables into the same class. */
+/** Creates tables for records of a known class. {@code RecordMatrixIT} passes all types through them. */
 class RecordTablesIT {
     record Price(int id, BigDecimal unitPrice, boolean paid) {}
 
     record Visit(int id, Instant at) {}
+
+    sealed interface State permits Waiting, Paid {}
+
+    record Waiting(int id, String reason) implements State {}
+
+    record Paid(int id, BigDecimal amount) implements State {}
 
     @TempDir
     Path temp;
@@ -72,35 +79,7 @@ class RecordTablesIT {
         return output.values;
     }
 
-    @Test
-    void aCreatedTableHasTheTypesOfTheClassAndIsReadIntoEqualRecords() throws Exception {
-        Postgres postgres = Postgres.shared();
-        PipelineBuilder pipeline = reading("every", EveryType.lines())
-                .application(
-                        "copy",
-                        builder -> builder.stream("in", Consumed.of(EveryType.class))
-                                .to("out"));
-        Map<String, Database> databases = Map.of("sqlite", sqlite(), "postgres", postgres.database());
-        databases.forEach((name, database) -> pipeline.sink(
-                name,
-                "out",
-                JdbcSink.into(database, "every_type").replacing("id").creatingTable()));
-
-        run(pipeline);
-
-        for (Database database : databases.values()) {
-            EveryType.assertRows(read(database, "every_type"));
-        }
-        try (Connection connection = postgres.connect()) {
-            String types = "SELECT udt_name FROM information_schema.columns WHERE table_name = 'every_type'"
-                    + " ORDER BY ordinal_position";
-            assertThat(String.join(" ", Tables.rows(connection, types)))
-                    .isEqualTo("int4 bool int4 int8 float4 float8 numeric numeric text text uuid bytea timestamptz date"
-                            + " time timestamp text text text jsonb jsonb jsonb int8");
-        }
-    }
-
-    private List<String> guessesOf(PipelineBuilder pipeline) throws InterruptedException {
+    private List<String> warningsOf(PipelineBuilder pipeline, String word) throws InterruptedException {
         Logger logger = (Logger) LoggerFactory.getLogger("io.splashdam.connect.jdbc");
         ListAppender<ILoggingEvent> log = new ListAppender<>();
         log.start();
@@ -112,7 +91,7 @@ class RecordTablesIT {
         }
         return log.list.stream()
                 .map(ILoggingEvent::getFormattedMessage)
-                .filter(line -> line.contains("guessed"))
+                .filter(line -> line.contains(word))
                 .toList();
     }
 
@@ -126,34 +105,65 @@ class RecordTablesIT {
                 .sink("in", table(sqlite(), "declared"), Price.class)
                 .sink("other", "in", table(sqlite(), "unknown"));
 
-        assertThat(guessesOf(pipeline))
+        assertThat(warningsOf(pipeline, "guessed"))
                 .singleElement(as(STRING))
                 .contains("[id, unit_price, paid] of table unknown", "value.class", "sink(topic, sink, Row.class)");
         assertThat(read(sqlite(), "declared")).containsExactly("{\"id\":1,\"unit_price\":9.5,\"paid\":true}");
     }
 
     @Test
-    void aValueThatItsColumnWouldRoundIsRefusedByName() throws Exception {
-        Postgres postgres = Postgres.shared();
+    void aDecimalThatSqliteWouldRoundIsRefusedWithARemedy() throws Exception {
         String third = "{\"id\":1,\"unitPrice\":0.33333333333333333333,\"paid\":true}";
-        String nanos = "{\"id\":1,\"at\":\"2027-01-02T10:00:00.123456789Z\"}";
 
         assertThatThrownBy(() -> run(reading("a", List.of(third)).sink("in", table(sqlite(), "thirds"), Price.class)))
                 .hasMessageContainingAll("column unit_price", "0.33333333333333333333", "type TEXT to keep it");
-        assertThatThrownBy(() ->
-                        run(reading("b", List.of(nanos)).sink("in", table(postgres.database(), "nanos"), Visit.class)))
-                .hasMessageContainingAll("column at", "00.123456789Z", "precision 3");
 
-        try (Connection lite = DriverManager.getConnection("jdbc:sqlite:" + temp.resolve("out.db"));
-                Connection server = postgres.connect()) {
+        try (Connection lite = DriverManager.getConnection("jdbc:sqlite:" + temp.resolve("out.db"))) {
             Tables.execute(lite, "CREATE TABLE kept (id INT PRIMARY KEY, unit_price TEXT, paid BOOLEAN)");
-            Tables.execute(server, "CREATE TABLE millis (id INT PRIMARY KEY, at timestamptz(3))");
         }
         run(reading("c", List.of(third)).sink("in", table(sqlite(), "kept"), Price.class));
-        run(reading("d", List.of(nanos)).sink("in", table(postgres.database(), "millis"), Visit.class));
         assertThat(read(sqlite(), "kept")).singleElement(as(STRING)).contains("0.33333333333333333333");
-        assertThat(read(postgres.database(), "millis"))
+    }
+
+    @Test
+    void nanosecondsAreRoundedWithOneWarningUnlessTheColumnDecides() throws Exception {
+        Postgres postgres = Postgres.shared();
+        try (Connection server = postgres.connect()) {
+            Tables.execute(server, "CREATE TABLE millis (id INT PRIMARY KEY, at timestamptz(3))");
+            Tables.execute(server, "CREATE TABLE nanos (id INT PRIMARY KEY, at text)");
+        }
+        String line = "{\"id\":1,\"at\":\"2027-01-02T10:00:00.123456789Z\"}";
+        PipelineBuilder pipeline = reading("visits", List.of(line, line));
+        for (String name : List.of("millis", "micros", "nanos")) {
+            pipeline.sink(name, "in", table(postgres.database(), name), Visit.class);
+        }
+
+        assertThat(warningsOf(pipeline, "rounds"))
                 .singleElement(as(STRING))
-                .contains("10:00:00.123+00:00");
+                .contains("column at of table micros", "00.123456789Z", "type text");
+        assertThat(read(postgres.database(), "millis")).singleElement(as(STRING)).contains("00.123+00:00");
+        assertThat(read(postgres.database(), "micros")).singleElement(as(STRING)).contains("00.123457+00:00");
+        assertThat(read(postgres.database(), "nanos")).containsExactly(line);
+    }
+
+    @Test
+    void aMemberOfASealedTypeReplacesTheWholeRowAndNeedsOnlyItsOwnColumns() throws Exception {
+        try (Connection lite = DriverManager.getConnection("jdbc:sqlite:" + temp.resolve("out.db"))) {
+            Tables.execute(lite, "CREATE TABLE payments (id INT PRIMARY KEY, amount NUMERIC)");
+        }
+        List<String> lines = List.of("{\"id\":1,\"reason\":\"card\"}", "{\"id\":1,\"amount\":9.5}");
+        PipelineBuilder pipeline = reading("states", lines)
+                .application("copy", builder -> {
+                    var states = builder.withTypes(State.class).stream("in", Consumed.of(State.class));
+                    states.map(KeyValue::pair).to("states");
+                    states.map(KeyValue::pair).filter((key, state) -> state instanceof Paid).to("payments");
+                })
+                .sink("states", table(sqlite(), "states"))
+                .sink("payments", JdbcSink.into(sqlite(), "payments"));
+
+        assertThat(warningsOf(pipeline, "guessed")).isEmpty();
+        assertThat(read(sqlite(), "states"))
+                .containsExactly("{\"id\":1,\"@type\":\"Paid\",\"reason\":null,\"amount\":9.5}");
+        assertThat(read(sqlite(), "payments")).containsExactly("{\"id\":1,\"amount\":9.5}");
     }
 }

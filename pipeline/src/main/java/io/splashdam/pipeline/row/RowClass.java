@@ -17,6 +17,8 @@ import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.splashdam.pipeline.FieldType;
 import io.splashdam.pipeline.FieldType.Kind;
 import io.splashdam.streams.engine.serde.JsonClass;
+import io.splashdam.streams.engine.values.SealedJson;
+import io.splashdam.streams.engine.values.SealedTypes;
 import io.splashdam.streams.serde.JsonSerde;
 import java.lang.annotation.Annotation;
 import java.math.BigDecimal;
@@ -40,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param typed the fields whose class decides their JSON. A field of the class {@code Object} is not among them
  */
 record RowClass(List<String> names, Map<String, Field> typed) {
-    static final ObjectMapper DEFAULT_MAPPER = JsonSerde.newMapper();
+    static final ObjectMapper DEFAULT_MAPPER = SealedJson.addTo(JsonSerde.newMapper(), generator -> false);
 
     private static final int NANOSECONDS = 9;
 

@@ -12,10 +12,12 @@ import io.splashdam.pipeline.row.RowClass.Field;
 import io.splashdam.streams.engine.dsl.TaggedCodec;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.JsonClass;
+import io.splashdam.streams.engine.values.SealedTypes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -118,8 +120,10 @@ public final class RowTypes {
 
     private Shape shape(List<String> names) {
         Map<String, List<Optional<Field>>> candidates = new HashMap<>();
+        Set<String> own = new HashSet<>(names);
+        own.remove(SealedTypes.PROPERTY);
         for (RowClass each : classes) {
-            if (!isChosenByFields || Set.copyOf(each.names()).equals(Set.copyOf(names))) {
+            if (!isChosenByFields || Set.copyOf(each.names()).equals(own)) {
                 JsonRow declared = new JsonRow(each.names());
                 names.stream().filter(name -> declared.index(name) >= 0).forEach(name -> {
                     Field field = each.typed().get(each.names().get(declared.index(name)));
@@ -130,6 +134,9 @@ public final class RowTypes {
         Map<String, Field> fields = new HashMap<>();
         Map<String, FieldType> types = new LinkedHashMap<>();
         for (String name : names) {
+            if (name.equals(SealedTypes.PROPERTY) && !candidates.containsKey(name)) {
+                types.put(name, FieldType.of(Kind.TEXT));
+            }
             agreed(candidates.getOrDefault(name, List.of())).ifPresent(field -> {
                 fields.put(name, field);
                 types.put(name, field.type());

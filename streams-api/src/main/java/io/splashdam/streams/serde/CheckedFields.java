@@ -93,6 +93,9 @@ final class CheckedFields extends DelegatingDeserializer {
 
     @Override
     public Object deserialize(JsonParser in, DeserializationContext context) throws IOException {
+        if (ColumnTexts.hasJson(in) && !((BeanDeserializerBase) _delegatee).getValueInstantiator().canCreateFromString()) {
+            return ColumnTexts.readJson(in, this, context);
+        }
         JsonToken first = in.currentToken();
         // The object is already open if its first field has named its type.
         if (first != JsonToken.START_OBJECT && first != JsonToken.FIELD_NAME && first != JsonToken.END_OBJECT) {

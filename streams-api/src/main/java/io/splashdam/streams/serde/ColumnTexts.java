@@ -39,7 +39,6 @@ final class ColumnTexts {
 
     static void addTo(ObjectMapper mapper) {
         mapper.registerModule(new SimpleModule("splashdam-columns").setDeserializerModifier(new Containers()));
-        mapper.addHandler(new Records());
         mapper.coercionConfigFor(LogicalType.POJO).setCoercion(CoercionInputShape.EmptyString, CoercionAction.AsNull);
     }
 
@@ -52,13 +51,14 @@ final class ColumnTexts {
         return length > 0 && !isNull && "\"{[ \t\r\n".indexOf(bytes[at]) < 0;
     }
 
-    private static boolean hasJson(JsonParser in) throws IOException {
+    /** Returns true if the parser is at a field whose text is a JSON object or array. */
+    static boolean hasJson(JsonParser in) throws IOException {
         boolean isField =
                 in.hasToken(JsonToken.VALUE_STRING) && in.getParsingContext().inObject();
         return isField && (in.getText().startsWith("{") || in.getText().startsWith("["));
     }
 
-    private static Object readJson(JsonParser in, JsonDeserializer<?> reader, DeserializationContext context)
+    static Object readJson(JsonParser in, JsonDeserializer<?> reader, DeserializationContext context)
             throws IOException {
         try (JsonParser inner = JSON.createParser(in.getText())) {
             inner.setCodec(in.getCodec());
@@ -68,24 +68,6 @@ final class ColumnTexts {
                 return context.reportInputMismatch(reader, "the text continues after the end of its JSON");
             }
             return value;
-        }
-    }
-
-    /** Is called only where Jackson has no way to create an object from a text. */
-    private static final class Records extends DeserializationProblemHandler {
-        @Override
-        public Object handleMissingInstantiator(
-                DeserializationContext context,
-                Class<?> type,
-                ValueInstantiator instantiator,
-                JsonParser in,
-                String message)
-                throws IOException {
-            // Jackson does not pass the type arguments, without which the components would get other classes.
-            if (!hasJson(in) || type.getTypeParameters().length > 0) {
-                return NOT_HANDLED;
-            }
-            return readJson(in, context.findRootValueDeserializer(context.constructType(type)), context);
         }
     }
 

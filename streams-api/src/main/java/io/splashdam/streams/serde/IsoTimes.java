@@ -49,13 +49,13 @@ final class IsoTimes {
         add(module, Instant.class, InstantText::format, TimeText::instant);
         add(module, LocalDate.class, LocalDate::toString, TimeText::localDate);
         // These formatters also write the seconds if they are zero, which many readers require.
-        add(module, LocalTime.class, DateTimeFormatter.ISO_LOCAL_TIME::format, by(LocalTime::parse, LocalTime::from));
+        add(module, LocalTime.class, DateTimeFormatter.ISO_LOCAL_TIME::format, TimeText::localTime);
         add(module, LocalDateTime.class, DateTimeFormatter.ISO_LOCAL_DATE_TIME::format, TimeText::localDateTime);
         add(module, OffsetTime.class, DateTimeFormatter.ISO_OFFSET_TIME::format, TimeText::offsetTime);
         add(module, OffsetDateTime.class, DateTimeFormatter.ISO_OFFSET_DATE_TIME::format, TimeText::offsetDateTime);
         add(module, ZonedDateTime.class, DateTimeFormatter.ISO_ZONED_DATE_TIME::format, TimeText::zonedDateTime);
         add(module, Year.class, Year::toString, by(Year::parse, Year::from));
-        add(module, YearMonth.class, YearMonth::toString, by(YearMonth::parse, YearMonth::from));
+        add(module, YearMonth.class, YearMonth::toString, by(text -> YearMonth.parse(TimeText.withIsoYear(text)), YearMonth::from));
         add(module, MonthDay.class, MonthDay::toString, by(MonthDay::parse, MonthDay::from));
         add(module, Duration.class, Duration::toString, (rules, text) -> Duration.parse(text));
         add(module, Period.class, Period::toString, (rules, text) -> Period.parse(text));

@@ -8,6 +8,7 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.OffsetTime;
+import java.time.Year;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
@@ -20,6 +21,8 @@ import java.time.temporal.TemporalQueries;
 import java.time.temporal.TemporalQuery;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +35,12 @@ final class TimeText {
 
     private static final String DECLARE_ZONE = "name the zone with @JsonFormat(timezone = \"UTC\")";
     private static final String UTC = " UTC";
+
+    /** Matches a year that ISO 8601 writes with a sign: one with more than four digits, or one before Christ. */
+    private static final Pattern REMOTE_YEAR = Pattern.compile("(\\d{4,9})(-\\d\\d.*?)( BC)?");
+
+    private static final int YEAR_DIGITS = 4;
+    private static final DateTimeFormatter ISO_YEAR = DateTimeFormatter.ofPattern("uuuu", Locale.ROOT);
 
     /** The lenient offset accepts {@code +05}, {@code +0530} and {@code +05:30}. */
     private static final DateTimeFormatter OFFSET = new DateTimeFormatterBuilder()
@@ -172,6 +181,11 @@ final class TimeText {
         return time.toLocalDate();
     }
 
+    /** PostgreSQL rounds {@link LocalTime#MAX} to {@code 24:00:00}, and its driver also reads that as the end of the day. */
+    LocalTime localTime(String text) {
+        return other(text, iso -> iso.equals("24:00:00") ? LocalTime.MAX : LocalTime.parse(iso), LocalTime::from);
+    }
+
     OffsetTime offsetTime(String text) {
         return (formatter != null ? formatter : TIME_WITH_OFFSET).parse(text, OffsetTime::from);
     }
@@ -186,11 +200,28 @@ final class TimeText {
             return formatter.parse(text);
         }
         String iso = text.endsWith(UTC) ? text.substring(0, text.length() - UTC.length()) + "Z" : text;
+        iso = withIsoYear(iso);
         int space = iso.indexOf(' ');
         if (space > 0 && space < iso.indexOf(':')) {
             iso = iso.substring(0, space) + 'T' + iso.substring(space + 1);
         }
         return DATE_AND_MORE.parse(iso);
+    }
+
+    /**
+     * Converts {@code 12000-01-01} to {@code +12000-01-01}, and {@code 0044-03-15 BC} to {@code -0043-03-15}. PostgreSQL
+     * writes both forms, and {@code YearMonth.toString} the first.
+     */
+    static String withIsoYear(String text) {
+        if (text.indexOf('-') <= YEAR_DIGITS && !text.endsWith(" BC")) {
+            return text;
+        }
+        Matcher date = REMOTE_YEAR.matcher(text);
+        if (!date.matches()) {
+            return text;
+        }
+        int year = Integer.parseInt(date.group(1));
+        return ISO_YEAR.format(Year.of(date.group(3) == null ? year : 1 - year)) + date.group(2);
     }
 
     /** A date stands for its midnight, because pandas leaves out the times of a column if all are midnight. */

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.values;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
@@ -41,6 +42,8 @@ import org.jspecify.annotations.Nullable;
 // A mapper's introspectors are never serialized.
 @SuppressWarnings("serial")
 public final class SealedJson extends NopAnnotationIntrospector {
+    private static final JsonFactory JSON = new JsonFactory();
+
     private final ObjectMapper mapper;
     private final Predicate<JsonGenerator> writesKey;
 
@@ -154,7 +157,7 @@ public final class SealedJson extends NopAnnotationIntrospector {
                 JsonParser in, DeserializationContext context, @Nullable TokenBuffer buffered, String failure)
                 throws IOException {
             if (in.hasToken(JsonToken.VALUE_STRING)) {
-                return read(in.getText(), in, context);
+                return isJson(in.getText()) ? readColumn(in, context) : read(in.getText(), in, context);
             }
             if (!in.hasToken(JsonToken.END_OBJECT)) {
                 return super._deserializeTypedUsingDefaultImpl(in, context, buffered, failure);
@@ -164,6 +167,24 @@ public final class SealedJson extends NopAnnotationIntrospector {
             JsonParser again = fields.asParser(in);
             again.nextToken();
             return read(names(fields.asParser(in)), again, context);
+        }
+
+        /** The name of an enum constant cannot begin like JSON. */
+        private static boolean isJson(String text) {
+            return text.startsWith("{") || text.startsWith("[") || text.startsWith("\"");
+        }
+
+        /** Reads the JSON in a text, which a source gives for a column. */
+        private Object readColumn(JsonParser in, DeserializationContext context) throws IOException {
+            try (JsonParser inner = JSON.createParser(in.getText())) {
+                inner.setCodec(in.getCodec());
+                inner.nextToken();
+                Object value = deserializeTypedFromAny(inner, context);
+                if (inner.nextToken() != null) {
+                    return context.reportInputMismatch(baseType(), "the text continues after the end of its JSON");
+                }
+                return value;
+            }
         }
 
         private static Set<String> names(JsonParser fields) throws IOException {

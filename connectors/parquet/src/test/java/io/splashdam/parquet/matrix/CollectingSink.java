@@ -1,0 +1,45 @@
+package io.splashdam.parquet.matrix;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.Sink;
+import io.splashdam.pipeline.SinkConnector;
+import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.streams.serde.JsonSerde;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** Keeps the records of some topics for the thread of the test. */
+final class CollectingSink implements SinkConnector {
+    private final List<SinkRecord> collected = new CopyOnWriteArrayList<>();
+
+    List<SinkRecord> records(String topic) {
+        return collected.stream().filter(record -> record.partition().topic().equals(topic)).toList();
+    }
+
+    <T> List<T> values(String topic, Class<T> type) {
+        return records(topic).stream().map(record -> value(record, type)).toList();
+    }
+
+    static <T> T value(SinkRecord record, Class<T> type) {
+        return JsonSerde.of(type).deserializer().deserialize("", record.value());
+    }
+
+    @Override
+    public Sink open(Context context) {
+        return new Sink() {
+            @Override
+            public Map<TopicPartition, Long> positions() {
+                return context.committed();
+            }
+
+            @Override
+            public void write(List<SinkRecord> records, Map<TopicPartition, Long> nextOffsets) {
+                collected.addAll(records);
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+}
