@@ -59,7 +59,7 @@ record JsonValue(JsonToken token, String text) {
                             start,
                             (int) in.skipChildren().currentTokenLocation().getCharOffset() + 1);
                 }
-                fields.put(encodable(name), new JsonValue(token, encodable(text)));
+                fields.put(encodable(name, name), new JsonValue(token, encodable(text, name)));
             }
             if (in.nextToken() != null) {
                 throw new BadFormat("has text after the end of its JSON object");
@@ -72,10 +72,10 @@ record JsonValue(JsonToken token, String text) {
         }
     }
 
-    private static String encodable(String text) throws BadFormat {
+    private static String encodable(String text, String field) throws BadFormat {
         for (int i = 0; i < text.length(); i++) {
             if (Character.isSurrogate(text.charAt(i)) && !Character.isSupplementaryCodePoint(text.codePointAt(i++))) {
-                throw new BadFormat("has half of a surrogate pair, which UTF-8 cannot represent");
+                throw new BadFormat("has half of a surrogate pair, which UTF-8 cannot represent, in the field " + field);
             }
         }
         return text;

@@ -25,13 +25,19 @@ import org.jspecify.annotations.Nullable;
 /** Converts the values of JSON whose text PostgreSQL does not read: arrays, remote years, and Debezium's forms (ADR 156). */
 final class PostgresText {
     /** A year of ISO 8601 with a sign, or the year 0, which is 1 BC. */
-    private static final Pattern REMOTE_YEAR = Pattern.compile("([+-]\\d{4,9}|0000)(-\\d\\d-.*)");
+    private static final Pattern REMOTE_YEAR = Pattern.compile("([+-]\\d{4,10}|0000)(-\\d\\d-.*)");
 
     /** A time other than midnight. */
     private static final Pattern TIME_OF_DAY = Pattern.compile("\\d[T ](?=\\d\\d:)[0:.]*[1-9]");
 
     /** An offset other than that of UTC. */
     private static final Pattern OFFSET = Pattern.compile(":[\\d.]+ ?[+-][0:]*[1-9]");
+
+    /** The calendar of PostgreSQL begins in November 4714 BC. */
+    private static final int MIN_YEAR = -4713;
+
+    private static final int MAX_YEAR_OF_TIMESTAMP = 294_276;
+    private static final int MAX_YEAR_OF_DATE = 5_874_897;
 
     private static final int WKB_LINE_STRING = 2;
     private static final int WKB_POLYGON = 3;
@@ -46,6 +52,7 @@ final class PostgresText {
     static Object of(SinkColumn column, Object value, @Nullable Kind kind) throws BadRowException {
         String type = column.column().typeName();
         int code = column.column().type();
+        checkCharacters(column, value.toString());
         if (kind == Kind.JSON && value instanceof String text && type.matches("jsonb?")) {
             // A text of a union is a JSON string, and not a document.
             return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
@@ -57,6 +64,14 @@ final class PostgresText {
         return code == Types.ARRAY && value instanceof Nested array && isArray(array)
                 ? array(column, type.substring(1), array)
                 : scalar(column, type, value);
+    }
+
+    /** The error of PostgreSQL would name the number of a parameter instead of the column. */
+    private static void checkCharacters(SinkColumn column, String text) throws BadRowException {
+        boolean isEscaped = column.column().typeName().equals("jsonb") && text.replace("\\\\", "").contains("\\u0000");
+        if (isEscaped || text.indexOf('\0') >= 0) {
+            throw column.mismatch(text, "PostgreSQL cannot store the character 0x00; remove it, or write bytes");
+        }
     }
 
     /** With {@code include.unknown.datatypes}, Debezium passes on the text of a type as bytes. */
@@ -100,7 +115,7 @@ final class PostgresText {
                         && OFFSET.matcher(value.toString()).find()) {
                     throw column.mismatch(value, "it would lose its offset; use a column of the type timestamptz");
                 }
-                return withEra(value.toString());
+                return withEra(column, type, value.toString());
             }
             case "numeric" -> {
                 return value.equals("POSITIVE_INFINITY")
@@ -133,12 +148,15 @@ final class PostgresText {
     }
 
     /** Converts {@code -0043-03-15} to {@code 0044-03-15 BC}, and {@code +12000-01-01} to {@code 12000-01-01}. */
-    private static String withEra(String iso) {
+    private static String withEra(SinkColumn column, String type, String iso) throws BadRowException {
         Matcher date = iso.isEmpty() || iso.charAt(0) > '0' ? null : REMOTE_YEAR.matcher(iso);
         if (date == null || !date.matches()) {
             return iso;
         }
-        int year = Integer.parseInt(date.group(1));
+        long year = Long.parseLong(date.group(1));
+        if (year < MIN_YEAR || year > (type.equals("date") ? MAX_YEAR_OF_DATE : MAX_YEAR_OF_TIMESTAMP)) {
+            throw column.mismatch(iso, "its year is out of range; write null, or use a column of the type text");
+        }
         return String.format(Locale.ROOT, year > 0 ? "%04d%s" : "%04d%s BC", year > 0 ? year : 1 - year, date.group(2));
     }
 

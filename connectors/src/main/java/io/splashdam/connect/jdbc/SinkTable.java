@@ -24,6 +24,9 @@ import org.slf4j.LoggerFactory;
 final class SinkTable {
     private static final Logger log = LoggerFactory.getLogger(SinkTable.class);
 
+    /** Names the class of a member of a sealed type. */
+    private static final String CLASS_FIELD = "@type";
+
     private final JdbcSink sink;
     private final SinkLayout layout;
     private final JsonRow fields;
@@ -142,13 +145,21 @@ final class SinkTable {
             throw new BadRowException("the field " + name + " is the second one for the column "
                     + layout.fields().get(index));
         }
-        // A null without a schema or a class has no type. Its column is added with the first value.
-        if (index < 0
-                && !(sink.addsColumns() && value == null && !record.fieldTypes().containsKey(name))) {
+        if (index < 0 && needsColumn(name, value, record)) {
             throw new BadRowException("the field " + name + " has no column among " + String.join(", ", layout.fields())
                     + "; " + remedy(name));
         }
         return index;
+    }
+
+    private boolean needsColumn(String name, @Nullable Object value, SinkRecord record) {
+        if (sink.addsColumns()) {
+            // A null without a schema or a class has no type. Its column is added with the first value.
+            return value != null || record.fieldTypes().containsKey(name);
+        }
+        // A table for one member of a sealed type needs no column for its class, or for the fields of other members.
+        boolean isMember = record.fieldTypes().containsKey(CLASS_FIELD);
+        return !isMember || (value != null && !name.equals(CLASS_FIELD));
     }
 
     private String remedy(String field) {

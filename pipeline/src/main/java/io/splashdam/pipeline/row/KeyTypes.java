@@ -122,7 +122,7 @@ public final class KeyTypes {
             return new Typed(key, wholeType);
         }
         if (key[0] == '{') {
-            return fields.convert(key);
+            return fields.convertKey(key);
         }
         String json = new String(key, UTF_8);
         // The text of a time does not tell which of the declared types has written it.

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param names the names of all fields
  * @param typed the fields whose class decides their JSON. A field of the class {@code Object} is not among them
  */
-record RowClass(List<String> names, Map<String, Field> typed) {
+record RowClass(Class<?> type, List<String> names, Map<String, Field> typed) {
     static final ObjectMapper DEFAULT_MAPPER = SealedJson.addTo(JsonSerde.newMapper(), generator -> false);
 
     private static final int NANOSECONDS = 9;
@@ -91,7 +91,7 @@ record RowClass(List<String> names, Map<String, Field> typed) {
                 names.add(property.getName());
                 field(property, mapper).ifPresent(field -> typed.put(property.getName(), field));
             });
-            classes.add(new RowClass(names, typed));
+            classes.add(new RowClass(written.type(), names, typed));
         }
         return classes;
     }

@@ -52,8 +52,12 @@ public final class RowTypes {
     @SuppressWarnings("ArrayRecordComponent")
     public record Typed(byte[] bytes, Map<String, FieldType> types) {}
 
-    /** Holds what is known about the objects with one list of names. */
-    private record Shape(Map<String, Field> fields, Map<String, FieldType> types) {}
+    /**
+     * Holds what is known about the objects with one list of names.
+     *
+     * @param ofSiblings the fields that only the other members of a sealed type have
+     */
+    private record Shape(Map<String, Field> fields, Map<String, FieldType> types, List<String> ofSiblings) {}
 
     /** Creates the types for what some codecs write. There are none if the class of any codec is unknown. */
     public RowTypes(List<Codec<?>> writers) {
@@ -87,10 +91,20 @@ public final class RowTypes {
     /**
      * Returns an object whose fields have the forms of their kinds. A topology may have copied the texts of a CSV file,
      * so the field {@code "paid":"true"} becomes {@code "paid":true}, for example. Fields that the class lacks are kept.
+     * A member of a sealed type gets null for the fields of the other members, so that it replaces their whole row.
      *
      * @throws BadRowException if a field does not fit its class
      */
     public Typed convert(byte[] object) throws BadRowException {
+        return convert(object, false);
+    }
+
+    /** Converts an object like {@link #convert(byte[])}, but adds no fields. */
+    Typed convertKey(byte[] object) throws BadRowException {
+        return convert(object, true);
+    }
+
+    private Typed convert(byte[] object, boolean isKey) throws BadRowException {
         if (classes.isEmpty()) {
             return new Typed(object, Map.of());
         }
@@ -115,34 +129,58 @@ public final class RowTypes {
             json.add(json(name) + ":"
                     + convert(name, values.get(i), shape.fields().get(name)));
         }
+        if (!isKey) {
+            shape.ofSiblings().forEach(name -> json.add(json(name) + ":null"));
+        }
         return new Typed(json.toString().getBytes(UTF_8), shape.types());
     }
 
     private Shape shape(List<String> names) {
-        Map<String, List<Optional<Field>>> candidates = new HashMap<>();
         Set<String> own = new HashSet<>(names);
-        own.remove(SealedTypes.PROPERTY);
-        for (RowClass each : classes) {
-            if (!isChosenByFields || Set.copyOf(each.names()).equals(own)) {
-                JsonRow declared = new JsonRow(each.names());
-                names.stream().filter(name -> declared.index(name) >= 0).forEach(name -> {
-                    Field field = each.typed().get(each.names().get(declared.index(name)));
-                    candidates.computeIfAbsent(name, any -> new ArrayList<>()).add(Optional.ofNullable(field));
-                });
-            }
-        }
-        Map<String, Field> fields = new HashMap<>();
+        boolean namesClass = own.remove(SealedTypes.PROPERTY);
+        List<RowClass> possible = classes.stream()
+                .filter(each -> !isChosenByFields || Set.copyOf(each.names()).equals(own))
+                .toList();
+        List<RowClass> siblings = namesClass ? siblingsOf(possible) : List.of();
+        JsonRow present = new JsonRow(names);
+        List<String> ofSiblings = siblings.stream()
+                .flatMap(each -> each.names().stream())
+                .filter(name -> present.index(name) < 0)
+                .distinct()
+                .toList();
+
+        Map<String, Field> fields = fields(names, possible);
+        fields.putAll(fields(ofSiblings, siblings));
         Map<String, FieldType> types = new LinkedHashMap<>();
-        for (String name : names) {
-            if (name.equals(SealedTypes.PROPERTY) && !candidates.containsKey(name)) {
-                types.put(name, FieldType.of(Kind.TEXT));
-            }
-            agreed(candidates.getOrDefault(name, List.of())).ifPresent(field -> {
-                fields.put(name, field);
-                types.put(name, field.type());
+        if (namesClass) {
+            types.put(SealedTypes.PROPERTY, FieldType.of(Kind.TEXT));
+        }
+        fields.forEach((name, field) -> types.put(name, field.type()));
+        return new Shape(fields, Collections.unmodifiableMap(types), ofSiblings);
+    }
+
+    private List<RowClass> siblingsOf(List<RowClass> members) {
+        List<Class<?>> siblings = members.stream()
+                .flatMap(member -> SealedTypes.siblings(member.type()).stream())
+                .toList();
+        return classes.stream().filter(each -> siblings.contains(each.type())).toList();
+    }
+
+    /** Returns the fields on whose classes all owners agree, in the order of the names. */
+    private static Map<String, Field> fields(List<String> names, List<RowClass> owners) {
+        Map<String, List<Optional<Field>>> candidates = new HashMap<>();
+        for (RowClass each : owners) {
+            JsonRow declared = new JsonRow(each.names());
+            names.stream().filter(name -> declared.index(name) >= 0).forEach(name -> {
+                Field field = each.typed().get(each.names().get(declared.index(name)));
+                candidates.computeIfAbsent(name, any -> new ArrayList<>()).add(Optional.ofNullable(field));
             });
         }
-        return new Shape(fields, Collections.unmodifiableMap(types));
+        Map<String, Field> fields = new LinkedHashMap<>();
+        for (String name : names) {
+            agreed(candidates.getOrDefault(name, List.of())).ifPresent(field -> fields.put(name, field));
+        }
+        return fields;
     }
 
     private static Optional<Field> agreed(List<Optional<Field>> candidates) {

@@ -13,9 +13,9 @@ import java.util.Map;
 
 /** Describes what has become of the samples that did not come back equal. */
 record Outcomes(List<Sample> samples) {
-    /** Returns the lines that a target is expected to have. */
-    static List<String> exceptions(Target target) throws IOException {
-        String prefix = target + " ";
+    /** Returns the lines that a target or a store is expected to have. */
+    static List<String> exceptions(String path) throws IOException {
+        String prefix = path + " ";
         try (InputStream file = Outcomes.class.getResourceAsStream("exceptions.txt")) {
             return new String(file.readAllBytes(), UTF_8).lines()
                     .filter(line -> line.startsWith(prefix))

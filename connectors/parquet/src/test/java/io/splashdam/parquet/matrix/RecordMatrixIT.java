@@ -256,11 +256,11 @@ class RecordMatrixIT {
         }
     }
 
-    private void checkApplications() {
+    private void checkApplications() throws Exception {
         Outcomes outcomes = new Outcomes(samples);
         for (String path : List.of("withTypes", "JsonSerde", "topic")) {
             for (String part : List.of(" key", " value")) {
-                softly.assertThat(outcomes.of(seen(path + part).values(), List.of(), true)).as(path + part).isEmpty();
+                softly.assertThat(outcomes.of(seen(path + part).values(), List.of(), true)).as(path + part).containsExactlyElementsOf(Outcomes.exceptions(path));
             }
         }
     }
@@ -269,7 +269,7 @@ class RecordMatrixIT {
         List<EveryType> rows = collected.values(target.name("read_rows"), EveryType.class);
         softly.assertThat(new Outcomes(samples).of(rows, collected.records(target.name("refused")), target.hasScales()))
                 .as("rows in %s", target)
-                .containsExactlyInAnyOrderElementsOf(Outcomes.exceptions(target));
+                .containsExactlyInAnyOrderElementsOf(Outcomes.exceptions(target.name()));
 
         softly.assertThat(Contents.each(collected.values(target.name("read_entries"), Entry.class), target.hasScales()))
                 .as("sealed rows in %s", target)
@@ -288,6 +288,6 @@ class RecordMatrixIT {
                 .toList();
         softly.assertThat(new Outcomes(copied).of(seen(copy.name("copies")).values(), collected.records(copy.name("uncopied")), copy.hasScales()))
                 .as("rows from %s in %s", target, copy)
-                .isSubsetOf(Outcomes.exceptions(copy));
+                .isSubsetOf(Outcomes.exceptions(copy.name()));
     }
 }

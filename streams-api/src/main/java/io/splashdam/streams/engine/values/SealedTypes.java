@@ -62,7 +62,7 @@ public final class SealedTypes {
     }
 
     /** Returns the other members of all sealed types of a class, so that its JSON is the same for each of these types. */
-    static List<Class<?>> siblings(Class<?> member) {
+    public static List<Class<?>> siblings(Class<?> member) {
         return parents(member)
                 .flatMap(parent -> members(parent).stream())
                 .filter(each -> each != member)
