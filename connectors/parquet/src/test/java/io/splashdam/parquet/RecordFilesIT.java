@@ -9,7 +9,6 @@ import io.splashdam.connect.file.DirectoryWatch;
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.connect.file.FileSink.Format;
 import io.splashdam.connect.file.FileTail;
-import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.connect.format.ParquetRows;
 import io.splashdam.pipeline.Pipeline;

@@ -75,7 +75,8 @@ record JsonValue(JsonToken token, String text) {
     private static String encodable(String text, String field) throws BadFormat {
         for (int i = 0; i < text.length(); i++) {
             if (Character.isSurrogate(text.charAt(i)) && !Character.isSupplementaryCodePoint(text.codePointAt(i++))) {
-                throw new BadFormat("has half of a surrogate pair, which UTF-8 cannot represent, in the field " + field);
+                throw new BadFormat(
+                        "has half of a surrogate pair, which UTF-8 cannot represent, in the field " + field);
             }
         }
         return text;

@@ -68,7 +68,8 @@ final class PostgresText {
 
     /** The error of PostgreSQL would name the number of a parameter instead of the column. */
     private static void checkCharacters(SinkColumn column, String text) throws BadRowException {
-        boolean isEscaped = column.column().typeName().equals("jsonb") && text.replace("\\\\", "").contains("\\u0000");
+        boolean isEscaped = column.column().typeName().equals("jsonb")
+                && text.replace("\\\\", "").contains("\\u0000");
         if (isEscaped || text.indexOf('\0') >= 0) {
             throw column.mismatch(text, "PostgreSQL cannot store the character 0x00; remove it, or write bytes");
         }

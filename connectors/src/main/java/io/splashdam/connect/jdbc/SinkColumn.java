@@ -157,7 +157,9 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
     boolean losesNanoseconds(@Nullable Object value, @Nullable FieldType type) {
         boolean mayHaveThem = value != null && type != null && type.scale() == NANOSECONDS;
         boolean hasMicroseconds = dialect != Dialect.SQLITE && column.isTemporal() && column.scale() == MICROSECONDS;
-        return mayHaveThem && hasMicroseconds && BEYOND_MICROSECONDS.matcher(String.valueOf(value)).find();
+        return mayHaveThem
+                && hasMicroseconds
+                && BEYOND_MICROSECONDS.matcher(String.valueOf(value)).find();
     }
 
     /** Refuses a number for a date, a time or an interval. PostgreSQL would read 1234 as 12:34, or as seconds. */

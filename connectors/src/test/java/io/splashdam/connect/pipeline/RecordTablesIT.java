@@ -141,8 +141,12 @@ class RecordTablesIT {
         assertThat(warningsOf(pipeline, "rounds"))
                 .singleElement(as(STRING))
                 .contains("column at of table micros", "00.123456789Z", "type text");
-        assertThat(read(postgres.database(), "millis")).singleElement(as(STRING)).contains("00.123+00:00");
-        assertThat(read(postgres.database(), "micros")).singleElement(as(STRING)).contains("00.123457+00:00");
+        assertThat(read(postgres.database(), "millis"))
+                .singleElement(as(STRING))
+                .contains("00.123+00:00");
+        assertThat(read(postgres.database(), "micros"))
+                .singleElement(as(STRING))
+                .contains("00.123457+00:00");
         assertThat(read(postgres.database(), "nanos")).containsExactly(line);
     }
 
@@ -156,7 +160,9 @@ class RecordTablesIT {
                 .application("copy", builder -> {
                     var states = builder.withTypes(State.class).stream("in", Consumed.of(State.class));
                     states.map(KeyValue::pair).to("states");
-                    states.map(KeyValue::pair).filter((key, state) -> state instanceof Paid).to("payments");
+                    states.map(KeyValue::pair)
+                            .filter((key, state) -> state instanceof Paid)
+                            .to("payments");
                 })
                 .sink("states", table(sqlite(), "states"))
                 .sink("payments", JdbcSink.into(sqlite(), "payments"));

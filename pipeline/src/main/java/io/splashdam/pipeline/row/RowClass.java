@@ -18,7 +18,6 @@ import io.splashdam.pipeline.FieldType;
 import io.splashdam.pipeline.FieldType.Kind;
 import io.splashdam.streams.engine.serde.JsonClass;
 import io.splashdam.streams.engine.values.SealedJson;
-import io.splashdam.streams.engine.values.SealedTypes;
 import io.splashdam.streams.serde.JsonSerde;
 import java.lang.annotation.Annotation;
 import java.math.BigDecimal;

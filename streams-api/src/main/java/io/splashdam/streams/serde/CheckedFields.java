@@ -93,7 +93,8 @@ final class CheckedFields extends DelegatingDeserializer {
 
     @Override
     public Object deserialize(JsonParser in, DeserializationContext context) throws IOException {
-        if (ColumnTexts.hasJson(in) && !((BeanDeserializerBase) _delegatee).getValueInstantiator().canCreateFromString()) {
+        if (ColumnTexts.hasJson(in)
+                && !((BeanDeserializerBase) _delegatee).getValueInstantiator().canCreateFromString()) {
             return ColumnTexts.readJson(in, this, context);
         }
         JsonToken first = in.currentToken();

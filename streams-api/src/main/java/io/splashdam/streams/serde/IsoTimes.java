@@ -55,7 +55,11 @@ final class IsoTimes {
         add(module, OffsetDateTime.class, DateTimeFormatter.ISO_OFFSET_DATE_TIME::format, TimeText::offsetDateTime);
         add(module, ZonedDateTime.class, DateTimeFormatter.ISO_ZONED_DATE_TIME::format, TimeText::zonedDateTime);
         add(module, Year.class, Year::toString, by(Year::parse, Year::from));
-        add(module, YearMonth.class, YearMonth::toString, by(text -> YearMonth.parse(TimeText.withIsoYear(text)), YearMonth::from));
+        add(
+                module,
+                YearMonth.class,
+                YearMonth::toString,
+                by(text -> YearMonth.parse(TimeText.withIsoYear(text)), YearMonth::from));
         add(module, MonthDay.class, MonthDay::toString, by(MonthDay::parse, MonthDay::from));
         add(module, Duration.class, Duration::toString, (rules, text) -> Duration.parse(text));
         add(module, Period.class, Period::toString, (rules, text) -> Period.parse(text));

@@ -14,7 +14,9 @@ final class CollectingSink implements SinkConnector {
     private final List<SinkRecord> collected = new CopyOnWriteArrayList<>();
 
     List<SinkRecord> records(String topic) {
-        return collected.stream().filter(record -> record.partition().topic().equals(topic)).toList();
+        return collected.stream()
+                .filter(record -> record.partition().topic().equals(topic))
+                .toList();
     }
 
     <T> List<T> values(String topic, Class<T> type) {

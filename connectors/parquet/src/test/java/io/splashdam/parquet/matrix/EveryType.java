@@ -27,15 +27,52 @@ import java.util.UUID;
 /** Has a component of each type that stores, topics and connectors support. */
 @SuppressWarnings("ArrayRecordComponent")
 record EveryType(
-        int id, Boolean paid, Byte tiny, Short small, Integer count, Long large, Float ratio, Double level,
-        BigDecimal unitPrice, BigInteger serial, Character letter, String name, Status status, UUID uuid, byte[] bytes,
-        Instant createdAt, LocalDate day, LocalTime time, LocalDateTime local, OffsetDateTime shifted, OffsetTime opens,
-        ZonedDateTime zoned, Duration duration, Period period, Year year, YearMonth billed, MonthDay birthday,
-        Month month, DayOfWeek weekday, ZoneId zone, ZoneOffset shift,
-        Part part, Box<Part> box, Event event, List<Event> events, Set<Status> states, Map<String, Long> counts,
-        Map<LocalDate, List<Box<BigDecimal>>> prices, long[] numbers,
-        Optional<Long> maybe, Optional<String> note, Optional<Event> lastEvent) {
-    enum Status { OPEN, PAID }
+        int id,
+        Boolean paid,
+        Byte tiny,
+        Short small,
+        Integer count,
+        Long large,
+        Float ratio,
+        Double level,
+        BigDecimal unitPrice,
+        BigInteger serial,
+        Character letter,
+        String name,
+        Status status,
+        UUID uuid,
+        byte[] bytes,
+        Instant createdAt,
+        LocalDate day,
+        LocalTime time,
+        LocalDateTime local,
+        OffsetDateTime shifted,
+        OffsetTime opens,
+        ZonedDateTime zoned,
+        Duration duration,
+        Period period,
+        Year year,
+        YearMonth billed,
+        MonthDay birthday,
+        Month month,
+        DayOfWeek weekday,
+        ZoneId zone,
+        ZoneOffset shift,
+        Part part,
+        Box<Part> box,
+        Event event,
+        List<Event> events,
+        Set<Status> states,
+        Map<String, Long> counts,
+        Map<LocalDate, List<Box<BigDecimal>>> prices,
+        long[] numbers,
+        Optional<Long> maybe,
+        Optional<String> note,
+        Optional<Event> lastEvent) {
+    enum Status {
+        OPEN,
+        PAID
+    }
 
     record Part(String name, BigDecimal price, Double weight, byte[] code, Optional<Instant> soldAt) {}
 
@@ -52,10 +89,28 @@ record EveryType(
 
     record Transfer(int id, Instant sentAt, Box<Part> goods) implements Entry {}
 
-    enum Marker implements Event { START, END }
+    enum Marker implements Event {
+        START,
+        END
+    }
 
     /** Has fewer components, because a primary key has at most 32 columns. */
-    record Key(boolean paid, long large, double level, BigDecimal unitPrice, String name, Status status, UUID uuid,
-            byte[] bytes, Instant createdAt, LocalDate day, LocalTime time, LocalDateTime local, ZonedDateTime zoned,
-            Duration duration, Box<Long> box, Event event, Set<Status> states) {}
+    record Key(
+            boolean paid,
+            long large,
+            double level,
+            BigDecimal unitPrice,
+            String name,
+            Status status,
+            UUID uuid,
+            byte[] bytes,
+            Instant createdAt,
+            LocalDate day,
+            LocalTime time,
+            LocalDateTime local,
+            ZonedDateTime zoned,
+            Duration duration,
+            Box<Long> box,
+            Event event,
+            Set<Status> states) {}
 }

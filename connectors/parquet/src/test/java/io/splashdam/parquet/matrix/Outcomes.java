@@ -17,7 +17,8 @@ record Outcomes(List<Sample> samples) {
     static List<String> exceptions(String path) throws IOException {
         String prefix = path + " ";
         try (InputStream file = Outcomes.class.getResourceAsStream("exceptions.txt")) {
-            return new String(file.readAllBytes(), UTF_8).lines()
+            return new String(file.readAllBytes(), UTF_8)
+                    .lines()
                     .filter(line -> line.startsWith(prefix))
                     .map(line -> line.substring(prefix.length()))
                     .toList();
@@ -26,7 +27,9 @@ record Outcomes(List<Sample> samples) {
 
     /** Returns a line for each sample that was refused, changed, lost or repeated. */
     List<String> of(Collection<EveryType> rows, List<SinkRecord> deadLetters, boolean hasScales) {
-        List<Integer> refusedIds = deadLetters.stream().map(letter -> CollectingSink.value(letter, EveryType.class).id()).toList();
+        List<Integer> refusedIds = deadLetters.stream()
+                .map(letter -> CollectingSink.value(letter, EveryType.class).id())
+                .toList();
         List<String> lines = new ArrayList<>();
         for (Sample sample : samples) {
             int id = sample.row().id();
@@ -49,7 +52,8 @@ record Outcomes(List<Sample> samples) {
                 .findFirst()
                 .orElseThrow();
         String naming = "(?s).*(field|column|text of) " + sample.field().toLowerCase(Locale.ROOT) + "\\b.*";
-        boolean isNamed = !sample.field().isEmpty() && reason.replace("_", "").toLowerCase(Locale.ROOT).matches(naming);
+        boolean isNamed = !sample.field().isEmpty()
+                && reason.replace("_", "").toLowerCase(Locale.ROOT).matches(naming);
         return "refuses " + sample.name() + (isNamed ? "" : " without its name: " + reason);
     }
 

@@ -42,8 +42,38 @@ import java.util.stream.Stream;
 final class RandomValues {
     private static final int MAX_ELEMENTS = 3;
     private static final List<String> PIECES = List.of(
-            "a", "Z", "7", "007", "1e5", "-", " ", ",", ";", "\"", "'", "\\", "\\x00", "\\N", "\n", "\r\n", "\r", "\t", "{", "}",
-            "[", "]", "null", "NaN", "true", "2027-01-02", "é", "日本", "😀", "\u2028", "\ufeff", "\u0001");
+            "a",
+            "Z",
+            "7",
+            "007",
+            "1e5",
+            "-",
+            " ",
+            ",",
+            ";",
+            "\"",
+            "'",
+            "\\",
+            "\\x00",
+            "\\N",
+            "\n",
+            "\r\n",
+            "\r",
+            "\t",
+            "{",
+            "}",
+            "[",
+            "]",
+            "null",
+            "NaN",
+            "true",
+            "2027-01-02",
+            "é",
+            "日本",
+            "😀",
+            "\u2028",
+            "\ufeff",
+            "\u0001");
     private static final List<String> ZONES = List.of("Z", "UTC", "+05:45", "Europe/Oslo", "America/St_Johns");
 
     private final Random random;
@@ -64,7 +94,9 @@ final class RandomValues {
                 entry(Float.class, () -> (float) Math.scalb(random.nextGaussian(), random.nextInt(-100, 100))),
                 entry(Double.class, this::anyDouble),
                 entry(double.class, this::anyDouble),
-                entry(BigDecimal.class, () -> BigDecimal.valueOf(anyLong() % 1_000_000_000_000_000L, random.nextInt(19))),
+                entry(
+                        BigDecimal.class,
+                        () -> BigDecimal.valueOf(anyLong() % 1_000_000_000_000_000L, random.nextInt(19))),
                 entry(BigInteger.class, () -> BigInteger.valueOf(anyLong())),
                 entry(Character.class, () -> (char) random.nextInt(1, 256)),
                 entry(String.class, () -> String.join("", some(() -> oneOf(PIECES)))),
@@ -100,7 +132,8 @@ final class RandomValues {
     /** Returns a record, or a member of a sealed type, that has the given id. */
     <T> T row(Class<T> type, int id) {
         Class<?> member = type.isSealed() ? oneOf(List.of(type.getPermittedSubclasses())) : type;
-        return type.cast(create(member, part -> part.getName().equals("id") ? id : orNull(part.getGenericType(), null)));
+        return type.cast(
+                create(member, part -> part.getName().equals("id") ? id : orNull(part.getGenericType(), null)));
     }
 
     /** Returns a record whose own components are not null. */
@@ -176,7 +209,8 @@ final class RandomValues {
     }
 
     private <T> List<T> some(Supplier<T> element) {
-        return new ArrayList<>(Stream.generate(element).limit(random.nextInt(MAX_ELEMENTS + 1)).toList());
+        return new ArrayList<>(
+                Stream.generate(element).limit(random.nextInt(MAX_ELEMENTS + 1)).toList());
     }
 
     private <T> T oneOf(List<T> choices) {

@@ -1,7 +1,5 @@
 package io.splashdam.parquet.matrix;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.Soak;
@@ -15,7 +13,6 @@ import io.splashdam.parquet.matrix.EveryType.Key;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
-import io.splashdam.pipeline.SinkRecord;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
@@ -32,9 +29,7 @@ import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -45,7 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Passes generated records through stores, topics, sinks and sources (ADR 184). Each comes back equal, unless {@code
+ * Passes generated records through stores, topics, sinks and sources (ADR 181). Each comes back equal, unless {@code
  * exceptions.txt} lists it. From the second seed on, each source also copies to another sink, so five seeds cover all pairs.
  */
 @Tag("scaled")
@@ -99,8 +94,10 @@ class RecordMatrixIT {
             }
             softly.assertAll();
         } catch (Exception | AssertionError e) {
-            throw new AssertionError("seed " + seed + "; repeat: ./mvnw -pl connectors/parquet -am verify -Dfast"
-                    + " -Dtest=RecordMatrixIT -Dseed=" + seed, e);
+            throw new AssertionError(
+                    "seed " + seed + "; repeat: ./mvnw -pl connectors/parquet -am verify -Dfast"
+                            + " -Dtest=RecordMatrixIT -Dseed=" + seed,
+                    e);
         }
     }
 
@@ -108,7 +105,9 @@ class RecordMatrixIT {
         directory = Files.createDirectory(temp.resolve("seed" + Long.toUnsignedString(seed)));
         samples = Sample.all(seed);
         RandomValues random = new RandomValues(seed);
-        entries = IntStream.range(0, ENTRIES).mapToObj(id -> random.row(Entry.class, id)).toList();
+        entries = IntStream.range(0, ENTRIES)
+                .mapToObj(id -> random.row(Entry.class, id))
+                .toList();
         keys = IntStream.range(0, ENTRIES).mapToObj(id -> random.key(Key.class)).toList();
     }
 
@@ -121,7 +120,8 @@ class RecordMatrixIT {
         List<String> lines = IntStream.range(0, samples.size())
                 .mapToObj(id -> "{\"id\":" + id + ",\"isRepeated\":" + isRepeated + "}")
                 .toList();
-        Path input = Files.write(directory.resolve("ids.jsonl"), lines, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        Path input = Files.write(
+                directory.resolve("ids.jsonl"), lines, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         JsonSerde<EveryType> json = JsonSerde.of(EveryType.class);
         return pipeline("write")
                 .topic("ids", 1)
@@ -129,8 +129,14 @@ class RecordMatrixIT {
                 .application("stores", builder -> {
                     KStream<EveryType, EveryType> rows = lines(builder.withTypes(EveryType.class))
                             .map((key, line) -> KeyValue.pair(row(line.id()), row(line.isRepeated() ? 0 : line.id())));
-                    observe("withTypes", rows.groupByKey().reduce((stored, next) -> stored).toStream());
-                    observe("JsonSerde", rows.groupByKey(Grouped.with("json", json, json)).reduce((stored, next) -> stored).toStream());
+                    observe(
+                            "withTypes",
+                            rows.groupByKey().reduce((stored, next) -> stored).toStream());
+                    observe(
+                            "JsonSerde",
+                            rows.groupByKey(Grouped.with("json", json, json))
+                                    .reduce((stored, next) -> stored)
+                                    .toStream());
                 });
     }
 
@@ -138,13 +144,25 @@ class RecordMatrixIT {
         PipelineBuilder pipeline = storing(false)
                 .topic("rows", 1)
                 .application("rows", this::writeTopics)
-                .application("topic", builder -> observe("topic", builder.stream("rows", Consumed.of(EveryType.class, EveryType.class))));
-        String[] keyColumns = Arrays.stream(Key.class.getRecordComponents()).map(RecordComponent::getName).toArray(String[]::new);
+                .application(
+                        "topic",
+                        builder -> observe(
+                                "topic", builder.stream("rows", Consumed.of(EveryType.class, EveryType.class))));
+        String[] keyColumns = Arrays.stream(Key.class.getRecordComponents())
+                .map(RecordComponent::getName)
+                .toArray(String[]::new);
         for (Target target : Target.values()) {
-            pipeline.sink(target.name("rows"), List.of("rows"), target.sink(directory, "rows"), tolerant(target.name("refused")));
+            pipeline.sink(
+                    target.name("rows"),
+                    List.of("rows"),
+                    target.sink(directory, "rows"),
+                    tolerant(target.name("refused")));
             pipeline.sink(target.name("entries"), "entries", target.sink(directory, "entries"));
             if (target.isDatabase()) {
-                pipeline.sink(target.name("keys"), "keys", target.table(directory, "keys").replacingByRecordKey(keyColumns));
+                pipeline.sink(
+                        target.name("keys"),
+                        "keys",
+                        target.table(directory, "keys").replacingByRecordKey(keyColumns));
             }
         }
         return pipeline;
@@ -182,7 +200,8 @@ class RecordMatrixIT {
         for (Target target : Target.values()) {
             Target copy = next(target, shift);
             ConnectSettings settings = tolerant(copy.name("uncopied")).withClasses(null, EveryType.class);
-            pipeline.sink(copy.name("copies"), List.of(target.name("read_rows")), copy.sink(directory, "copies"), settings);
+            pipeline.sink(
+                    copy.name("copies"), List.of(target.name("read_rows")), copy.sink(directory, "copies"), settings);
         }
         return pipeline;
     }
@@ -194,12 +213,14 @@ class RecordMatrixIT {
             pipeline.source(target.name("copies"), target.source(directory, "copies"));
             topics.add(target.name("uncopied"));
         }
-        return pipeline.sink("collect", topics, collected, ConnectSettings.defaults()).application("copies", builder -> {
-            for (Target target : Target.values()) {
-                builder.stream(target.name("copies"), Consumed.of(EveryType.class))
-                        .foreach((key, row) -> seen(target.name("copies")).put(row.id(), row));
-            }
-        });
+        return pipeline.sink("collect", topics, collected, ConnectSettings.defaults())
+                .application("copies", builder -> {
+                    for (Target target : Target.values()) {
+                        builder.stream(target.name("copies"), Consumed.of(EveryType.class))
+                                .foreach((key, row) ->
+                                        seen(target.name("copies")).put(row.id(), row));
+                    }
+                });
     }
 
     private PipelineBuilder pipeline(String id) {
@@ -237,22 +258,30 @@ class RecordMatrixIT {
 
     private void checkColumns(Postgres postgres) throws Exception {
         softly.assertThat(DuckDb.columns("'" + directory + "/rows_parquet/*.parquet'"))
-                .isEqualTo("id INTEGER, paid BOOLEAN, tiny INTEGER, small INTEGER, count INTEGER, large BIGINT, ratio FLOAT,"
-                        + " level DOUBLE, unitPrice DECIMAL(38,18), serial DECIMAL(38,0), letter VARCHAR, name VARCHAR,"
-                        + " status VARCHAR, uuid VARCHAR, bytes BLOB, createdAt TIMESTAMP WITH TIME ZONE, day DATE,"
-                        + " time TIME_NS, local TIMESTAMP_NS, shifted VARCHAR, opens VARCHAR, zoned VARCHAR,"
-                        + " duration VARCHAR, period VARCHAR, year VARCHAR, billed VARCHAR, birthday VARCHAR,"
-                        + " month VARCHAR, weekday VARCHAR, zone VARCHAR, shift VARCHAR, part JSON, box JSON, event JSON,"
-                        + " events JSON, states JSON, counts JSON, prices JSON, numbers JSON, maybe BIGINT, note VARCHAR,"
-                        + " lastEvent JSON");
-        softly.assertThat(DuckDb.columns("'" + directory + "/entries_parquet/*.parquet'").split(", "))
-                .containsExactlyInAnyOrder("@type VARCHAR", "id INTEGER", "amount DECIMAL(38,18)", "sentAt TIMESTAMP WITH TIME ZONE", "goods JSON");
+                .isEqualTo(
+                        "id INTEGER, paid BOOLEAN, tiny INTEGER, small INTEGER, count INTEGER, large BIGINT, ratio FLOAT,"
+                                + " level DOUBLE, unitPrice DECIMAL(38,18), serial DECIMAL(38,0), letter VARCHAR, name VARCHAR,"
+                                + " status VARCHAR, uuid VARCHAR, bytes BLOB, createdAt TIMESTAMP WITH TIME ZONE, day DATE,"
+                                + " time TIME_NS, local TIMESTAMP_NS, shifted VARCHAR, opens VARCHAR, zoned VARCHAR,"
+                                + " duration VARCHAR, period VARCHAR, year VARCHAR, billed VARCHAR, birthday VARCHAR,"
+                                + " month VARCHAR, weekday VARCHAR, zone VARCHAR, shift VARCHAR, part JSON, box JSON, event JSON,"
+                                + " events JSON, states JSON, counts JSON, prices JSON, numbers JSON, maybe BIGINT, note VARCHAR,"
+                                + " lastEvent JSON");
+        softly.assertThat(DuckDb.columns("'" + directory + "/entries_parquet/*.parquet'")
+                        .split(", "))
+                .containsExactlyInAnyOrder(
+                        "@type VARCHAR",
+                        "id INTEGER",
+                        "amount DECIMAL(38,18)",
+                        "sentAt TIMESTAMP WITH TIME ZONE",
+                        "goods JSON");
         try (Connection connection = postgres.connect()) {
             String types = "SELECT udt_name FROM information_schema.columns WHERE table_name = '"
                     + Target.tableName(directory, "rows") + "' ORDER BY ordinal_position";
             softly.assertThat(String.join(" ", Tables.rows(connection, types)))
                     .isEqualTo("int4 bool int4 int4 int4 int8 float4 float8 numeric numeric text text text uuid bytea"
-                            + " timestamptz date time timestamp" + " text".repeat(12) + " jsonb".repeat(8) + " int8 text jsonb");
+                            + " timestamptz date time timestamp" + " text".repeat(12) + " jsonb".repeat(8)
+                            + " int8 text jsonb");
         }
     }
 
@@ -260,7 +289,9 @@ class RecordMatrixIT {
         Outcomes outcomes = new Outcomes(samples);
         for (String path : List.of("withTypes", "JsonSerde", "topic")) {
             for (String part : List.of(" key", " value")) {
-                softly.assertThat(outcomes.of(seen(path + part).values(), List.of(), true)).as(path + part).containsExactlyElementsOf(Outcomes.exceptions(path));
+                softly.assertThat(outcomes.of(seen(path + part).values(), List.of(), true))
+                        .as(path + part)
+                        .containsExactlyElementsOf(Outcomes.exceptions(path));
             }
         }
     }
@@ -275,7 +306,10 @@ class RecordMatrixIT {
                 .as("sealed rows in %s", target)
                 .containsExactlyInAnyOrderElementsOf(Contents.each(entries, target.hasScales()));
         if (target.isDatabase()) {
-            List<Key> kept = IntStream.range(0, ENTRIES).filter(id -> id % 2 == 0).mapToObj(keys::get).toList();
+            List<Key> kept = IntStream.range(0, ENTRIES)
+                    .filter(id -> id % 2 == 0)
+                    .mapToObj(keys::get)
+                    .toList();
             softly.assertThat(Contents.each(collected.values(target.name("read_keys"), Key.class), false))
                     .as("keys in %s", target)
                     .containsExactlyInAnyOrderElementsOf(Contents.each(kept, false));
@@ -284,9 +318,14 @@ class RecordMatrixIT {
 
     private void checkCopies(Target target, Target copy) throws Exception {
         List<Sample> copied = collected.values(target.name("read_rows"), EveryType.class).stream()
-                .map(row -> new Sample(samples.get(row.id()).field(), samples.get(row.id()).name(), row))
+                .map(row -> new Sample(
+                        samples.get(row.id()).field(), samples.get(row.id()).name(), row))
                 .toList();
-        softly.assertThat(new Outcomes(copied).of(seen(copy.name("copies")).values(), collected.records(copy.name("uncopied")), copy.hasScales()))
+        softly.assertThat(new Outcomes(copied)
+                        .of(
+                                seen(copy.name("copies")).values(),
+                                collected.records(copy.name("uncopied")),
+                                copy.hasScales()))
                 .as("rows from %s in %s", target, copy)
                 .isSubsetOf(Outcomes.exceptions(copy.name()));
     }

@@ -80,7 +80,11 @@ record Sample(String field, String name, EveryType row) {
         add(all, "day", LocalDate.of(1, 1, 1), LocalDate.of(1582, 10, 10), LocalDate.of(9999, 12, 31));
         add(all, "day", LocalDate.of(0, 2, 29), LocalDate.of(12_000, 1, 1), LocalDate.MAX);
         add(all, "time", LocalTime.MIDNIGHT, LocalTime.MAX);
-        add(all, "local", LocalDateTime.parse("1969-12-31T23:59:59.123456789"), LocalDateTime.parse("9999-12-31T00:00"));
+        add(
+                all,
+                "local",
+                LocalDateTime.parse("1969-12-31T23:59:59.123456789"),
+                LocalDateTime.parse("9999-12-31T00:00"));
         add(all, "shifted", OffsetDateTime.MIN, OffsetDateTime.MAX);
         add(all, "opens", OffsetTime.MIN, OffsetTime.MAX);
         ZonedDateTime twice = ZonedDateTime.parse("2027-10-31T02:30+02:00[Europe/Oslo]");
@@ -114,7 +118,9 @@ record Sample(String field, String name, EveryType row) {
 
     private static EveryType with(int id, String field, Object value) {
         Map<String, Object> values = value == null ? Map.of("id", id) : Map.of("id", id, field, value);
-        return RandomValues.create(EveryType.class,
-                part -> values.getOrDefault(part.getName(), part.getType() == Optional.class ? Optional.empty() : null));
+        return RandomValues.create(
+                EveryType.class,
+                part -> values.getOrDefault(
+                        part.getName(), part.getType() == Optional.class ? Optional.empty() : null));
     }
 }

@@ -18,7 +18,11 @@ import java.util.Locale;
 
 /** A sink, and the source that reads its files or its table. */
 enum Target {
-    CSV, JSON, PARQUET, SQLITE, POSTGRESQL;
+    CSV,
+    JSON,
+    PARQUET,
+    SQLITE,
+    POSTGRESQL;
 
     /** Returns the name for the topic, the connector, and the folder or table of some rows. */
     String name(String rows) {
@@ -41,12 +45,15 @@ enum Target {
     }
 
     JdbcSink table(Path directory, String rows) throws Exception {
-        return JdbcSink.into(database(directory, rows), tableName(directory, rows)).creatingTable();
+        return JdbcSink.into(database(directory, rows), tableName(directory, rows))
+                .creatingTable();
     }
 
     SourceConnector source(Path directory, String rows) throws Exception {
         if (isDatabase()) {
-            return JdbcTableSource.of(database(directory, rows), tableName(directory, rows)).keyedBy("id").once();
+            return JdbcTableSource.of(database(directory, rows), tableName(directory, rows))
+                    .keyedBy("id")
+                    .once();
         }
         FileFormat format = this == CSV ? CsvLines.of("id") : this == JSON ? new JsonLines("id") : ParquetRows.of("id");
         return DirectoryWatch.of(directory.resolve(name(rows))).as(format).withSettleMs(0);
@@ -58,6 +65,8 @@ enum Target {
     }
 
     private Database database(Path directory, String rows) throws Exception {
-        return this == SQLITE ? Database.at("jdbc:sqlite:" + directory.resolve(rows + ".db")) : Postgres.shared().database();
+        return this == SQLITE
+                ? Database.at("jdbc:sqlite:" + directory.resolve(rows + ".db"))
+                : Postgres.shared().database();
     }
 }
