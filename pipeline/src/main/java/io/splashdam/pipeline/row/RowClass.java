@@ -17,6 +17,7 @@ import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.splashdam.pipeline.FieldType;
 import io.splashdam.pipeline.FieldType.Kind;
 import io.splashdam.streams.engine.serde.JsonClass;
+import io.splashdam.streams.engine.values.SealedJson;
 import io.splashdam.streams.serde.JsonSerde;
 import java.lang.annotation.Annotation;
 import java.math.BigDecimal;
@@ -39,8 +40,8 @@ import org.jspecify.annotations.Nullable;
  * @param names the names of all fields
  * @param typed the fields whose class decides their JSON. A field of the class {@code Object} is not among them
  */
-record RowClass(List<String> names, Map<String, Field> typed) {
-    static final ObjectMapper DEFAULT_MAPPER = JsonSerde.newMapper();
+record RowClass(Class<?> type, List<String> names, Map<String, Field> typed) {
+    static final ObjectMapper DEFAULT_MAPPER = SealedJson.addTo(JsonSerde.newMapper(), generator -> false);
 
     private static final int NANOSECONDS = 9;
 
@@ -89,7 +90,7 @@ record RowClass(List<String> names, Map<String, Field> typed) {
                 names.add(property.getName());
                 field(property, mapper).ifPresent(field -> typed.put(property.getName(), field));
             });
-            classes.add(new RowClass(names, typed));
+            classes.add(new RowClass(written.type(), names, typed));
         }
         return classes;
     }
