@@ -117,6 +117,7 @@ class TaggedCodecTest {
     }
 
     @Test
+    @SuppressWarnings("Incomparable") // The map stays empty.
     void keysAndValuesHaveTheBytesOfThePreviousVersion() {
         var basket = new Basket(List.of(ROUTE), new TreeSet<>(Set.of(Size.LARGE)), Map.of(1L, BigDecimal.TEN), null);
         var history = new History(ROUTE, new TreeMap<>(), 1);

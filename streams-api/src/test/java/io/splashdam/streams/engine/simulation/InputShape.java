@@ -22,8 +22,8 @@ record InputShape(Order order, long epochMs, long waitMs) {
 
     private static final long YEAR_MS = 365 * 86_400_000L;
 
-    /** Live input in another order takes less time than this, so that the guess of the wait is right. */
-    private static final long COVERING_WAIT_MS = 30_000;
+    /** Even a reader with slow calls fetches live input in another order within this time, so that the guess of the wait is right. */
+    private static final long COVERING_WAIT_MS = 60_000;
 
     enum Order {
         OF_POSITIONS,
