@@ -54,6 +54,11 @@ interface Item {
             return values()[Math.floorMod(number, values().length)];
         }
 
+        /** Returns true if a store or a repartitioning refuses these items, because their JSON loses a part (ADR 180). */
+        boolean isRefusedAsState() {
+            return this == IGNORED_COMPONENT || this == NARROWED_NUMBER;
+        }
+
         Item of(String text) {
             return constructor.apply(text);
         }

@@ -7,6 +7,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.process.Soak;
 import io.splashdam.broker.simulation.QuietLogging;
 import io.splashdam.streams.ApacheLoader;
+import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -84,7 +85,17 @@ class ReferenceAgainstKafkaStreamsTest {
             List<SourceRecord> input = RandomItems.input(pipeline, random(~seed), kind);
             Results expected =
                     Results.of(pipeline, runKafkaStreams(apacheItems.topology(random(seed), kind.name()), input));
-            Results found = Reference.run(pipeline, input);
+            Results found;
+            try {
+                found = Reference.run(pipeline, input);
+            } catch (OperatorFailure e) {
+                // Kafka Streams loses that part of the value without a report.
+                assertThat(kind.isRefusedAsState())
+                        .as("%s, seed %d: %s", kind, seed, e)
+                        .isTrue();
+                assertThat(e).hasMessageContaining("cannot be stored: at /");
+                continue;
+            }
 
             assertThatCode(() -> found.expectEqualTo(expected))
                     .as("%s, -Dreference.seeds=1 -Dreference.first=%d", kind, seed)

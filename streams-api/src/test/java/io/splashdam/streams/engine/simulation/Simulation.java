@@ -121,7 +121,8 @@ final class Simulation {
         } else if (seed >= FIRST_SEED_OF_DIAMONDS) {
             scenario = DiamondsTest.scenario(random, calls);
         } else if (seed < 0 && seed % 2 == 0) {
-            scenario = RandomItems.scenario(random, Item.Kind.number(seed / 2));
+            Item.Kind kind = Item.Kind.number(seed / 2);
+            scenario = RandomItems.scenario(random, kind.isRefusedAsState() ? Item.Kind.LOSSY_SERDE : kind);
         } else if (isAmong(seed, FIRST_SEED_WITH_FOREIGN_KEYS)) {
             scenario = RandomTableJoins.scenario(random);
         } else if (seed >= FIRST_SEED_WITH_TABLES) {
