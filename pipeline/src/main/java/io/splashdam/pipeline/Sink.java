@@ -79,6 +79,19 @@ public interface Sink extends AutoCloseable {
         return true;
     }
 
+    /**
+     * Ends a {@linkplain SinkConnector.Context#replacement replacement}: the records of all calls of {@link #write} take the
+     * place of the old results, atomically if the target supports it. Until then, these records need not be durable, and
+     * {@link #complete} is not called. The sink is closed afterwards. After a failure or a crash, even one after this call,
+     * the whole replacement is repeated.
+     *
+     * @param nextOffsets the offsets to continue from, for all partitions
+     */
+    default void publish(Map<TopicPartition, Long> nextOffsets) throws IOException {
+        throw new UnsupportedOperationException(
+                "Expected a sink that can replace its results, but " + this + " cannot");
+    }
+
     @Override
     void close() throws IOException;
 }

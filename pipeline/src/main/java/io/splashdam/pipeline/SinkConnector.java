@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Describes an external system to write to. Immutable; a new {@link Sink} is opened after each failure. */
 public interface SinkConnector {
@@ -19,6 +20,24 @@ public interface SinkConnector {
     /** Returns the type of the connector with its file, table or host, for people. It must not contain credentials. */
     default String system() {
         return getClass().getSimpleName();
+    }
+
+    /**
+     * Returns the settings that determine the content of the target, such as its name and its key. If the text changes, the
+     * target no longer equals that of a fresh run. It must not contain credentials, timeouts or sizes of batches.
+     */
+    default String fingerprint() {
+        return system();
+    }
+
+    /**
+     * Returns what a recalculation can do with the target, and changes nothing. Only after {@link Replacement.Kind#OWN} is the
+     * sink opened with a {@link Context#replacement}.
+     *
+     * @throws IOException if the target has to be asked, and is not available
+     */
+    default Replacement replacement(Replacement.Request request) throws IOException {
+        return new Replacement(Replacement.Kind.FOREIGN, system() + " keeps what it has received");
     }
 
     /** Returns what the user has to do before the target receives the results of a reset, without a full stop. */
@@ -70,10 +89,22 @@ public interface SinkConnector {
      *     partition without a committed offset is missing
      * @param topicIds the ids of the topics, as far as the brokers report them. Offsets that the target has stored with
      *     another id belong to a topic that has been deleted
+     * @param replacement null, unless the sink is opened to replace all that it has written. It then ignores its positions, and
+     *     receives the topics from their beginning. Readers of the target see the old results until {@link Sink#publish}
      */
     record Context(
             String id,
             List<TopicPartition> partitions,
             Map<TopicPartition, Long> committed,
-            Map<String, String> topicIds) {}
+            Map<String, String> topicIds,
+            Replacement.@Nullable Request replacement) {
+        /** Creates the parameters of a sink that continues. */
+        public Context(
+                String id,
+                List<TopicPartition> partitions,
+                Map<TopicPartition, Long> committed,
+                Map<String, String> topicIds) {
+            this(id, partitions, committed, topicIds, null);
+        }
+    }
 }

@@ -3,6 +3,7 @@ package io.splashdam.pipeline;
 import io.splashdam.state.remedy.Remedy;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 
 /** Describes an external system to read from. Immutable; a new {@link Source} is opened after each failure. */
 public interface SourceConnector {
@@ -42,6 +43,44 @@ public interface SourceConnector {
      */
     default boolean copiesLog() {
         return false;
+    }
+
+    /**
+     * Returns the settings that determine the records, such as a path and a format. If the text changes, the results no
+     * longer equal those of a fresh run. It must not contain credentials, timeouts or sizes of batches.
+     */
+    default String fingerprint() {
+        return system();
+    }
+
+    /**
+     * Returns a copy for a topic that the pipeline reads only as a table without event times. Such a source may pass on
+     * an edit of its input as new, changed and deleted rows.
+     */
+    default SourceConnector asTable() {
+        return this;
+    }
+
+    /**
+     * Compares the input with what has been read, and changes nothing. Called at each start, so it has to be fast if
+     * nothing has changed. The result is empty if the source cannot read all its input again, as for a log that rotates. A
+     * recalculation then keeps the topic.
+     *
+     * @param committed as for {@link #open}
+     */
+    default Optional<InputReview> review(Map<String, String> committed) throws IOException {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the offsets with which {@link #review} finds no edits and no revisions. An edited file then continues at its
+     * present end.
+     *
+     * @param committed as for {@link #open}
+     * @return all offsets, including those that stay the same
+     */
+    default Map<String, String> accept(Map<String, String> committed) throws IOException {
+        return committed;
     }
 
     /** Returns what the user has to know before the source starts from its beginning again, without a full stop. */

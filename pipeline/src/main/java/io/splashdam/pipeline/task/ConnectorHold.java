@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.task;
 
 import io.splashdam.pipeline.ConnectorState;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,13 +14,23 @@ import org.apache.kafka.common.header.Header;
 /** Keeps the connectors of a runner from copying records until their pipeline is ready for them. Thread-safe. */
 public final class ConnectorHold {
     private final List<ConnectorTask> tasks = new CopyOnWriteArrayList<>();
+    private final Map<String, PendingReplacement> replacements = new HashMap<>();
     private boolean isHeld;
 
     public ConnectorHold() {}
 
     public synchronized void add(ConnectorTask task) {
         task.setHeld(isHeld);
+        PendingReplacement replacement = replacements.get(task.name);
+        if (replacement != null && task instanceof SinkTask sink) {
+            sink.setReplacement(replacement);
+        }
         tasks.add(task);
+    }
+
+    /** Lets a sink that is started later replace its target. */
+    public synchronized void replace(String name, PendingReplacement replacement) {
+        replacements.put(name, replacement);
     }
 
     /** Lets the connectors that are started later open their systems, but copy nothing until {@link #release}. */

@@ -87,6 +87,14 @@ public final class SinkTask extends ConnectorTask {
     /** Is read when it is first needed. */
     private @Nullable Withdrawal withdrawal;
 
+    /** Null if the target need not be replaced. */
+    private volatile @Nullable PendingReplacement replacement;
+
+    /** While the target is replaced: the offsets that have to be reached first, and those that have been. */
+    private final Map<TopicPartition, Long> replacementEnds = new HashMap<>();
+
+    private final Map<TopicPartition, Long> replacedOffsets = new HashMap<>();
+
     private long nextCheckMs;
     private long pendingBytes;
     private long firstPendingMs;
@@ -136,12 +144,22 @@ public final class SinkTask extends ConnectorTask {
      * it is requested. Called by any thread.
      */
     public boolean isWritten() {
+        PendingReplacement pending = replacement;
+        if (pending != null && !pending.isDone()) {
+            // The pipeline releases the replacement when it has nothing else to wait for.
+            return !pending.isReleased();
+        }
         if (!new EndOffsetCheck(group, topics, logClient).isCommitted()) {
             return false;
         }
         boolean isDone = isComplete;
         isCompletionRequested = !isDone;
         return isDone;
+    }
+
+    /** Must be called before the task starts. */
+    void setReplacement(PendingReplacement pending) {
+        replacement = pending;
     }
 
     /** Returns {@link InputLags#measure}, which is empty until the sink has been opened. Called by any thread. */
@@ -166,6 +184,13 @@ public final class SinkTask extends ConnectorTask {
         withdrawal = null;
         correctionEnds.clear();
         afterCorrections.clear();
+        replacementEnds.clear();
+        replacedOffsets.clear();
+        PendingReplacement pending = replacement;
+        boolean isReplacing = pending != null && !pending.isDone();
+        if (isReplacing && !open(pending).isReleased()) {
+            return;
+        }
         String deadLetterTopic = settings.deadLetterTopic();
         if (deadLetterTopic != null) {
             logClient.createTopicIfAbsent(
@@ -180,14 +205,34 @@ public final class SinkTask extends ConnectorTask {
         rowOrder.onOpen(partitions.size(), topicIds);
         SinkProgress checked = new SinkProgress(group, topics, logClient);
         progress = checked;
-        Map<TopicPartition, Long> committed = checked.committed();
-        Sink openedSink = connector.open(new SinkConnector.Context(group, partitions, committed, topicIds));
-        sink = openedSink;
-        Map<TopicPartition, Long> positions = openedSink.positions();
         RecordSource source = logClient.source(ProcessingGuarantee.EXACTLY_ONCE);
         recordSource = source;
         source.setOutOfRangePolicy(OutOfRangePolicy.skippingDeleted(
                 logClient, (partition, from, to) -> missed(partition.toString(), from, to)));
+        if (isReplacing) {
+            beginReplacement(open(pending), source);
+        } else {
+            continueTarget(checked, source, opened);
+        }
+    }
+
+    private void beginReplacement(PendingReplacement pending, RecordSource source) throws IOException {
+        sink = connector.open(new SinkConnector.Context(group, partitions, Map.of(), topicIds, pending.request()));
+        for (TopicPartition partition : partitions) {
+            long start = logClient.beginningOffset(partition);
+            replacedOffsets.put(partition, start);
+            replacementEnds.put(partition, logClient.endOffset(partition));
+            source.assign(partition, start);
+            lags.advance(partition, start, InputLags.UNKNOWN_TIME);
+        }
+    }
+
+    private void continueTarget(SinkProgress checked, RecordSource source, OutputTransaction opened)
+            throws IOException {
+        Map<TopicPartition, Long> committed = checked.committed();
+        Sink openedSink = connector.open(new SinkConnector.Context(group, partitions, committed, topicIds));
+        sink = openedSink;
+        Map<TopicPartition, Long> positions = openedSink.positions();
         var knownPartitions = new KnownPartitions(logClient, group, SourceOffsets.topicOf(applicationId));
         for (TopicPartition partition : partitions) {
             long start = checked.start(partition, openedSink);
@@ -245,6 +290,9 @@ public final class SinkTask extends ConnectorTask {
 
     @Override
     boolean work() throws IOException {
+        if (sink == null) {
+            return openIfReleased();
+        }
         long nowMs = clock.millis();
         boolean isEmpty = nextOffsets.isEmpty();
         long waitMs =
@@ -266,6 +314,10 @@ public final class SinkTask extends ConnectorTask {
         if (!nextOffsets.isEmpty() && shouldRun() && isDue()) {
             flush();
         }
+        if (isReplacing()) {
+            publishIfComplete();
+            return true;
+        }
         isComplete = open(sink).complete(clock.millis(), isCompletionRequested);
         if (isComplete) {
             isCompletionRequested = false;
@@ -278,6 +330,31 @@ public final class SinkTask extends ConnectorTask {
         }
         // The poll has already waited, so the caller need not.
         return true;
+    }
+
+    private boolean openIfReleased() throws IOException {
+        if (!open(replacement).isReleased()) {
+            return false;
+        }
+        open();
+        return true;
+    }
+
+    private boolean isReplacing() {
+        return !replacementEnds.isEmpty();
+    }
+
+    private void publishIfComplete() throws IOException {
+        if (replacementEnds.entrySet().stream()
+                .anyMatch(end -> replacedOffsets.getOrDefault(end.getKey(), 0L) < end.getValue())) {
+            return;
+        }
+        Map<TopicPartition, Long> offsets = Map.copyOf(replacedOffsets);
+        open(sink).publish(offsets);
+        open(progress).commit(offsets, open(transaction));
+        open(replacement).finish();
+        release();
+        open();
     }
 
     /** A sink gets its partitions when it is opened. Must be called while no records are pending. */
@@ -345,7 +422,7 @@ public final class SinkTask extends ConnectorTask {
         OutputTransaction commit = open(transaction);
         List<SinkRecord> left = new ArrayList<>(pendingRecords);
         Map<TopicPartition, Long> next = Map.copyOf(nextOffsets);
-        if (to.storesPositions()) {
+        if (to.storesPositions() && !isReplacing()) {
             open(progress).announce(next, commit);
         }
         isComplete = false;
@@ -361,7 +438,11 @@ public final class SinkTask extends ConnectorTask {
                 throw e;
             }
         }
-        open(progress).commit(next, commit);
+        if (isReplacing()) {
+            replacedOffsets.putAll(next);
+        } else {
+            open(progress).commit(next, commit);
+        }
         next.forEach((partition, offset) -> lags.advance(partition, offset, InputLags.UNKNOWN_TIME));
         records.add(left.size());
         clearPending();
@@ -369,7 +450,7 @@ public final class SinkTask extends ConnectorTask {
     }
 
     private void commitWritten(Map<TopicPartition, Long> written, OutputTransaction commit) {
-        if (!written.isEmpty()) {
+        if (!written.isEmpty() && !isReplacing()) {
             open(progress).commit(written, commit);
             records.add(pendingRecords.stream()
                     .filter(record -> record.offset() < written.getOrDefault(record.partition(), 0L))

@@ -19,6 +19,14 @@ public record Remedy(String tool, String program, String java) {
     public static final Remedy RESET_SOURCES =
             command("reset --reread-sources", "reset(new ResetOptions().rereadSources())");
 
+    /** Names the recalculation of the parts whose results differ from those of a fresh run. */
+    public static final Remedy RECALCULATE =
+            new Remedy("`splashdam recalculate FILE`", "this program's `recalculate`", "`pipeline.recalculate()`");
+
+    /** Names the command that keeps such results. */
+    public static final Remedy ACCEPT =
+            new Remedy("`splashdam accept FILE`", "this program's `accept`", "`pipeline.accept()`");
+
     /** Asks for a run that follows its input. */
     public static final Remedy SERVE = new Remedy(
             "run without --exit-at-end", "use this program's `serve`", "call start() instead of a run to the end");

@@ -1,0 +1,23 @@
+package io.splashdam.pipeline.task;
+
+import io.splashdam.pipeline.Replacement;
+
+/**
+ * Stands for a sink that has to replace its target when the results of a recalculation are complete. Thread-safe.
+ *
+ * <pre>
+ *   the sink waits ─ release ─► it writes its topics from their beginning ─► it publishes them ─► it continues
+ * </pre>
+ */
+public interface PendingReplacement {
+    Replacement.Request request();
+
+    /** Returns true if the results are complete. */
+    boolean isReleased();
+
+    /** Returns true if this or another process has replaced the target. Reads from the log. */
+    boolean isDone();
+
+    /** Records that the target has been replaced. */
+    void finish();
+}
