@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.operator.foreignkey;
 
+import io.splashdam.streams.engine.serde.CheckedJson;
+
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.operator.Drops;
@@ -124,7 +126,8 @@ public final class SubscriptionSender implements Operator {
         if (value.get() == null) {
             return null;
         }
-        Field bytes = value.serialized(serde, buffer);
+        // The bytes are never read, so they need not preserve the object.
+        Field bytes = value.serialized(serde instanceof CheckedJson<?> checked ? checked.json() : serde, buffer);
         return ValueHash.of(bytes.bytes(), bytes.at(), bytes.length());
     }
 }
