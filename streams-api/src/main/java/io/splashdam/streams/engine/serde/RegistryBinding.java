@@ -103,6 +103,12 @@ public final class RegistryBinding {
         Deserializer<T> reader = serde.deserializer();
         Serializer<T> boundWriter = writer == null ? null : bindSide(writer, role);
         Deserializer<T> boundReader = reader == null ? null : bindSide(reader, role);
+        // The check of stored JSON does not know what a deserializer of the application restores.
+        if (!(reader instanceof CodecAdapter<T>)
+                && boundWriter instanceof CodecAdapter<T> adapter
+                && adapter.codec() instanceof CheckedJson<T> checked) {
+            boundWriter = new CodecAdapter<>(checked.json());
+        }
         if (boundWriter == writer && boundReader == reader) {
             return serde;
         }
