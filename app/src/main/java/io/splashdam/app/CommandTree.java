@@ -30,6 +30,8 @@ import io.splashdam.app.repair.RepairCommand;
 import io.splashdam.app.reset.RescaleCommand;
 import io.splashdam.app.reset.ResetCommand;
 import io.splashdam.app.reset.SavepointCommand;
+import io.splashdam.app.run.AcceptCommand;
+import io.splashdam.app.run.RecalculateCommand;
 import io.splashdam.app.run.RunCommand;
 import io.splashdam.app.schemas.SchemasCommand;
 import io.splashdam.app.secure.SecureCommand;
@@ -86,6 +88,8 @@ final class CommandTree {
         commands.put("sample", SampleCommand::new);
         commands.put("broker", BrokerCommand::new);
         commands.put("run", RunCommand::new);
+        commands.put("recalculate", RecalculateCommand::new);
+        commands.put("accept", AcceptCommand::new);
         commands.put("reset", ResetCommand::new);
         commands.put("savepoint", SavepointCommand::new);
         commands.put("rescale", RescaleCommand::new);

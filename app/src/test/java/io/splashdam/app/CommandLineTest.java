@@ -35,6 +35,8 @@ class CommandLineTest {
                 "restore",
                 "restore-log",
                 "rebuild-quorum",
+                "recalculate",
+                "accept",
                 "reset",
                 "savepoint",
                 "rescale",

@@ -7,11 +7,11 @@ import io.splashdam.pipeline.definition.PipelineFile;
 import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.definition.PipelinePicture;
 import io.splashdam.pipeline.definition.PipelineSettings;
+import io.splashdam.pipeline.recalculate.CheckedRun;
 import io.splashdam.pipeline.reset.Operation;
 import io.splashdam.pipeline.reset.ResetOperation;
 import io.splashdam.pipeline.reset.Start;
 import io.splashdam.pipeline.runtime.Launcher;
-import io.splashdam.pipeline.runtime.PipelineInstance;
 import io.splashdam.pipeline.runtime.PipelineRun;
 import io.splashdam.pipeline.savepoint.RescaleOperation;
 import io.splashdam.pipeline.savepoint.ReturnOperation;
@@ -57,8 +57,7 @@ public final class Pipeline implements AutoCloseable {
 
     private final PipelineParts parts;
 
-    private final PipelineInstance instance;
-    private final PipelineRun run;
+    private final CheckedRun run;
 
     /** Wraps an application that otherwise runs alone, for example to reset or rescale it. It closes the connection. */
     public Pipeline(Topology topology, StreamsConfig config, LogConnection connection) {
@@ -67,8 +66,7 @@ public final class Pipeline implements AutoCloseable {
 
     Pipeline(PipelineDefinition definition, LogConnection connection) {
         this.parts = definition.parts();
-        this.run = new PipelineRun(definition, connection, Launcher.NONE);
-        this.instance = run.instance();
+        this.run = new CheckedRun(() -> new PipelineRun(definition, connection, Launcher.NONE));
     }
 
     private static PipelineDefinition definition(PipelineApplication app) {
@@ -97,7 +95,8 @@ public final class Pipeline implements AutoCloseable {
     }
 
     /**
-     * Returns what a start would do. Changes nothing.
+     * Returns what a start would do, why the results differ from those of a fresh run, and what {@link #recalculate()} would do.
+     * Changes nothing.
      *
      * @throws PipelineException if there is no plan, for example because an input topic is missing
      */
@@ -112,7 +111,8 @@ public final class Pipeline implements AutoCloseable {
      * <p>If several instances call this method, one of them takes over all tasks to close the windows. The others close
      * their pipelines, and return when that instance has finished.
      *
-     * @throws PipelineException if a check or a part fails, which closes the pipeline, or if the summary has losses
+     * @throws PipelineException if a check or a part fails, which closes the pipeline, or if this or an earlier
+     *     run has had {@linkplain PipelineSummary#losses losses}
      */
     public PipelineSummary runToEnd() throws InterruptedException {
         return run.runToEnd(true);
@@ -126,7 +126,8 @@ public final class Pipeline implements AutoCloseable {
     /**
      * Runs all checks, creates the missing topics, and starts all parts. Returns when the stores have been restored,
      * and the sources of joined tables have filled them. A connector that fails later does not stop the other parts:
-     * {@link #status} returns the reason, and {@link ConnectRunner#restart} continues.
+     * {@link #status} returns the reason, and {@link ConnectRunner#restart} continues. After a recalculation, it also waits
+     * for the results of the existing input.
      *
      * @throws PipelineException if a check or a part fails, which closes the pipeline
      */
@@ -147,7 +148,7 @@ public final class Pipeline implements AutoCloseable {
      * @throws PipelineException if a part has failed
      */
     public boolean awaitCaughtUp(Duration timeout) throws InterruptedException {
-        return run.awaitCaughtUp(timeout);
+        return run.run().awaitCaughtUp(timeout);
     }
 
     /**
@@ -157,26 +158,30 @@ public final class Pipeline implements AutoCloseable {
      */
     public void awaitTermination() throws InterruptedException {
 
-        run.awaitTermination();
+        run.run().awaitTermination();
     }
 
     /** Returns the application with this name or id, for example for queries, or throws a {@link PipelineException}. */
     public KafkaStreams app(String name) {
-        return instance.apps().get(parts.indexOf(name));
+        return apps().get(parts.indexOf(name));
     }
 
     /** Returns the only application, or throws an {@link IllegalStateException}. */
     public KafkaStreams app() {
-        if (instance.apps().size() != 1) {
+        if (apps().size() != 1) {
             throw new IllegalStateException(
                     "Expected one application, but found " + parts.applications() + "; use app(name)");
         }
-        return instance.apps().get(0);
+        return apps().get(0);
+    }
+
+    private List<KafkaStreams> apps() {
+        return run.run().instance().apps();
     }
 
     /** Returns the runner of the connectors, which can pause and restart them. */
     public ConnectRunner connectors() {
-        return instance.connectors();
+        return run.run().instance().connectors();
     }
 
     /** Returns the status of each connector. */
@@ -187,6 +192,36 @@ public final class Pipeline implements AutoCloseable {
     /** Returns what the pipeline has done so far, also after it has been closed. */
     public PipelineSummary summary() {
         return run.summary();
+    }
+
+    /**
+     * Discards the results that differ from those of a fresh run on the present code and files, with everything that depends on
+     * them. The next run calculates them again, and then replaces the pipeline's own tables and files. Unchanged earlier parts
+     * keep their results. Call it before the start or after {@link #close}. It can be repeated after a failure.
+     *
+     * @return the parts that start again; none if no difference has been noticed
+     * @throws PipelineException if an affected part is running, or if there are {@linkplain Recalculation#obstacles obstacles}.
+     *     Nothing has then been changed
+     * @see PipelineBuilder#recalculateOnChange
+     */
+    public Recalculation recalculate() {
+        return recalculate(new RecalculateOptions());
+    }
+
+    /** Like {@link #recalculate()}, with options. */
+    public Recalculation recalculate(RecalculateOptions options) {
+        return run.recalculate(options.allowed, options.includesAll);
+    }
+
+    /**
+     * Keeps the results although they differ from those of a fresh run. Later runs no longer report that, and an edited file
+     * continues at its present end. Call it before the start or after {@link #close}.
+     *
+     * @return the differences that have been accepted
+     * @throws PipelineException if the source of an edited file is running, or a recalculation has not finished
+     */
+    public List<Difference> accept() {
+        return run.accept();
     }
 
     /** Resets all applications, so that the next run calculates their results again. Sources keep their topics. */
@@ -209,7 +244,8 @@ public final class Pipeline implements AutoCloseable {
                         options.rereadsSources,
                         options.emptied,
                         options.kept,
-                        options.isDryRun),
+                        options.isDryRun,
+                        false),
                 options.shared);
     }
 
@@ -263,7 +299,7 @@ public final class Pipeline implements AutoCloseable {
 
     private ResetReport whileStopped(Operation operation, SharedOptions options) {
         Consumer<String> receiver = options.progress;
-        ResetReport report = operation.onPipeline(run, options.timeout, receiver == null ? log::info : receiver);
+        ResetReport report = operation.onPipeline(run.run(), options.timeout, receiver == null ? log::info : receiver);
         if (receiver == null && !operation.isDryRun()) {
             // A note can say that results are lost, and a program may never read the report.
             report.notes().forEach(log::warn);

@@ -6,6 +6,7 @@ import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.definition.PipelineSettings;
+import io.splashdam.pipeline.definition.RecalculationKeys;
 import io.splashdam.streams.Application;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.StreamsBuilder;
@@ -145,6 +146,26 @@ public final class PipelineBuilder {
         return this;
     }
 
+    /**
+     * Lets each start {@linkplain Pipeline#recalculate() recalculate} the results that an edit of the code or of the files has made
+     * outdated. A run to the end also recalculates once if records were late. Without this call, a changed function applies
+     * only to new records, and the summary reports the results as mixed.
+     *
+     * @param allowed the names of the {@linkplain Recalculation.Obstacle obstacles} to accept each time, such as {@code app.geocode}
+     */
+    public PipelineBuilder recalculateOnChange(String... allowed) {
+        set(RecalculationKeys.ON_CHANGE, true);
+        return allowed.length == 0 ? this : set(RecalculationKeys.ALLOW, String.join(",", allowed));
+    }
+
+    /**
+     * Declares a version of what the applications use besides their own classes, such as a library, a resource or a variable of
+     * the environment. Another text counts as a change of the code.
+     */
+    public PipelineBuilder version(String text) {
+        return set(RecalculationKeys.VERSION, text);
+    }
+
     /** Leaves out all sources and sinks, so that a test can write and read their topics. A start creates the topics. */
     public PipelineBuilder withoutConnectors() {
         hasConnectors = false;
@@ -155,7 +176,7 @@ public final class PipelineBuilder {
      * Makes this pipeline a program with a command line. Without arguments, it opens a broker in the directory {@code ID-data},
      * processes all new input, and prints a summary. The last windows stay open for the next run.
      *
-     * <p>The other commands are {@code serve}, {@code plan}, {@code print}, {@code reset}, {@code savepoint} and {@code rescale}.
+     * <p>The other commands are {@code serve}, {@code plan}, {@code recalculate}, {@code accept}, {@code print}, {@code reset}, {@code savepoint} and {@code rescale}.
      * {@code --bootstrap} selects a cluster, and {@code --help} lists all options. Options take precedence over {@link #set}.
      *
      * <p>This method returns only after it has processed all input, so that the caller can use the results. In all other cases,

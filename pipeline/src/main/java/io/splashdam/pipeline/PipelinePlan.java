@@ -9,11 +9,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param applications the stages and tasks of each application
  * @param states what happens to each store, and to each repartition topic that exists
+ * @param recalculation why the results differ from those of a fresh run, and what a recalculation would do
+ * @param isRecalculatedAtStart true if the next run to the end recalculates by itself
  * @param refusal what a start would throw, or null if it would succeed
  */
 public record PipelinePlan(
         List<Tasks> applications,
         List<State> states,
+        Recalculation recalculation,
+        boolean isRecalculatedAtStart,
         @Nullable RuntimeException refusal) {
     /**
      * Describes how the application with the id {@code application} runs.
@@ -53,6 +57,6 @@ public record PipelinePlan(
         StringBuilder text = new StringBuilder();
         applications.forEach(each -> text.append(each.text() + "\n"));
         states.forEach(each -> text.append(each.application() + ": " + each.state() + ": " + each.outcome() + "\n"));
-        return text + (refusal == null ? "" : refusal.getMessage() + "\n");
+        return text.toString() + recalculation + (refusal == null ? "" : refusal.getMessage() + "\n");
     }
 }

@@ -11,9 +11,16 @@ import java.util.stream.Collectors;
  *     {@code late.records.max.percent} of its records, and each sink with a {@link ConnectorStatus#rowConflict}
  * @param waiting has an element for each operator in which results wait for event time. While the pipeline runs, it can
  *     be some seconds old
+ * @param recalculation what this run has recalculated. The counts are those since then
+ * @param differences why the results differ from those of a fresh run, as far as that was known at the start or the end
  */
 public record PipelineSummary(
-        List<Counts> applications, List<ConnectorStatus> connectors, List<String> losses, List<Waiting> waiting) {
+        List<Counts> applications,
+        List<ConnectorStatus> connectors,
+        List<String> losses,
+        List<Waiting> waiting,
+        Recalculation recalculation,
+        List<Difference> differences) {
     /**
      * Counts the records of an application, without those of its internal topics.
      *
@@ -54,10 +61,24 @@ public record PipelineSummary(
                 .map(it -> "app." + it.name() + ": " + it.read() + " read, " + it.written() + " written, " + it.saved()
                         + " saved, " + it.dropped() + " dropped\n")
                 .collect(Collectors.joining());
-        return lines(true, "source.%s: %s read, %s rejected\n")
+        return recalculated()
+                + lines(true, "source.%s: %s read, %s rejected\n")
                 + ofApplications
                 + lines(false, "sink.%s: %s written, %s rejected\n")
-                + waiting.stream().map(each -> each + "\n").collect(Collectors.joining());
+                + waiting.stream().map(each -> each + "\n").collect(Collectors.joining())
+                + differences.stream().map(each -> each + "\n").collect(Collectors.joining());
+    }
+
+    /** Returns a line with the recalculated parts and the reasons, or an empty text. */
+    public String recalculated() {
+        if (recalculation.steps().isEmpty()) {
+            return "";
+        }
+        return "recalculated " + String.join(", ", recalculation.parts())
+                + recalculation.differences().stream()
+                        .map(each -> "\n  " + each.part() + ": " + each.reason())
+                        .collect(Collectors.joining())
+                + "\n";
     }
 
     private String lines(boolean ofSources, String format) {

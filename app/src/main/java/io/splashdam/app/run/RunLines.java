@@ -21,6 +21,7 @@ record RunLines(PrintStream out, boolean isEnding) implements RunReport {
 
     @Override
     public void onEnd(Result result) {
+        out.print(result.summary().recalculated());
         List<PipelineSummary.Counts> apps = result.summary().applications();
         if (isEnding && !apps.isEmpty()) {
             Table table = new Table("APPLICATION", "READ", "WRITTEN", "SAVED", "DROPPED");
@@ -28,6 +29,7 @@ record RunLines(PrintStream out, boolean isEnding) implements RunReport {
             table.print(out);
         }
         result.summary().waiting().forEach(each -> print(each.toString()));
+        result.summary().differences().forEach(each -> print(each.toString()));
         result.dropped().forEach(this::print);
         Optional.ofNullable(result.rates()).ifPresent(this::print);
     }

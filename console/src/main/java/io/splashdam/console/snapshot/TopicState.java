@@ -33,6 +33,7 @@ public record TopicState(TopicImage image, Map<Integer, Replica> leaders, double
                 || name.endsWith("-store-replay")
                 || name.endsWith("-connect-offsets")
                 || OF_WORKERS.matcher(name).matches()
+                || name.endsWith("-splashdam-provenance")
                 || name.endsWith("-splashdam-reset");
     }
 

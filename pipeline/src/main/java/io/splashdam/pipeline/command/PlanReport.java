@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.command;
 
 import io.splashdam.pipeline.PipelinePlan;
+import io.splashdam.pipeline.Recalculation;
 import io.splashdam.shell.Json;
 import io.splashdam.shell.Table;
 import java.io.PrintStream;
@@ -23,10 +24,12 @@ public record PlanReport(PrintStream out, boolean isJson) {
         List<PipelinePlan.State> rows = plan.states();
         if (isJson) {
             out.println(Json.line(
-                    Stream.concat(rows.stream(), plan.applications().stream().map(Tasks::new))
+                    Stream.of(rows.stream(), plan.applications().stream().map(Tasks::new), changes(plan))
+                            .flatMap(each -> each)
                             .toList()));
         } else if (rows.isEmpty()) {
-            out.println("There is no state.");
+            // A plan that begins with a recalculation has no rows, because the state is about to be deleted.
+            out.print(plan.recalculation().steps().isEmpty() ? "There is no state.\n" : "");
         } else {
             Table table = new Table("APPLICATION", "STATE", "OUTCOME", "CONFLICT");
             rows.forEach(row -> table.row(
@@ -36,8 +39,34 @@ public record PlanReport(PrintStream out, boolean isJson) {
                     row.conflict() ? "yes" : row.problem().isEmpty() ? "" : "accepted"));
             table.print(out);
         }
+        if (!isJson) {
+            printRecalculation(plan);
+        }
         if (plan.refusal() != null) {
             throw plan.refusal();
         }
+    }
+
+    private static Stream<Recalculation> changes(PipelinePlan plan) {
+        return Stream.of(plan.recalculation())
+                .filter(each -> !each.differences().isEmpty());
+    }
+
+    private void printRecalculation(PipelinePlan plan) {
+        Recalculation recalculation = plan.recalculation();
+        if (recalculation.differences().isEmpty()) {
+            return;
+        }
+        out.println("The results differ from those of a fresh run:");
+        recalculation.differences().forEach(each -> out.println("  " + each));
+        if (recalculation.steps().isEmpty()) {
+            return;
+        }
+        out.println(
+                plan.isRecalculatedAtStart() ? "The next run recalculates them:" : "A recalculation has these steps:");
+        Table table = new Table("ACTION", "PART", "DETAIL");
+        recalculation.steps().forEach(step -> table.row(step.action(), step.name(), step.detail()));
+        table.print(out);
+        recalculation.obstacles().forEach(each -> out.println("obstacle " + each));
     }
 }

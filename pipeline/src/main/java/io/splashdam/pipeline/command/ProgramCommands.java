@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
             "  ${COMMAND-NAME} --backfill --close-windows --set num.stream.threads=4",
             "  ${COMMAND-NAME} serve --listen 9092",
             "  ${COMMAND-NAME} serve --bootstrap broker:9092",
-            "  ${COMMAND-NAME} reset --execute",
+            "  ${COMMAND-NAME} recalculate",
             "",
             "Options follow the command. ID is the id of the pipeline.",
             "Exit codes: 0 ok, 1 failed, 2 usage, 3 not found, 4 unreachable or timed out, 5 conflict.",
@@ -58,7 +58,16 @@ public final class ProgramCommands {
     /** Runs the command that the arguments name, and returns its exit code. */
     public int execute(String... args) {
         CommandLine root = new CommandLine(this).setCommandName(program.name());
-        List.of(new Run(), new Serve(), new Plan(), new Print(), new Reset(), new Savepoint(), new Rescale())
+        List.of(
+                        new Run(),
+                        new Serve(),
+                        new Plan(),
+                        new Recalculate(),
+                        new Accept(),
+                        new Print(),
+                        new Reset(),
+                        new Savepoint(),
+                        new Rescale())
                 .forEach(root::addSubcommand);
         CommandShell.configure(root, terminal);
 
@@ -89,6 +98,12 @@ public final class ProgramCommands {
             ConnectOptions.to(bootstrap, definition.clientSettings())
                     .withoutStoredSettings()
                     .requireListener();
+        }
+    }
+
+    private void expectEnd() {
+        if (!hasRunToEnd) {
+            throw new CommandFailure(ExitCode.FAILED, "stopped before the end of the input", "the next run continues");
         }
     }
 
@@ -158,10 +173,7 @@ public final class ProgramCommands {
 
             requireCluster(definition);
             hasRunToEnd = new Runner(definition).run(goal, new ProgramReport(terminal, output.isJson(), opensPort));
-            if (!hasRunToEnd) {
-                throw new CommandFailure(
-                        ExitCode.FAILED, "stopped before the end of the input", "the next run continues");
-            }
+            expectEnd();
             if (!closesWindows
                     && definition.parts().applications().stream().anyMatch(PipelineApplication::hasWindows)) {
                 terminal.err()
@@ -198,7 +210,7 @@ public final class ProgramCommands {
             name = "plan",
             sortOptions = false,
             description = {
-                "Print the stages and tasks, and what a run would do with the state.",
+                "Print the stages and tasks, what has changed, and what a run or a recalculation would do.",
                 "Changes nothing. Fails if a start would be refused: with 5 if that is because of the state.",
                 ""
             },
@@ -216,6 +228,67 @@ public final class ProgramCommands {
             PipelineDefinition definition = program.define(log);
             requireCluster(definition);
             new Runner(definition).plan(new PlanReport(terminal.out(), output.isJson()));
+        }
+    }
+
+    @Command(
+            name = "recalculate",
+            sortOptions = false,
+            description = {
+                "Get the results of a fresh run on the present code and files.",
+                "Calculates the changed parts and all behind them again, processes all input, and then replaces the pipeline's"
+                        + " own tables and files. `plan` shows the steps. Fails with 5 if something would be lost or repeated.",
+                ""
+            },
+            footerHeading = "%nExamples:%n",
+            footer = {
+                "  ${ROOT-COMMAND-NAME} recalculate",
+                "  ${ROOT-COMMAND-NAME} recalculate --all --allow sink.alerts"
+            })
+    private final class Recalculate extends Subcommand {
+        @Mixin
+        private RecalculateFlags flags = new RecalculateFlags();
+
+        @Mixin
+        private LogOptions log = new LogOptions();
+
+        @Mixin
+        private OutputOptions output = new OutputOptions();
+
+        @Override
+        void execute() {
+            Map<String, String> keys = program.keys(log, Map.of());
+            keys.putIfAbsent("console", "off");
+            PipelineDefinition definition = program.define(keys, true);
+            requireCluster(definition);
+            hasRunToEnd =
+                    new Runner(definition).recalculate(flags, new ProgramReport(terminal, output.isJson(), false));
+            expectEnd();
+        }
+    }
+
+    @Command(
+            name = "accept",
+            sortOptions = false,
+            description = {
+                "Keep the results although they differ from those of a fresh run.",
+                "Later runs no longer report that, and an edited file continues at its present end.",
+                ""
+            },
+            footerHeading = "%nExamples:%n",
+            footer = {"  ${ROOT-COMMAND-NAME} accept"})
+    private final class Accept extends Subcommand {
+        @Mixin
+        private LogOptions log = new LogOptions();
+
+        @Mixin
+        private OutputOptions output = new OutputOptions();
+
+        @Override
+        void execute() {
+            PipelineDefinition definition = program.define(log);
+            requireCluster(definition);
+            new Runner(definition).accept(terminal, output.isJson());
         }
     }
 
@@ -249,7 +322,7 @@ public final class ProgramCommands {
             description = {
                 "Make the stopped pipeline forget its state and process its input again.",
                 "Shows the steps, and takes them with --execute. The topics that the applications write are emptied.",
-                "Tables and files of sinks are never changed; the notes say what you have to do.",
+                "Tables and files of sinks are never changed. After an edit, use `recalculate` instead.",
                 ""
             },
             footerHeading = "%nExamples:%n",

@@ -34,5 +34,9 @@ record ProgramReport(Terminal terminal, boolean isJson, boolean showsAddresses) 
             result.dropped().forEach(terminal.out()::println);
         }
         terminal.out().flush();
+        if (result.summary().losses().isEmpty()
+                && !result.summary().differences().isEmpty()) {
+            terminal.err().println("`plan` shows what `recalculate` would do; `accept` keeps these results.");
+        }
     }
 }

@@ -87,7 +87,8 @@ public final class ResetFlags implements OperationFlags {
                 rereadsSources,
                 new TreeSet<>(emptied),
                 new TreeSet<>(kept),
-                !isExecuted);
+                !isExecuted,
+                false);
     }
 
     private Operation returnTo(Path savepoint, Set<String> applications) {

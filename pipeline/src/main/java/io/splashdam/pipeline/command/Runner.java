@@ -1,14 +1,18 @@
 package io.splashdam.pipeline.command;
 
 import io.splashdam.broker.local.LocalException;
+import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.definition.PipelineDefinition;
+import io.splashdam.pipeline.recalculate.CheckedRun;
 import io.splashdam.pipeline.runtime.Launcher;
 import io.splashdam.pipeline.runtime.PipelineRun;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
+import io.splashdam.shell.Json;
+import io.splashdam.shell.Terminal;
 import io.splashdam.streams.DroppedRecords;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.plan.StartFailure;
@@ -16,6 +20,7 @@ import io.splashdam.streams.errors.TopologyException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.apache.kafka.common.config.ConfigException;
 
 /** Opens the log of a pipeline, and runs the pipeline until it ends, fails, or gets SIGTERM. Owned by the main thread. */
@@ -39,8 +44,27 @@ public final class Runner {
     /** Prints what a start would do. */
     public void plan(PlanReport report) {
         try (var log = OpenedLog.of(definition.settings(), true);
-                var run = new PipelineRun(definition, log.connection(), Launcher.NONE)) {
+                var run = new CheckedRun(() -> new PipelineRun(definition, log.connection(), Launcher.NONE))) {
             report.print(run.plan());
+        } catch (RuntimeException e) {
+            throw withExitCode(e);
+        }
+    }
+
+    /** Keeps the results although they differ from those of a fresh run, and prints what has been accepted. */
+    public void accept(Terminal terminal, boolean isJson) {
+        try (var log = OpenedLog.of(definition.settings(), true);
+                var run = new CheckedRun(() -> new PipelineRun(definition, log.connection(), Launcher.NONE))) {
+            List<Difference> accepted = run.accept();
+            if (isJson) {
+                terminal.out().println(Json.line(accepted));
+            } else {
+                accepted.forEach(each -> terminal.out().println("accepted " + each.part() + ": " + each.reason()));
+            }
+            terminal.out().flush();
+            if (accepted.isEmpty()) {
+                terminal.err().println("there is nothing to accept");
+            }
         } catch (RuntimeException e) {
             throw withExitCode(e);
         }
@@ -52,11 +76,24 @@ public final class Runner {
      * @throws PipelineException if a part has failed, or the results are incomplete
      */
     public boolean run(Goal goal, RunReport report) {
+        return run(goal, report, any -> {});
+    }
+
+    /** Discards the results that differ from those of a fresh run, and then runs like {@link #run(Goal, RunReport)}. */
+    public boolean recalculate(RecalculateFlags flags, RunReport report) {
+        return run(flags.goal(), report, run -> {
+            if (run.recalculate(flags.allowed(), flags.includesAll()).steps().isEmpty()) {
+                report.onProgress("No change has been noticed; --all recalculates everything.");
+            }
+        });
+    }
+
+    private boolean run(Goal goal, RunReport report, Consumer<CheckedRun> beforeStart) {
         try (var stop = new StopRequest(definition)) {
             // A source without an end is refused before the broker is opened.
             var unused = goal == Goal.SERVICE ? null : definition.parts().once();
             try (var log = OpenedLog.of(definition.settings(), false)) {
-                return new Launch(log, stop, report).runTo(goal);
+                return new Launch(log, stop, report).runTo(goal, beforeStart);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -87,39 +124,43 @@ public final class Runner {
         private final String where;
         private final StopRequest stop;
         private final RunReport report;
-        private final PipelineRun run;
+        private final CheckedRun run;
         private boolean isOpen;
 
         Launch(OpenedLog log, StopRequest stop, RunReport report) {
             this.where = log.where();
             this.stop = stop;
             this.report = report;
-            this.run = new PipelineRun(definition, log.connection(), this);
-            run.leaveFailureToCaller();
+            this.run = new CheckedRun(() -> {
+                var next = new PipelineRun(definition, log.connection(), this);
+                next.leaveFailureToCaller();
+                return next;
+            });
         }
 
-        boolean runTo(Goal goal) throws InterruptedException {
+        boolean runTo(Goal goal, Consumer<CheckedRun> beforeStart) throws InterruptedException {
             Throwable reported = null;
             try {
-                return runAndClose(goal);
+                return runAndClose(goal, beforeStart);
             } catch (PipelineException e) {
                 reported = e.getCause();
                 throw e;
             } finally {
-                run.logOtherFailures(reported);
+                run.run().logOtherFailures(reported);
             }
         }
 
-        private boolean runAndClose(Goal goal) throws InterruptedException {
+        private boolean runAndClose(Goal goal, Consumer<CheckedRun> beforeStart) throws InterruptedException {
             if (goal != Goal.SERVICE) {
                 progress.showWaits();
             }
             PipelineException incomplete = null;
             boolean hasEnded = false;
             try (run) {
+                beforeStart.accept(run);
                 if (goal == Goal.SERVICE) {
                     run.start();
-                    run.awaitTermination();
+                    run.run().awaitTermination();
                 } else {
                     run.runToEnd(goal == Goal.END);
                     hasEnded = true;
@@ -132,7 +173,7 @@ public final class Runner {
                 }
             }
             // The last commit may have failed.
-            run.awaitTermination();
+            run.run().awaitTermination();
             PipelineSummary summary = run.summary();
             report.onEnd(new RunReport.Result(
                     summary, dropped(), progress.summary(summary.connectors(), System.nanoTime())));
@@ -144,6 +185,10 @@ public final class Runner {
 
         @Override
         public void onOpen(String addresses) {
+            if (isOpen) {
+                // A recalculation has started a second run.
+                return;
+            }
             isOpen = true;
             report.onOpen("running application.id=" + definition.id() + " " + where + addresses + " ms="
                     + (System.nanoTime() - beginNs) / 1_000_000);
@@ -160,7 +205,7 @@ public final class Runner {
 
         /** The log has the first example and a remedy for each of these lines. */
         private List<String> dropped() {
-            List<KafkaStreams> apps = run.instance().apps();
+            List<KafkaStreams> apps = run.run().instance().apps();
             List<String> lines = new ArrayList<>();
             for (int i = 0; i < apps.size(); i++) {
                 String name = apps.size() == 1

@@ -50,6 +50,11 @@ public record ConnectorDefinition(
         }
     }
 
+    ConnectorDefinition asTable() {
+        return new ConnectorDefinition(
+                name, topics, Objects.requireNonNull(source).asTable(), sink, settings);
+    }
+
     /** Returns {@code source.NAME} or {@code sink.NAME}. */
     @Override
     public String toString() {

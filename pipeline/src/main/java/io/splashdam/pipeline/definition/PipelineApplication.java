@@ -10,9 +10,12 @@ import io.splashdam.streams.engine.serde.StandardCodecs;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.time.Upstream;
+import io.splashdam.streams.engine.topology.CallSite;
+import io.splashdam.streams.engine.topology.CallStore;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -65,9 +68,34 @@ public record PipelineApplication(String name, StreamsConfig config, Topology de
                 .anyMatch(pattern -> pattern != null && pattern.matcher(topic).matches());
     }
 
+    /** Returns true if the application reads a topic, and only as a table without event times. */
+    boolean readsOnlyRows(String topic) {
+        boolean hasExtractor = config.originals().containsKey("default.timestamp.extractor");
+        for (SubTopology part : topology().subTopologies()) {
+            for (SourceNode source : part.sources()) {
+                boolean isRows = part.isReadAsTable(source) && source.timestampExtractor() == null && !hasExtractor;
+                if (source.topics().contains(topic) && !isRows) {
+                    return false;
+                }
+            }
+        }
+        return topology().sourceTopics().contains(topic);
+    }
+
     /** Returns true if the application chooses topics for each record, so that it may write any topic. */
     public boolean choosesTopics() {
         return sinks().anyMatch(sink -> sink.topicExtractor() != null);
+    }
+
+    /** Returns the calls of the DSL that exist for their effects on other systems: asynchronous calls and {@code foreach}. */
+    public List<String> calls() {
+        return topology().subTopologies().stream()
+                .flatMap(part -> part.nodes().stream())
+                .flatMap(node -> topology().nodeCallSite(node.name()).stream()
+                        .filter(call -> CallStore.isCall(node) || call.method().equals("foreach")))
+                .map(CallSite::toString)
+                .distinct()
+                .toList();
     }
 
     /** Returns the codec of each node that writes the keys, or else the values, of an output topic. */

@@ -48,7 +48,8 @@ public record PipelineDefinition(PipelineSettings settings, PipelineParts parts)
                     List.of(),
                     PipelineConnectors.plugins(shared.applicationId(), settings.connectors()));
             JoinedKeys.unquote(parts);
-            return new PipelineDefinition(settings, parts.withTopics(TopicKeys.parse(settings.topics(), parts)));
+            return new PipelineDefinition(
+                    settings, parts.withTableSources().withTopics(TopicKeys.parse(settings.topics(), parts)));
         } catch (IllegalArgumentException | ConfigException e) {
             throw new PipelineException(Reason.INVALID, String.valueOf(e.getMessage()), e);
         }

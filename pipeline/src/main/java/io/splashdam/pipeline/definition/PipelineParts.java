@@ -85,6 +85,22 @@ public record PipelineParts(
                 plugins);
     }
 
+    /** Returns a copy whose sources know which topics are {@linkplain SourceConnector#asTable only read as tables}. */
+    PipelineParts withTableSources() {
+        List<ConnectorDefinition> marked = connectors.stream()
+                .map(each -> each.isSource() && isOnlyTable(each.topic()) ? each.asTable() : each)
+                .toList();
+        return new PipelineParts(id, applications, marked, topics, plugins);
+    }
+
+    /** Returns true if a topic is read, and all its readers take it for a table without event times. */
+    public boolean isOnlyTable(String topic) {
+        List<String> readers = readers().getOrDefault(topic, List.of());
+        long tables =
+                applications.stream().filter(each -> each.readsOnlyRows(topic)).count();
+        return tables > 0 && tables == readers.size() && applications.stream().noneMatch(each -> each.matches(topic));
+    }
+
     /** Returns a copy without connectors, in which their topics are declared. */
     public PipelineParts withoutConnectors() {
         Map<String, TopicDefinition> declared = new TreeMap<>();

@@ -37,6 +37,7 @@ import org.slf4j.LoggerFactory;
  * @param connectors the keys that begin with {@code source.} or {@code sink.}
  * @param topics the keys that declare topics
  * @param broker the settings of the embedded broker, without the prefix {@code broker.}
+ * @param recalculation the keys about recalculations and the versions of code
  * @param worker the keys for the worker of Kafka Connect: {@code plugins}, {@code connect} and {@code connect.*}
  */
 public record PipelineSettings(
@@ -52,6 +53,7 @@ public record PipelineSettings(
         Map<String, String> connectors,
         Map<String, String> topics,
         Map<String, String> broker,
+        RecalculationKeys recalculation,
         Map<String, String> worker) {
     private static final Logger log = LoggerFactory.getLogger(PipelineSettings.class);
     private static final Pattern CLIENT_KEY =
@@ -89,6 +91,7 @@ public record PipelineSettings(
         boolean hasPlugins = connectors.keySet().stream().anyMatch(key -> key.endsWith("." + PluginDefinition.CLASS));
         Map<String, String> worker = take(left, key -> hasPlugins && key.matches("plugins|connect(\\..*)?"));
         Map<String, String> topics = take(left, TopicKeys::isDeclaration);
+        RecalculationKeys recalculation = RecalculationKeys.take(left);
         Map<String, String> broker = broker(take(left, key -> key.startsWith("broker.")));
         String console = console(left.remove("console"), embedded == null ? Map.of() : broker, http);
         String schemas = left.remove("schemas");
@@ -121,6 +124,7 @@ public record PipelineSettings(
                 connectors,
                 topics,
                 broker,
+                recalculation,
                 worker);
     }
 

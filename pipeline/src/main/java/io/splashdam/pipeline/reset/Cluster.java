@@ -125,6 +125,11 @@ public record Cluster(LogClient logClient) {
         write(ResetMarker.topicOf(id), 0, entries);
     }
 
+    /** Lets the rows of the next start precede all events, as in a fresh run. */
+    void forgetReachedTimes(String id) {
+        deleteKeys(ResetMarker.topicOf(id), key -> key.startsWith(ResetMarker.REACHED));
+    }
+
     /** Returns the keys in all partitions of a compacted topic. */
     public List<String> keys(String topic) {
         return IntStream.range(0, logClient.partitionCount(topic))

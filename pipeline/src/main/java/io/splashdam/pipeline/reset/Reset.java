@@ -6,6 +6,9 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.ResetReport;
 import io.splashdam.pipeline.plugin.PluginDefinition;
+import io.splashdam.pipeline.provenance.Cause;
+import io.splashdam.pipeline.provenance.Provenance;
+import io.splashdam.pipeline.provenance.ProvenanceLog;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.commit.ProgressTopic;
 import io.splashdam.streams.engine.log.LogClient.Commit;
@@ -16,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -50,7 +54,8 @@ final class Reset {
                 .map(cluster::marker)
                 .forEach(interrupted::addPending);
         for (String topic : operation.emptied()) {
-            if (!topics.contains(topic)
+            if (!operation.isRecalculation()
+                    && !topics.contains(topic)
                     && !interrupted.emptied().containsKey(topic)
                     && interrupted.deleted().values().stream().noneMatch(own -> own.contains(topic))) {
                 throw new PipelineException(
@@ -94,7 +99,7 @@ final class Reset {
         List<String> ids = operation.applications().stream().map(request::idOf).toList();
         List<ResetStage> selected = stages.stream()
                 .filter(stage -> stage.application() != null)
-                .filter(stage -> ids.isEmpty()
+                .filter(stage -> (ids.isEmpty() && !operation.isRecalculation())
                         || ids.contains(stage.id())
                         || (interrupted.deleted().containsKey(stage.id()) && !canKeepState(cluster.marker(stage.id()))))
                 .toList();
@@ -128,7 +133,12 @@ final class Reset {
     }
 
     private void change(Plan plan) {
-        plan.offsets().keySet().forEach(cluster::keepReachedTimes);
+        if (operation.isRecalculation()) {
+            plan.offsets().keySet().forEach(cluster::forgetReachedTimes);
+        } else {
+            plan.offsets().keySet().forEach(cluster::keepReachedTimes);
+            forgetProvenance();
+        }
         scope.reset().stream()
                 .flatMap(stage -> Stream.ofNullable(stage.plugin()))
                 .filter(PluginDefinition::isSource)
@@ -143,6 +153,22 @@ final class Reset {
                     (partition, offset) -> commits.put(partition, new Commit(offset, ResetMarker.OFFSET_METADATA)));
             ProgressTopic.writeCommits(cluster.logClient(), group, commits);
         });
+    }
+
+    /** The user has chosen where the applications start. Only the user knows whether the targets of sinks are emptied. */
+    private void forgetProvenance() {
+        String fingerprint = operation.start().equals(Start.BEGINNING) ? Provenance.RESET : Provenance.UNKNOWN;
+        Map<String, StageKind> kinds =
+                scope.reset().stream().collect(Collectors.toMap(Object::toString, ResetStage::kind));
+        var kept = new io.splashdam.pipeline.provenance.Reason(
+                Cause.RESET, "its target still has the results from before a reset, unless it was emptied");
+        new ProvenanceLog(cluster.logClient(), request.pipelineId())
+                .update(
+                        kinds.keySet(),
+                        (key, entry) -> kinds.get(key) == StageKind.SINK
+                                ? Provenance.of(Provenance.UNKNOWN, entry.writes())
+                                        .with(kept)
+                                : Provenance.of(fingerprint, entry.writes()));
     }
 
     /** The keys of Kafka Connect's offsets are JSON arrays that begin with the name of the connector. */

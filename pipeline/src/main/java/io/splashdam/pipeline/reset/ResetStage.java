@@ -85,7 +85,8 @@ public record ResetStage(
                 kind, id, reads, summary.topics("outputs").collect(Collectors.toSet()), null, advice, application);
     }
 
-    boolean isWriterOf(String topic) {
+    /** Returns true for its outputs, and for the topic of its dead letters. */
+    public boolean isWriterOf(String topic) {
         return writes.contains(topic) || topic.equals(deadLetters);
     }
 

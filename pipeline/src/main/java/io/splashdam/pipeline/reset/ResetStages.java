@@ -32,11 +32,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the applications and connectors of a pipeline, and their topics. */
-final class ResetStages {
+public final class ResetStages {
     private ResetStages() {}
 
     /** Returns the sources, applications and sinks of a pipeline, in this order. */
-    static List<ResetStage> of(PipelineParts parts, LogClient logClient) {
+    public static List<ResetStage> of(PipelineParts parts, LogClient logClient) {
         Set<String> topics = logClient.topics();
         List<ResetStage> stages = new ArrayList<>();
         parts.connectors().forEach(connector -> stages.add(of(connector)));

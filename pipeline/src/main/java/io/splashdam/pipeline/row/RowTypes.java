@@ -80,6 +80,14 @@ public final class RowTypes {
         return Optional.ofNullable(writer.jsonClass()).stream().toList();
     }
 
+    /** Returns the fields that {@link #convert(byte[])} gives a value, or none if only the values reveal them. */
+    public Map<String, FieldType> columns() {
+        return isChosenByFields
+                ? Map.of()
+                : shape(classes.stream().flatMap(each -> each.names().stream()).toList())
+                        .types();
+    }
+
     /** Returns a value unchanged, with the types that are known without reading it. */
     public Typed unchanged(byte[] value) {
         return new Typed(value, Collections.unmodifiableMap(typesInTopic));

@@ -2,21 +2,26 @@ package io.splashdam.pipeline.runtime;
 
 import io.splashdam.pipeline.ConnectRunner;
 import io.splashdam.pipeline.ConnectorState;
+import io.splashdam.pipeline.ConnectorStatus;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.definition.TopicDefinition;
 import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.pipeline.task.SinkClasses;
+import io.splashdam.pipeline.task.StartLoad;
 import io.splashdam.schemas.client.RegistryClient;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.app.StartPreview;
+import io.splashdam.streams.engine.changes.StatePlan;
+import io.splashdam.streams.engine.log.LoadLog;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.ResetMarker;
 import io.splashdam.streams.engine.plan.EventTimeTopics;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -81,6 +86,16 @@ public final class PipelineInstance implements AutoCloseable {
                 .toList();
     }
 
+    /** Returns the ids of the applications whose topologies do not match their state. Changes nothing. */
+    public Set<String> conflicts() {
+        Map<String, Integer> planned = partitionCounts(TopicPlan.creatableTopics(parts, logClient));
+        return apps.stream()
+                .map(app -> app.unwrap(Lifecycle.class).preview(planned).state())
+                .filter(state -> !state.conflicts().isEmpty())
+                .map(StatePlan::applicationId)
+                .collect(Collectors.toSet());
+    }
+
     /** Joined topics either all have a number of partitions, or all get the default of the brokers. */
     private static Map<String, Integer> partitionCounts(List<TopicDefinition> topics) {
         return topics.stream()
@@ -127,6 +142,16 @@ public final class PipelineInstance implements AutoCloseable {
     boolean isOpen() {
         return connectors.unwrap(ConnectorHold.class).isOpen()
                 && apps.stream().allMatch(app -> app.state() == KafkaStreams.State.RUNNING);
+    }
+
+    /** Returns true if the sources have copied the data that existed at their start, also in other processes. */
+    boolean hasLoaded(LoadLog loads) {
+        loads.refresh();
+        return connectors.status().stream()
+                .filter(ConnectorStatus::isSource)
+                .allMatch(source -> source.state() == ConnectorState.STANDBY
+                        ? !loads.isOpen(source.name())
+                        : connectors.unwrap(ConnectorHold.class).startLoad(source.name()) != StartLoad.OPEN);
     }
 
     /** Lets the records flow after {@link #startHeld}. */

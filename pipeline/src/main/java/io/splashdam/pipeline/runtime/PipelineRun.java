@@ -14,8 +14,11 @@ import io.splashdam.pipeline.task.ConnectorFailures;
 import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.LogConnection;
+import io.splashdam.streams.engine.app.CatchUp;
+import io.splashdam.streams.engine.app.ContinuedCatchUp;
 import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.log.HostBroker;
+import io.splashdam.streams.engine.log.LoadLog;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.StartFailure;
@@ -135,12 +138,22 @@ public final class PipelineRun implements AutoCloseable {
         });
     }
 
-    /** Starts a service, whose sources do not end. */
-    public void start() throws InterruptedException {
-        start(false);
+    /** Describes the operators of an application that have dropped too many late records. */
+    public static List<String> lateLosses(KafkaStreams app) {
+        return RunTotals.lateLosses(List.of(app));
     }
 
-    private void start(boolean isEnding) throws InterruptedException {
+    /** Returns true if the pipeline has been started, and has not been closed. */
+    public boolean isRunning() {
+        return isStarted && !isClosed;
+    }
+
+    /**
+     * Starts all parts.
+     *
+     * @param isEnding true if the sources end when they have read all existing data
+     */
+    public void start(boolean isEnding, StartSteps steps) throws InterruptedException {
         if (isStarted || isClosed) {
             throw new IllegalStateException("Pipeline " + parts.id() + " can start only once; build a new one");
         }
@@ -151,8 +164,10 @@ public final class PipelineRun implements AutoCloseable {
         }
         try {
             servers.open(definition, instance, connection);
+            steps.beforeChecks();
             String worker = parts.plugins().isEmpty() ? "" : " connect=" + openPlugins();
             startHeld(isEnding);
+            steps.beforeRecords();
             awaitOpen();
             launcher.onOpen(servers.addresses() + worker);
             PipelineLoad.run(parts, instance, this, isEnding);
@@ -232,17 +247,15 @@ public final class PipelineRun implements AutoCloseable {
                 .collect(Collectors.joining(", "));
     }
 
-    /** Processes all existing data, and throws a {@link PipelineException} if the summary has losses. */
-    public PipelineSummary runToEnd(boolean closesWindows) throws InterruptedException {
-        if (!isStarted || isClosed) {
-            start(true);
-        } else if (!instance.connectors().isExhausted()) {
-            throw new IllegalStateException("Sources do not end after start(); call runToEnd() without start()");
-        }
+    /**
+     * Waits until the sources have ended, and all their records have passed the pipeline. Returns false if another instance
+     * has yet to close the windows.
+     */
+    public boolean awaitEnd(boolean closesWindows) throws InterruptedException {
         // Plugins are stopped before the pipeline is drained, so that no record arrives behind a closed window.
         awaitPlugins(Step.END_SOURCES);
         await(instance.connectors()::isExhausted);
-        drain(closesWindows);
+        boolean hasEndedHere = drain(closesWindows);
         // Plugins are drained last, but their dead letters can be the input of any other part.
         for (PluginDefinition plugin : parts.plugins()) {
             if (plugin.deadLetterTopic() != null) {
@@ -251,15 +264,30 @@ public final class PipelineRun implements AutoCloseable {
         }
         RunTotals.countWaitingResults(instance.apps());
         RunTotals.leaveToCaller(instance.apps());
-        PipelineSummary summary = summary();
-        if (!summary.losses().isEmpty()) {
-            String losses = String.join(".\n", summary.losses());
-            throw new PipelineException(Reason.INCOMPLETE, "the results are incomplete. " + losses);
-        }
-        return summary;
+        return hasEndedHere;
     }
 
-    private void drain(boolean closesWindows) throws InterruptedException {
+    /** Waits until no record is left between the parts. */
+    public void awaitDrained() throws InterruptedException {
+        drain(false);
+    }
+
+    /** Waits until the applications of a service have processed the input that existed at its start. Live input continues. */
+    public void awaitExistingInput() throws InterruptedException {
+        LoadLog loads = new LoadLog(instance.logClient(), parts.id());
+        await(() -> instance.hasLoaded(loads));
+        List<KafkaStreams> writersFirst = Stage.inOrder(parts, instance.apps()).stream()
+                .flatMap(stage -> Stream.ofNullable(stage.app()))
+                .toList();
+        var catchUp = new ContinuedCatchUp();
+        for (KafkaStreams app : writersFirst) {
+            while (!catchUp.await(app.unwrap(Lifecycle.class), Duration.ofMillis(CHECK_MS), CatchUp.Goal.PRESENT)) {
+                pause();
+            }
+        }
+    }
+
+    private boolean drain(boolean closesWindows) throws InterruptedException {
         try (PipelineEnd end = instance.end(closesWindows)) {
             while (!end.advance()) {
                 pause();
@@ -272,6 +300,7 @@ public final class PipelineRun implements AutoCloseable {
                 throwFailure();
                 Thread.sleep(CHECK_MS);
             }
+            return !isClosed && !end.isEndedElsewhere();
         } catch (RuntimeException e) {
             // An application that fails while it closes its windows has the better message.
             pause();
@@ -287,7 +316,7 @@ public final class PipelineRun implements AutoCloseable {
     }
 
     /** Waits for a moment. Closes the pipeline and throws if a part has stopped. */
-    void pause() throws InterruptedException {
+    public void pause() throws InterruptedException {
         if (!keepsRunning()) {
             awaitTermination();
             throw new PipelineException(Reason.STOPPED, "Pipeline " + parts.id() + " has been closed");

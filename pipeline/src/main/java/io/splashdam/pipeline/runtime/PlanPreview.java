@@ -5,6 +5,7 @@ import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.PipelinePlan;
 import io.splashdam.pipeline.PipelinePlan.State;
 import io.splashdam.pipeline.PipelinePlan.Tasks;
+import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.streams.engine.app.StartPreview;
 import io.splashdam.streams.engine.changes.StateChange;
@@ -29,9 +30,9 @@ final class PlanPreview {
         try {
             throwConflicts(parts, previews);
             previews.forEach(StartPreview::verify);
-            return new PipelinePlan(tasks, states, null);
+            return new PipelinePlan(tasks, states, Recalculation.NONE, false, null);
         } catch (StreamsException e) {
-            return new PipelinePlan(tasks, states, PipelineRun.failure(e));
+            return new PipelinePlan(tasks, states, Recalculation.NONE, false, PipelineRun.failure(e));
         }
     }
 

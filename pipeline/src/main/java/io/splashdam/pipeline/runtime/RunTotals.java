@@ -6,6 +6,7 @@ import io.splashdam.pipeline.ConnectorStatus;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.PipelineSummary.Counts;
 import io.splashdam.pipeline.PipelineSummary.Waiting;
+import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.streams.DroppedRecords;
 import io.splashdam.streams.DroppedRecords.Cause;
@@ -43,7 +44,8 @@ final class RunTotals {
                 .boxed()
                 .flatMap(i -> waiting(counts.get(i).name(), apps.get(i).unwrap(Lifecycle.class)))
                 .toList();
-        return new PipelineSummary(counts, connectors, losses(apps, connectors), waiting);
+        return new PipelineSummary(
+                counts, connectors, losses(apps, connectors), waiting, Recalculation.NONE, List.of());
     }
 
     /** Lets the threads count their waiting results now. A thread that is slow or has ended keeps its last count. */
@@ -102,7 +104,7 @@ final class RunTotals {
     }
 
     /** Returns a text for each operator. If several operators need the same advice, it follows the last of them. */
-    private static List<String> lateLosses(List<KafkaStreams> apps) {
+    static List<String> lateLosses(List<KafkaStreams> apps) {
         Map<String, List<String>> countsByAdvice = new LinkedHashMap<>();
         for (KafkaStreams app : apps) {
             totals(app)

@@ -56,14 +56,28 @@ final class TopicPlan {
      *     their declarations
      */
     static List<TopicDefinition> missingTopics(PipelineParts parts, LogClient logClient) {
+        TopicPlan plan = of(parts, logClient);
+        plan.expectAsDeclared();
+        return plan.definitions();
+    }
+
+    /** Does the same, but does not compare the existing topics with their declarations. */
+    static List<TopicDefinition> creatableTopics(PipelineParts parts, LogClient logClient) {
+        return of(parts, logClient).definitions();
+    }
+
+    private static TopicPlan of(PipelineParts parts, LogClient logClient) {
         TextKeys.check(parts);
         TopicPlan plan = new TopicPlan(parts, logClient);
         plan.findMissing();
         parts.connectors().forEach(plan::declareTopicsOf);
         plan.expectCreatable();
-        plan.expectAsDeclared();
-        plan.choosePartitions();
-        return plan.missing.stream().map(plan::definition).toList();
+        return plan;
+    }
+
+    private List<TopicDefinition> definitions() {
+        choosePartitions();
+        return missing.stream().map(this::definition).toList();
     }
 
     private void findMissing() {

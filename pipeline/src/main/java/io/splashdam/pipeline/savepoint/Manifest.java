@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.savepoint;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.provenance.Provenance;
 import io.splashdam.pipeline.reset.Journal;
 import io.splashdam.streams.engine.log.LogClient.Commit;
 import java.util.List;
@@ -12,9 +13,14 @@ import org.jspecify.annotations.Nullable;
  * Lists the content of an {@link Archive}. It is stored as JSON, so the names are part of the format.
  *
  * @param topicIds of the inputs and the outputs
+ * @param provenance what the results of each application come from; null if an earlier version has written the archive
  */
 record Manifest(
-        long timeMs, Map<String, Application> applications, Map<String, Output> outputs, Map<String, String> topicIds) {
+        long timeMs,
+        Map<String, Application> applications,
+        Map<String, Output> outputs,
+        Map<String, String> topicIds,
+        @Nullable Map<String, Provenance> provenance) {
     /**
      * @param definitions the entries of the store definitions
      * @param topics the changelogs, and the unread parts of the repartition topics

@@ -4,6 +4,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.ResetReport;
+import io.splashdam.pipeline.provenance.ProvenanceLog;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.InternalTopics;
 import io.splashdam.pipeline.reset.Journal;
@@ -315,6 +316,8 @@ final class Restore {
             }
             copier.install(id, saved, offsets);
         });
+        Optional.ofNullable(manifest.provenance())
+                .ifPresent(new ProvenanceLog(cluster.logClient(), request.pipelineId())::write);
     }
 
     private void withdraw(String topic, List<Long> from) {

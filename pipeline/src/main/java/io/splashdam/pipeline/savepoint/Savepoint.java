@@ -4,6 +4,8 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.ResetReport;
+import io.splashdam.pipeline.provenance.Provenance;
+import io.splashdam.pipeline.provenance.ProvenanceLog;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.InternalTopics;
 import io.splashdam.pipeline.reset.Journal;
@@ -32,8 +34,8 @@ final class Savepoint {
     private final Cluster cluster;
     private final Scope scope;
     private final Copier copier;
-    private final Manifest manifest =
-            new Manifest(System.currentTimeMillis(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+    private final Manifest manifest = new Manifest(
+            System.currentTimeMillis(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
     private final Report report = new Report();
 
     private Savepoint(Copier copier, Scope scope) {
@@ -60,9 +62,18 @@ final class Savepoint {
         try (Stopped stopped = new Stopped(request, scope.applications())) {
             stopped.await();
             archive.prepare();
+            savepoint.saveProvenance(request.pipelineId());
             archive.complete(stopped.read(() -> savepoint.save(request.tables())));
         }
         return savepoint.report.build(true);
+    }
+
+    private void saveProvenance(String pipelineId) {
+        Map<String, Provenance> entries =
+                new ProvenanceLog(cluster.logClient(), pipelineId).read().parts();
+        entries.keySet()
+                .retainAll(scope.applications().stream().map(Object::toString).toList());
+        Objects.requireNonNull(manifest.provenance()).putAll(entries);
     }
 
     private Manifest save(Map<String, List<String>> tables) {

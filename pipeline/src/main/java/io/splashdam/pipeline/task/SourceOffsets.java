@@ -10,6 +10,7 @@ import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.task.Outputs;
 import io.splashdam.streams.engine.time.LoadHeader;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,6 +34,7 @@ import org.slf4j.LoggerFactory;
  *   key: TAB id of a topic                   value: the name of this topic, which has been restored from a backup
  *   key: TAB "load" TAB connector            value: the {@link LoadState} of its latest load
  *   key: TAB "rows" TAB connector            value: the greatest logical time of its rows, in ms (ADR 179)
+ *   key: TAB "later" TAB connector           value: "rows", if it has copied rows after its first load (ADR 184)
  * </pre>
  *
  * A task reads the offsets after it has opened its transaction, which fences earlier instances. It writes them in the
@@ -47,10 +50,13 @@ public final class SourceOffsets {
 
     private static final String ROWS_PREFIX = "\trows\t";
 
+    private static final String LATER_PREFIX = "\tlater\t";
+
     private final String topic;
     private final String prefix;
     private final String loadKey;
     private final String rowsKey;
+    private final String laterKey;
     private final Map<String, @Nullable String> changed = new LinkedHashMap<>();
     private final Set<String> restoredIds = new HashSet<>();
     private @Nullable String newTargetId;
@@ -63,12 +69,15 @@ public final class SourceOffsets {
     private long recordedRowMs;
 
     private boolean hasRows;
+    private boolean hasLaterRows;
+    private boolean hasRecordedLaterRows;
 
     SourceOffsets(String applicationId, String connector) {
         this.topic = topicOf(applicationId);
         this.prefix = connector + "\t";
         this.loadKey = LoadState.KEY_PREFIX + connector;
         this.rowsKey = ROWS_PREFIX + connector;
+        this.laterKey = LATER_PREFIX + connector;
     }
 
     public static String topicOf(String applicationId) {
@@ -81,9 +90,7 @@ public final class SourceOffsets {
 
     /** Returns the greatest logical time of the rows of some sources, or {@link LoadHeader#NONE} if one of them has recorded none. */
     public static long newestRowMs(LogClient logClient, String applicationId, List<String> sources) {
-        String topic = topicOf(applicationId);
-        Map<String, String> entries =
-                logClient.partitionCount(topic) < 0 ? Map.of() : CompactedTopic.read(logClient, topic);
+        Map<String, String> entries = entries(logClient, applicationId);
         long newestMs = 0;
         for (String source : sources) {
             String timeMs = entries.get(ROWS_PREFIX + source);
@@ -93,6 +100,80 @@ public final class SourceOffsets {
             newestMs = Math.max(newestMs, Long.parseLong(timeMs));
         }
         return newestMs;
+    }
+
+    /**
+     * Holds what a source has committed.
+     *
+     * @param offsets by source partition; empty if the source starts from its beginning
+     * @param hasLaterRows true if it has copied the rows of a joined table after its first load
+     */
+    public record Committed(Map<String, String> offsets, boolean hasLaterRows) {}
+
+    /** Returns what some sources have committed, by their names. The map has the name of each source and its topic. */
+    public static Map<String, Committed> committed(
+            LogClient logClient, String applicationId, Map<String, String> topicsBySource) {
+        Map<String, String> entries = topicsBySource.isEmpty() ? Map.of() : entries(logClient, applicationId);
+        Map<String, Committed> all = new HashMap<>();
+        topicsBySource.forEach((source, target) -> {
+            Map<String, String> offsets = offsetsOf(source, entries);
+            String storedId = offsets.remove(TARGET);
+            String topicId = logClient.partitionCount(target) < 0 ? "" : logClient.topicId(target);
+            boolean isValid = storedId == null || storedId.equals(topicId) || entries.containsKey("\t" + topicId);
+            all.put(
+                    source,
+                    new Committed(isValid ? offsets : Map.of(), isValid && entries.containsKey(LATER_PREFIX + source)));
+        });
+        return all;
+    }
+
+    private static Map<String, String> entries(LogClient logClient, String applicationId) {
+        String topic = topicOf(applicationId);
+        return logClient.partitionCount(topic) < 0 ? Map.of() : CompactedTopic.read(logClient, topic);
+    }
+
+    private static Map<String, String> offsetsOf(String source, Map<String, String> entries) {
+        String prefix = source + "\t";
+        Map<String, String> offsets = new LinkedHashMap<>();
+        entries.forEach((key, offset) -> {
+            if (key.startsWith(prefix)) {
+                offsets.put(key.substring(prefix.length()), offset);
+            }
+        });
+        return offsets;
+    }
+
+    /** Lets a stopped source start from its beginning. */
+    public static void delete(LogClient logClient, String applicationId, String source) {
+        replace(logClient, applicationId, source, (offsets, changes) -> {
+            offsets.keySet().forEach(partition -> changes.put(source + "\t" + partition, ""));
+            changes.put(ROWS_PREFIX + source, "");
+            changes.put(LoadState.KEY_PREFIX + source, "");
+        });
+    }
+
+    /** Gives a stopped source other offsets, and forgets that it has copied later rows. */
+    public static void accept(LogClient logClient, String applicationId, String source, Map<String, String> accepted) {
+        replace(logClient, applicationId, source, (offsets, changes) -> {
+            offsets.remove(TARGET);
+            offsets.keySet().forEach(partition -> changes.put(source + "\t" + partition, ""));
+            accepted.forEach((partition, offset) -> changes.put(source + "\t" + partition, offset));
+        });
+    }
+
+    /** @param change gets the present offsets, and adds the new entries. An empty value deletes its key */
+    private static void replace(
+            LogClient logClient,
+            String applicationId,
+            String source,
+            BiConsumer<Map<String, String>, Map<String, String>> change) {
+        Map<String, String> entries = entries(logClient, applicationId);
+        Map<String, String> changes = new LinkedHashMap<>(Map.of(LATER_PREFIX + source, ""));
+        change.accept(offsetsOf(source, entries), changes);
+        changes.entrySet().removeIf(each -> each.getValue().equals(entries.getOrDefault(each.getKey(), "")));
+        if (!changes.isEmpty()) {
+            CompactedTopic.write(logClient, applicationId, topicOf(applicationId), changes, System.currentTimeMillis());
+        }
     }
 
     /** Lets the sources of all pipelines keep their offsets for a topic that has a new id, but its old records. */
@@ -132,6 +213,7 @@ public final class SourceOffsets {
                 prefix.strip(),
                 target);
         valid.keySet().forEach(partition -> put(partition, null));
+        hasLaterRows = false;
         newestRowMs = 0;
         return Map.of();
     }
@@ -143,6 +225,8 @@ public final class SourceOffsets {
         Map<String, String> offsets = new LinkedHashMap<>();
         Map<String, String> entries = CompactedTopic.read(logClient, topic);
         load = LoadState.parse(entries.remove(loadKey));
+        hasRecordedLaterRows = entries.remove(laterKey) != null;
+        hasLaterRows = hasRecordedLaterRows;
         recordedRowMs = Long.parseLong(Objects.requireNonNullElse(entries.remove(rowsKey), "" + LoadHeader.NONE));
         entries.forEach((key, offset) -> {
             if (key.startsWith(prefix)) {
@@ -158,7 +242,8 @@ public final class SourceOffsets {
     }
 
     /** Notes the logical time of a row in the open transaction. */
-    void onRow(long timeMs) {
+    void onRow(long timeMs, boolean isOfFirstLoad) {
+        hasLaterRows |= !isOfFirstLoad;
         newestRowMs = Math.max(newestRowMs, timeMs);
         hasRows = true;
     }
@@ -212,6 +297,10 @@ public final class SourceOffsets {
         if (hasRows && newestRowMs != recordedRowMs) {
             output.append(0, CompactedTopic.row(rowsKey, String.valueOf(newestRowMs), nowMs));
             recordedRowMs = newestRowMs;
+        }
+        if (hasLaterRows != hasRecordedLaterRows) {
+            output.append(0, CompactedTopic.row(laterKey, hasLaterRows ? "rows" : "", nowMs));
+            hasRecordedLaterRows = hasLaterRows;
         }
         Row row = Row.reusable();
         changed.forEach((partition, offset) -> {

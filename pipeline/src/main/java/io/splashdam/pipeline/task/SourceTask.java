@@ -63,6 +63,10 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
     private List<Header> pendingMarks = List.of();
     private volatile StartLoad startLoad = StartLoad.OPEN;
     private boolean hasReportedLoad;
+
+    /** True if the source has been opened at its beginning, or within a load. A later load has recorded its later rows already. */
+    private boolean mayBeInFirstLoad;
+
     private long pendingBytes;
     private long pendingRecords;
     private long pendingRejected;
@@ -140,6 +144,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         topicId = logClient.topicId(topic);
         Map<String, String> valid = offsets.validFor(topic, topicId, committed);
         loads.resume(offsets.load());
+        mayBeInFirstLoad = valid.isEmpty() || offsets.load().isOpen();
         source = connector.open(valid);
         show(valid);
     }
@@ -279,7 +284,9 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         output.append(partition, row);
         if (marks != null) {
             boolean isMarked = record.timestampMs() < 0 && !pendingMarks.isEmpty();
-            offsets.onRow(isMarked ? LoadHeader.timeMs(pendingMarks, true) : timestampMs);
+            offsets.onRow(
+                    isMarked ? LoadHeader.timeMs(pendingMarks, true) : timestampMs,
+                    mayBeInFirstLoad && startLoad != StartLoad.ENDED);
         }
         if (loadName != null) {
             loads.onNamed(partition);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.ConnectorStatus;
 import io.splashdam.pipeline.PipelineSummary;
+import io.splashdam.pipeline.Recalculation;
 import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,8 @@ class RunProgressTest {
     }
 
     private static Supplier<PipelineSummary> totals(long read, long bad, long written) {
-        return () -> new PipelineSummary(List.of(), done(read, bad, written), List.of(), List.of());
+        return () -> new PipelineSummary(
+                List.of(), done(read, bad, written), List.of(), List.of(), Recalculation.NONE, List.of());
     }
 
     @Test
@@ -30,7 +32,8 @@ class RunProgressTest {
         var daily = new PipelineSummary.Counts("daily", "revenue-daily", 1200, 0, 0, 0);
 
         assertThat(progress.line(
-                        () -> new PipelineSummary(List.of(daily), List.of(standby), List.of(), List.of()),
+                        () -> new PipelineSummary(
+                                List.of(daily), List.of(standby), List.of(), List.of(), Recalculation.NONE, List.of()),
                         10 * SECOND_NS))
                 .isEqualTo("10 s: orders runs in another process; app.daily 1,200 read");
     }

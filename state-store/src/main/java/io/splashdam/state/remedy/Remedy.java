@@ -1,5 +1,8 @@
 package io.splashdam.state.remedy;
 
+import java.util.List;
+import java.util.stream.Collectors;
+
 /**
  * Holds a part of a message in a form for each {@link Audience}, as in {@code "use " + Remedy.RESET}. The form is chosen when
  * the message is written, so do not keep the text in a constant. Immutable.
@@ -43,6 +46,17 @@ public record Remedy(String tool, String program, String java) {
     public static final Remedy SET = new Remedy("", "--set ", "");
 
     public static final Remedy REREAD_SOURCES = flagOrJava("--reread-sources", "ResetOptions.rereadSources()");
+
+    /** Names a recalculation that accepts the obstacles with these names. */
+    public static Remedy recalculateAllowing(List<String> names) {
+        String flag = "--allow " + String.join(",", names);
+        String calls =
+                names.stream().map(name -> ".allow(" + literal(name) + ")").collect(Collectors.joining());
+        return new Remedy(
+                "`splashdam recalculate FILE " + flag + "`",
+                "this program's `recalculate " + flag + "`",
+                "`pipeline.recalculate(new RecalculateOptions()" + calls + ")`");
+    }
 
     public static Remedy returnToSavepoint(String directory) {
         String arguments = "reset --to-savepoint " + directory;

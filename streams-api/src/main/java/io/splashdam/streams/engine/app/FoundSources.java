@@ -106,6 +106,7 @@ public final class FoundSources {
                 || topic.equals(Discovery.TOPIC)
                 || topic.endsWith(ResetMarker.SUFFIX)
                 || topic.endsWith(ResetMarker.RESCALE_SUFFIX)
+                || topic.endsWith(ResetMarker.PROVENANCE_SUFFIX)
                 || topic.endsWith(ProgressTopic.SUFFIX)
                 || (topic.startsWith(applicationId + "-")
                         && (topic.endsWith("-changelog")

@@ -418,6 +418,8 @@ public final class Lifecycle {
         }
     }
 
+    public void showDifferences(List<String> l) {}
+
     public boolean isPaused() {
         return isPaused;
     }

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -33,6 +34,7 @@ public final class DropCounts {
     private final Map<TopicPartition, Long> deletedTo = new HashMap<>();
 
     private volatile boolean areTotalsReportedByCaller;
+    private volatile Consumer<DroppedRecords> firstDropListener = first -> {};
 
     /**
      * Describes an operator with too many late records. The texts have no final period.
@@ -62,6 +64,14 @@ public final class DropCounts {
         }
     }
 
+    /**
+     * Sets the listener for the first record of each operator and cause. It is called by the thread of the task, before the
+     * offset of that record can be committed.
+     */
+    public void onFirstDrop(Consumer<DroppedRecords> listener) {
+        firstDropListener = listener;
+    }
+
     /** Returns the action that counts a record. The example is used only if no task has asked for this action before. */
     public synchronized Runnable counter(String operator, String label, Cause cause, Supplier<String> example) {
         return entry(operator, label, cause, example).count::increment;
@@ -83,6 +93,7 @@ public final class DropCounts {
             }
         }
         Entry added = new Entry(new DroppedRecords(operator, label, cause, 0, example.get()));
+        firstDropListener.accept(added.first);
         entries.add(added);
         return added;
     }

@@ -1,0 +1,30 @@
+package io.splashdam.pipeline;
+
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Says why results differ from those of a fresh run on the present code and files. Immutable.
+ *
+ * @param part the source, application or sink, such as {@code app.daily}
+ * @param reason a sentence without a final period, such as {@code its code or settings have changed}
+ * @param affected the later parts, which inherit the difference
+ */
+public record Difference(String part, Kind kind, String reason, List<String> affected) {
+    /** Distinguishes what a difference means for the results. */
+    public enum Kind {
+        /** Some results come from earlier code or data. */
+        MIXED,
+        /** The results lack records, for example late ones. */
+        INCOMPLETE,
+        /** The pipeline cannot continue with its results, and refuses to start. */
+        BLOCKED
+    }
+
+    /** Returns the line of the summary. */
+    @Override
+    public String toString() {
+        return part + " is " + kind.name().toLowerCase(Locale.ROOT) + ": " + reason
+                + (affected.isEmpty() ? "" : " (affects " + String.join(", ", affected) + ")");
+    }
+}

@@ -1,0 +1,28 @@
+package io.splashdam.pipeline;
+
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Holds the options of a recalculation, such as {@code new RecalculateOptions().allow("sink.alerts")}.
+ * No argument may be null. Not thread-safe.
+ */
+public final class RecalculateOptions {
+    final Set<String> allowed = new TreeSet<>();
+    boolean includesAll;
+
+    /** Creates options with which the changed parts are recalculated, and nothing is lost or repeated. */
+    public RecalculateOptions() {}
+
+    /** Accepts what the {@linkplain Recalculation.Obstacle obstacles} with this name describe. Repeatable. */
+    public RecalculateOptions allow(String name) {
+        allowed.add(name);
+        return this;
+    }
+
+    /** Also recalculates the applications in which no change has been noticed, or whose changes have been accepted. */
+    public RecalculateOptions all() {
+        includesAll = true;
+        return this;
+    }
+}

@@ -1,0 +1,96 @@
+package io.splashdam.pipeline.provenance;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.streams.engine.log.CompactedTopic;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.ResetMarker;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+
+/**
+ * Reads and writes the compacted topic {@code ID-splashdam-provenance} of a pipeline. Thread-safe, but the last write of an
+ * entry wins.
+ *
+ * <pre>
+ *   key: source NAME, application ID or sink NAME      value: a {@link Provenance}
+ *   key: replace/sink NAME                             value: the fingerprint of a sink that has to replace its target
+ * </pre>
+ */
+public record ProvenanceLog(LogClient logClient, String pipelineId) {
+    private static final String REPLACE = "replace/";
+    private static final ObjectMapper JSON =
+            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
+    /**
+     * Holds the content of the topic.
+     *
+     * @param replacing the fingerprints of the sinks that have to replace their targets, by their keys
+     */
+    public record Entries(Map<String, Provenance> parts, Map<String, String> replacing) {}
+
+    public String topic() {
+        return pipelineId + ResetMarker.PROVENANCE_SUFFIX;
+    }
+
+    /** Returns modifiable maps, which are empty if the topic does not exist. */
+    public Entries read() {
+        var entries = new Entries(new TreeMap<>(), new TreeMap<>());
+        // A request for the topic itself would fail if the pipeline has no permission for this name.
+        if (logClient.topics().contains(topic())) {
+            CompactedTopic.read(logClient, topic()).forEach((key, value) -> {
+                if (key.startsWith(REPLACE)) {
+                    entries.replacing().put(key.substring(REPLACE.length()), value);
+                } else {
+                    entries.parts().put(key, parse(value));
+                }
+            });
+        }
+        return entries;
+    }
+
+    private Provenance parse(String json) {
+        try {
+            return JSON.readValue(json, Provenance.class);
+        } catch (JsonProcessingException e) {
+            throw new PipelineException(
+                    PipelineException.Reason.CONFLICT,
+                    "topic " + topic() + " has the unknown entry " + json
+                            + "; use the version of Splashdam that wrote it",
+                    e);
+        }
+    }
+
+    /** Writes some entries, and leaves the others as they are. */
+    public void write(Map<String, Provenance> parts) {
+        write(new Entries(parts, Map.of()));
+    }
+
+    /** Writes some entries. An empty fingerprint of a replacing sink deletes that entry. */
+    public void write(Entries entries) {
+        Map<String, String> values = new LinkedHashMap<>();
+        entries.parts()
+                .forEach((key, entry) -> values.put(key, JSON.valueToTree(entry).toString()));
+        entries.replacing().forEach((key, fingerprint) -> values.put(REPLACE + key, fingerprint));
+        if (!values.isEmpty()) {
+            CompactedTopic.write(logClient, pipelineId, topic(), values, System.currentTimeMillis());
+        }
+    }
+
+    /** Changes the entries of some parts. Parts without an entry are left out. */
+    public void update(Collection<String> keys, BiFunction<String, Provenance, Provenance> change) {
+        Map<String, Provenance> changed = new TreeMap<>();
+        read().parts().forEach((key, entry) -> {
+            Provenance next = keys.contains(key) ? change.apply(key, entry) : entry;
+            if (!next.equals(entry)) {
+                changed.put(key, next);
+            }
+        });
+        write(changed);
+    }
+}

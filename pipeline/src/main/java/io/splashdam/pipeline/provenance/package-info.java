@@ -1,0 +1,8 @@
+/**
+ * Stores what the results of each source, application and sink come from (ADR 184). A start, a recalculation, a reset and a
+ * return to a savepoint write these entries. The classes keep no state.
+ */
+@NullMarked
+package io.splashdam.pipeline.provenance;
+
+import org.jspecify.annotations.NullMarked;

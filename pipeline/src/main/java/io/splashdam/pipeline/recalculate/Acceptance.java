@@ -1,0 +1,56 @@
+package io.splashdam.pipeline.recalculate;
+
+import io.splashdam.pipeline.Difference;
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.provenance.Cause;
+import io.splashdam.pipeline.reset.Request;
+import io.splashdam.pipeline.reset.Stopped;
+import io.splashdam.pipeline.task.SourceOffsets;
+import io.splashdam.state.remedy.Remedy;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Keeps the results of a pipeline, and forgets why they differ from those of a fresh run. It can be repeated. */
+final class Acceptance {
+    private Acceptance() {}
+
+    /** Returns the differences that have been accepted. The events of a deleted file are found again at each start. */
+    static List<Difference> execute(Review review) {
+        if (review.has(cause -> cause == Cause.UNFINISHED)) {
+            throw new PipelineException(
+                    PipelineException.Reason.CONFLICT,
+                    "a recalculation has already deleted results; finish it with " + Remedy.RECALCULATE);
+        }
+        List<Part> sources = review.parts.stream()
+                .filter(part -> part.source() != null
+                        && review.has(part, cause -> cause == Cause.CONFLICT || cause == Cause.NEWER_ROWS))
+                .toList();
+        try (Stopped stopped =
+                new Stopped(review.request, sources.stream().map(Part::stage).toList())) {
+            stopped.await();
+            stopped.fence();
+            sources.forEach(source -> acceptInput(review, source));
+        }
+        review.provenanceLog.write(review.changedEntries());
+        review.provenanceLog.update(
+                review.parts.stream().map(Part::key).toList(), (key, entry) -> entry.without(any -> true));
+        return review.differences(any -> true);
+    }
+
+    private static void acceptInput(Review review, Part part) {
+        try {
+            Map<String, String> offsets = Objects.requireNonNull(part.source())
+                    .accept(review.committed(part).offsets());
+            Request request = review.request;
+            SourceOffsets.accept(
+                    request.cluster().logClient(),
+                    request.pipelineId(),
+                    part.stage().id(),
+                    offsets);
+        } catch (IOException e) {
+            throw new PipelineException(PipelineException.Reason.FAILED, part + ": " + e.getMessage(), e);
+        }
+    }
+}

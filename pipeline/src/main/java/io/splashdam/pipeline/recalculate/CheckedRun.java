@@ -1,0 +1,296 @@
+package io.splashdam.pipeline.recalculate;
+
+import io.splashdam.pipeline.Difference;
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.PipelinePlan;
+import io.splashdam.pipeline.PipelineSummary;
+import io.splashdam.pipeline.Recalculation;
+import io.splashdam.pipeline.definition.RecalculationKeys;
+import io.splashdam.pipeline.provenance.Cause;
+import io.splashdam.pipeline.provenance.ProvenanceLog;
+import io.splashdam.pipeline.provenance.Reason;
+import io.splashdam.pipeline.recalculate.Reviewer.Occasion;
+import io.splashdam.pipeline.runtime.PipelineRun;
+import io.splashdam.pipeline.runtime.StartSteps;
+import io.splashdam.pipeline.task.ConnectorHold;
+import io.splashdam.streams.engine.app.Lifecycle;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs a pipeline so that it ends with the results of a fresh run, or says why not. Used by the thread that waits for the
+ * pipeline. Any thread may read its summary and close it.
+ *
+ * <pre>
+ *   review ─► recalculate, or refuse ─► record ─► PipelineRun ─► review ─► the sinks replace their targets
+ *                  ▲──────────────── at most once, for what only the run has found ──┘
+ * </pre>
+ */
+public final class CheckedRun implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(CheckedRun.class);
+
+    private final Supplier<PipelineRun> runs;
+    private final RecalculationKeys keys;
+    private final Fingerprints fingerprints;
+    private final List<TargetReplacement> replacements = new ArrayList<>();
+    private volatile PipelineRun run;
+    private volatile Recalculation recalculation = Recalculation.NONE;
+    private volatile List<Difference> differences = List.of();
+    private volatile List<String> storedLosses = List.of();
+    private volatile @Nullable LossRecorder losses;
+    private boolean isClosed;
+
+    /** @param runs returns a new run that has not started, each time for the same pipeline */
+    public CheckedRun(Supplier<PipelineRun> runs) {
+        this.runs = runs;
+        this.run = runs.get();
+        this.keys = run.definition().settings().recalculation();
+        this.fingerprints = new Fingerprints(run.definition());
+    }
+
+    /** Returns the present run. A run to the end may replace it with a second one. */
+    public PipelineRun run() {
+        return run;
+    }
+
+    /** Returns what a run to the end would do, and what a recalculation would do. Changes nothing. */
+    public PipelinePlan plan() {
+        return reviewing(reviewer -> {
+            Review review = reviewer.reviewWithConflicts();
+            Recalculation onChange = keys.isOnChange()
+                    ? reviewer.planOnChange(review, Occasion.RUN_TO_END).describe(keys.allowed())
+                    : Recalculation.NONE;
+            boolean isAutomatic = !onChange.steps().isEmpty();
+            Recalculation possible = isAutomatic
+                    ? onChange
+                    : new RecalculationPlan(review, Occasion.COMMAND.isCause, false).describe(keys.allowed());
+            var shown = new Recalculation(review.differences(any -> true), possible.steps(), possible.obstacles());
+            if (isAutomatic) {
+                // The present state is about to be deleted, so it says nothing about the start.
+                PipelineException refusal = onChange.obstacles().isEmpty() ? null : Refusals.impossible(onChange);
+                return new PipelinePlan(List.of(), List.of(), shown, refusal == null, refusal);
+            }
+            PipelinePlan start = run.plan();
+            RuntimeException refusal =
+                    start.refusal() == null && isBlocked(review) ? Refusals.blocked(review) : start.refusal();
+            return new PipelinePlan(start.applications(), start.states(), shown, false, refusal);
+        });
+    }
+
+    private static boolean isBlocked(Review review) {
+        return review.has(cause -> cause.kind() == Difference.Kind.BLOCKED);
+    }
+
+    /** Discards the results that differ from those of a fresh run, or throws a {@link PipelineException} with the obstacles. */
+    public Recalculation recalculate(Set<String> allowed, boolean includesAll) {
+        Set<String> all = new TreeSet<>(keys.allowed());
+        all.addAll(allowed);
+        Recalculation result = reviewing(reviewer -> reviewer.recalculate(
+                review -> new RecalculationPlan(review, Occasion.COMMAND.isCause, includesAll), all));
+        if (!result.obstacles().isEmpty()) {
+            throw Refusals.impossible(result);
+        }
+        recalculation = result;
+        return result;
+    }
+
+    /** Keeps the results, and returns the differences that are no longer reported. */
+    public List<Difference> accept() {
+        return reviewing(reviewer -> {
+            List<Difference> accepted = new ArrayList<>(Acceptance.execute(reviewer.review()));
+            accepted.removeAll(reviewer.review().differences(any -> true));
+            return accepted;
+        });
+    }
+
+    /** Starts a service. After a recalculation, it waits until the sinks can replace their targets. */
+    public void start() throws InterruptedException {
+        start(Occasion.SERVICE);
+        if (!replacements.isEmpty()) {
+            run.awaitExistingInput();
+            replacements.forEach(TargetReplacement::release);
+        }
+    }
+
+    private void start(Occasion occasion) throws InterruptedException {
+        run.start(occasion == Occasion.RUN_TO_END, new StartSteps() {
+            private ProvenanceLog.@Nullable Entries changes;
+            private List<Difference> warnings = List.of();
+
+            @Override
+            public void beforeChecks() throws InterruptedException {
+                try (Reviewer reviewer = new Reviewer(run, fingerprints)) {
+                    boolean hasWarned = keys.isOnChange() && !recalculateOnChange(reviewer, occasion);
+                    Review review = reviewer.review();
+                    if (isBlocked(review)) {
+                        throw Refusals.blocked(review);
+                    }
+                    changes = review.changedEntries();
+                    warnings = hasWarned ? List.of() : review.newChanges();
+                    prepare(review, occasion);
+                }
+            }
+
+            @Override
+            public void beforeRecords() {
+                provenanceLog().write(Objects.requireNonNull(changes));
+                warnings.forEach(each -> log.warn("{}. {}", each, Refusals.answers()));
+            }
+        });
+    }
+
+    /** Returns false if a service continues without the recalculation that it needs. */
+    private boolean recalculateOnChange(Reviewer reviewer, Occasion occasion) throws InterruptedException {
+        Recalculation result = reviewer.recalculate(review -> reviewer.planOnChange(review, occasion), keys.allowed());
+        if (result.obstacles().isEmpty()) {
+            recalculation = result.steps().isEmpty() ? recalculation : result;
+            return true;
+        }
+        boolean canContinue = result.differences().stream()
+                .allMatch(each -> each.kind() == Difference.Kind.INCOMPLETE
+                        || (each.kind() == Difference.Kind.MIXED && occasion == Occasion.SERVICE));
+        if (!canContinue) {
+            throw Refusals.impossible(result);
+        }
+        log.warn("Pipeline {} continues, although {}", run.definition().id(), Refusals.describeImpossible(result));
+        return false;
+    }
+
+    private void prepare(Review review, Occasion occasion) {
+        replacements.clear();
+        for (Part sink : review.parts) {
+            if (review.isReplacing(sink)) {
+                var replacement = new TargetReplacement(provenanceLog(), sink.key(), review.replacementOf(sink));
+                replacements.add(replacement);
+                run.instance()
+                        .connectors()
+                        .unwrap(ConnectorHold.class)
+                        .replace(sink.stage().id(), replacement);
+            }
+        }
+        var recorder = new LossRecorder(review, run.instance(), occasion == Occasion.RUN_TO_END);
+        losses = recorder;
+        show(review);
+        List<Difference> notable = review.differences(cause -> cause != Cause.NEWER_ROWS);
+        recorder.applications()
+                .forEach((part, app) -> app.unwrap(Lifecycle.class)
+                        .showDifferences(notable.stream()
+                                .filter(each -> each.part().equals(part.name())
+                                        || each.affected().contains(part.name()))
+                                .map(Difference::toString)
+                                .toList()));
+    }
+
+    private void show(Review review) {
+        differences = review.differences(any -> true);
+        storedLosses = review.parts.stream()
+                .flatMap(part -> review.reasons(part).stream())
+                .map(Reason::loss)
+                .filter(loss -> !loss.isEmpty())
+                .toList();
+    }
+
+    /** Processes all existing data, and throws a {@link PipelineException} if this or an earlier run has had losses. */
+    public PipelineSummary runToEnd(boolean closesWindows) throws InterruptedException {
+        if (!run.isRunning()) {
+            start(Occasion.RUN_TO_END);
+        } else if (!run.instance().connectors().isExhausted()) {
+            throw new IllegalStateException("Sources do not end after start(); call runToEnd() without start()");
+        }
+        boolean hasEndedHere = run.awaitEnd(closesWindows);
+        if (reviewEnd() && hasEndedHere) {
+            replaceRun();
+            start(Occasion.RUN_TO_END);
+            hasEndedHere = run.awaitEnd(closesWindows);
+            reviewEnd();
+        }
+        if (hasEndedHere && !replacements.isEmpty()) {
+            replacements.forEach(TargetReplacement::release);
+            run.awaitDrained();
+            reviewEnd();
+        }
+        PipelineSummary summary = summary();
+        if (!summary.losses().isEmpty()) {
+            throw Refusals.incomplete(summary.losses());
+        }
+        return summary;
+    }
+
+    /** Returns true if a recalculation is wanted and possible for what the run has found. */
+    private boolean reviewEnd() {
+        Objects.requireNonNull(losses).recordLosses();
+        return reviewing(reviewer -> {
+            Review review = reviewer.review();
+            show(review);
+            if (!keys.isOnChange()) {
+                return false;
+            }
+            Recalculation next =
+                    reviewer.planOnChange(review, Occasion.RUN_TO_END).describe(keys.allowed());
+            return !next.steps().isEmpty() && next.obstacles().isEmpty();
+        });
+    }
+
+    private void replaceRun() throws InterruptedException {
+        run.close();
+        // The last commit may have failed.
+        run.awaitTermination();
+        synchronized (this) {
+            if (isClosed) {
+                throw new PipelineException(
+                        PipelineException.Reason.STOPPED,
+                        "Pipeline " + run.definition().id() + " has been closed");
+            }
+            run = runs.get();
+        }
+    }
+
+    /** Returns what the pipeline has done so far, also after it has been closed. */
+    public PipelineSummary summary() {
+        PipelineSummary own = run.summary();
+        List<String> allLosses = own.losses().isEmpty()
+                ? storedLosses.stream()
+                        .map(loss -> "In an earlier run, " + loss)
+                        .toList()
+                : own.losses();
+        return new PipelineSummary(
+                own.applications(), own.connectors(), allLosses, own.waiting(), recalculation, differences);
+    }
+
+    private ProvenanceLog provenanceLog() {
+        return new ProvenanceLog(run.instance().logClient(), run.definition().id());
+    }
+
+    private interface Action<T> {
+        T apply(Reviewer reviewer) throws InterruptedException;
+    }
+
+    private <T> T reviewing(Action<T> action) {
+        try (Reviewer reviewer = new Reviewer(run, fingerprints)) {
+            return action.apply(reviewer);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new PipelineException(PipelineException.Reason.STOPPED, "The recalculation was interrupted", e);
+        } catch (RuntimeException e) {
+            throw PipelineRun.failure(e);
+        }
+    }
+
+    /** The lock keeps a second run from starting after the first one has been closed. */
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        LossRecorder recorder = losses;
+        if (recorder != null && run.isRunning()) {
+            recorder.recordLosses();
+        }
+        run.close();
+    }
+}

@@ -1,0 +1,85 @@
+package io.splashdam.pipeline.recalculate;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.reset.Cluster;
+import io.splashdam.pipeline.reset.Start;
+import io.splashdam.state.changelog.ChangelogReader;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
+
+/** Finds out which records a topic has lost. Reads the log, and changes nothing. */
+record History(Cluster cluster) {
+    /** Describes the records that retention has deleted, or returns nothing if there are none. */
+    Optional<String> expired(String topic) {
+        Map<TopicPartition, Long> first = cluster.offsets(topic, Start.BEGINNING);
+        if (first.values().stream().allMatch(offset -> offset == 0) || !deletes(topic)) {
+            return Optional.empty();
+        }
+        OptionalLong sinceMs = first.keySet().stream()
+                .filter(partition -> first.get(partition) > 0)
+                .flatMapToLong(partition -> firstTimestampMs(partition).stream())
+                .max();
+        return Optional.of(
+                sinceMs.isPresent()
+                        ? "its history is complete only from " + Instant.ofEpochMilli(sinceMs.getAsLong()) + " on"
+                        : "its records have expired");
+    }
+
+    private boolean deletes(String topic) {
+        return cluster.logClient()
+                .topicSettings(topic)
+                .getOrDefault("cleanup.policy", "delete")
+                .contains("delete");
+    }
+
+    private OptionalLong firstTimestampMs(TopicPartition partition) {
+        List<Long> found = new ArrayList<>();
+        read(partition, found::isEmpty, found::add);
+        return found.stream().mapToLong(Long::longValue).findFirst();
+    }
+
+    /**
+     * Describes the updates that compaction may have removed, or returns nothing if there are none. A gap between offsets can
+     * also be a transaction marker, so the answer errs on the side of a loss.
+     */
+    Optional<String> compacted(String topic) {
+        if (cluster.logClient().partitionCount(topic) < 0 || !cluster.isCompacted(topic)) {
+            return Optional.empty();
+        }
+        String lagMs = cluster.logClient().topicSettings(topic).getOrDefault("min.compaction.lag.ms", "0");
+        long keptSinceMs = System.currentTimeMillis() - Long.parseLong(lagMs);
+        for (TopicPartition partition : cluster.offsets(topic, Start.END).keySet()) {
+            if (firstTimestampMs(partition).orElse(Long.MAX_VALUE) <= keptSinceMs && hasGaps(partition)) {
+                return Optional.of(
+                        "compaction may have removed its updates before " + Instant.ofEpochMilli(keptSinceMs));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean hasGaps(TopicPartition partition) {
+        long end = cluster.logClient().endOffset(partition);
+        LongAdder count = new LongAdder();
+        read(partition, () -> true, timestampMs -> count.increment());
+        return count.sum() < end;
+    }
+
+    private void read(TopicPartition partition, BooleanSupplier wantsMore, LongConsumer timestampsMs) {
+        try (ChangelogReader reader = cluster.logClient().sample(partition.topic(), partition.partition())) {
+            long offset = reader.beginningOffset();
+            while (offset < reader.endOffset() && offset != ChangelogReader.DELETED && wantsMore.getAsBoolean()) {
+                offset = reader.read(
+                        offset,
+                        (timestampMs, key, keyAt, keyLength, value, valueAt, length) ->
+                                timestampsMs.accept(timestampMs));
+            }
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package io.splashdam.pipeline.recalculate;
+
+import io.splashdam.pipeline.ConnectorStatus;
+import io.splashdam.pipeline.provenance.Cause;
+import io.splashdam.pipeline.provenance.ProvenanceLog;
+import io.splashdam.pipeline.provenance.Reason;
+import io.splashdam.pipeline.runtime.PipelineInstance;
+import io.splashdam.pipeline.runtime.PipelineRun;
+import io.splashdam.streams.DroppedRecords;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.engine.app.Lifecycle;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Records that a run has dropped or missed records, so that later runs report it too. Thread-safe. */
+final class LossRecorder {
+    private static final Logger log = LoggerFactory.getLogger(LossRecorder.class);
+    private static final String LATE = "records were late";
+    private static final String DELETED = "records were deleted before they were read";
+
+    private final ProvenanceLog provenanceLog;
+    private final PipelineInstance instance;
+    private final Map<Part, KafkaStreams> applications = new LinkedHashMap<>();
+    private final List<Part> connectors;
+
+    /** The applications whose run is a fresh run. */
+    private final Set<Part> fresh;
+
+    private final Set<List<Object>> recorded = new HashSet<>();
+
+    /** Must be created before any record flows. */
+    LossRecorder(Review review, PipelineInstance instance, boolean isEnding) {
+        this.provenanceLog = new ProvenanceLog(instance.logClient(), review.request.pipelineId());
+        this.instance = instance;
+        this.connectors =
+                review.parts.stream().filter(part -> part.connector() != null).toList();
+        this.fresh = review.parts.stream()
+                .filter(part -> isEnding && part.application() != null && !review.hasProgress(part))
+                .collect(Collectors.toSet());
+        for (Part part : review.parts) {
+            if (part.application() != null) {
+                KafkaStreams app = instance.apps()
+                        .get(review.definition().parts().indexOf(part.stage().id()));
+                applications.put(part, app);
+                app.unwrap(Lifecycle.class).context().metrics().drops().onFirstDrop(first -> onFirstDrop(part, first));
+            }
+        }
+    }
+
+    Map<Part, KafkaStreams> applications() {
+        return applications;
+    }
+
+    /** The entry precedes the commit of the record, so that no kill can hide the loss. */
+    private void onFirstDrop(Part part, DroppedRecords first) {
+        switch (first.cause()) {
+            case LATE, LATE_PARTITION_BEHIND, LATE_FOR_SOME_WINDOWS, LATE_FOR_TABLE, SAVED_LATE ->
+                record(part, new Reason(causeOfLate(part), LATE));
+            case DELETED -> record(part, new Reason(Cause.DROPPED, DELETED, part + ": " + DELETED));
+            default -> {
+                // A fresh run drops the same records.
+            }
+        }
+    }
+
+    private Cause causeOfLate(Part part) {
+        return fresh.contains(part) ? Cause.DROPPED_BY_FRESH_RUN : Cause.DROPPED;
+    }
+
+    /** Records the losses that fail a run to the end. The share of late records is known only now. */
+    void recordLosses() {
+        applications.forEach((part, app) -> {
+            List<String> losses = PipelineRun.lateLosses(app);
+            if (!losses.isEmpty()) {
+                record(part, new Reason(causeOfLate(part), LATE, String.join(".\n", losses)));
+            }
+        });
+        for (ConnectorStatus status : instance.connectors().status()) {
+            connectors.stream()
+                    .filter(part -> part.stage().id().equals(status.name()))
+                    .forEach(part -> recordLosses(part, status));
+        }
+    }
+
+    private void recordLosses(Part connector, ConnectorStatus status) {
+        if (status.missed() > 0) {
+            record(connector, new Reason(Cause.DROPPED, DELETED, connector + ": " + DELETED));
+        }
+        String conflict = status.rowConflict();
+        if (conflict != null) {
+            record(connector, new Reason(Cause.DROPPED_BY_FRESH_RUN, "rows can be stale", connector + ": " + conflict));
+        }
+    }
+
+    // The threads of several tasks change the same entry.
+    private synchronized void record(Part part, Reason reason) {
+        List<Object> entry = List.of(part, reason);
+        if (recorded.contains(entry)) {
+            return;
+        }
+        try {
+            provenanceLog.update(List.of(part.key()), (key, before) -> before.with(reason));
+            recorded.add(entry);
+        } catch (RuntimeException e) {
+            log.warn("Later runs will not know about {} that {}: {}", part, reason.text(), e.getMessage());
+        }
+    }
+}

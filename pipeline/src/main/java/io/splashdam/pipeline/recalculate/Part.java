@@ -1,0 +1,131 @@
+package io.splashdam.pipeline.recalculate;
+
+import io.splashdam.pipeline.SinkConnector;
+import io.splashdam.pipeline.SourceConnector;
+import io.splashdam.pipeline.definition.ConnectorDefinition;
+import io.splashdam.pipeline.definition.PipelineApplication;
+import io.splashdam.pipeline.definition.PipelineParts;
+import io.splashdam.pipeline.plugin.PluginDefinition;
+import io.splashdam.pipeline.reset.Request;
+import io.splashdam.pipeline.reset.ResetStage;
+import io.splashdam.pipeline.reset.StageKind;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Describes a source, an application or a sink as the program has it now. Immutable.
+ *
+ * @param name identifies it for the user, such as {@code app.daily}
+ * @param application null for a connector
+ * @param connector null for an application and for a plugin of Kafka Connect
+ */
+record Part(
+        String name,
+        ResetStage stage,
+        String fingerprint,
+        @Nullable PipelineApplication application,
+        @Nullable ConnectorDefinition connector) {
+    /** Precedes the target of a sink among its {@link #writes}. No topic has such a name. */
+    private static final String TARGET = "target: ";
+
+    /** Returns the parts of a pipeline in the order of its stages. */
+    static List<Part> of(Request request, Fingerprints fingerprints) {
+        PipelineParts parts = Objects.requireNonNull(request.definition()).parts();
+        return request.stages().stream()
+                .map(stage -> of(stage, parts, fingerprints))
+                .toList();
+    }
+
+    private static Part of(ResetStage stage, PipelineParts parts, Fingerprints fingerprints) {
+        PluginDefinition plugin = stage.plugin();
+        if (plugin != null) {
+            return new Part(plugin.toString(), stage, fingerprints.of(plugin), null, null);
+        }
+        if (stage.kind() == StageKind.APPLICATION) {
+            PipelineApplication application = parts.applications().get(parts.indexOf(stage.id()));
+            return new Part(application.toString(), stage, fingerprints.of(application), application, null);
+        }
+        ConnectorDefinition connector = parts.connectors().stream()
+                .filter(each -> each.name().equals(stage.id()))
+                .findAny()
+                .orElseThrow();
+        return new Part(connector.toString(), stage, fingerprints.of(connector), null, connector);
+    }
+
+    /** Returns the key of its {@link Provenance}. An application keeps it if it is renamed, but keeps its id. */
+    String key() {
+        return stage.toString();
+    }
+
+    StageKind kind() {
+        return stage.kind();
+    }
+
+    @Nullable
+    SourceConnector source() {
+        return connector == null ? null : connector.source();
+    }
+
+    @Nullable
+    SinkConnector sink() {
+        return connector == null ? null : connector.sink();
+    }
+
+    /** Returns the topics that it writes, or the target of a sink. */
+    Set<String> writes() {
+        SinkConnector sink = sink();
+        return sink == null ? stage.writes() : Set.of(TARGET + sink.system());
+    }
+
+    static boolean isTopic(String written) {
+        return !written.startsWith(TARGET);
+    }
+
+    /** Returns how a message names an element of {@link #writes}. */
+    static String label(String written) {
+        return isTopic(written) ? "topic " + written : written.substring(TARGET.length());
+    }
+
+    /** Returns the consumer group of an application or a sink. */
+    String group(String pipelineId) {
+        PluginDefinition plugin = stage.plugin();
+        if (plugin != null) {
+            return PluginDefinition.groupOfSink(plugin.config());
+        }
+        return application != null ? stage.id() : pipelineId + "-" + stage.id();
+    }
+
+    /** Returns the consumer group of the part with a {@link #key}, which may no longer be in the pipeline. */
+    static String groupOf(String key, String pipelineId) {
+        String id = key.substring(key.indexOf(' ') + 1);
+        return kindOf(key) == StageKind.APPLICATION ? id : pipelineId + "-" + id;
+    }
+
+    static StageKind kindOf(String key) {
+        return StageKind.valueOf(key.substring(0, key.indexOf(' ')).toUpperCase(Locale.ROOT));
+    }
+
+    boolean feeds(Part other) {
+        return !Collections.disjoint(stage.writes(), other.stage.reads());
+    }
+
+    // A topology has no cheap equality, and the name is unique.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Part part && name.equals(part.name);
+    }
+
+    @Override
+    public int hashCode() {
+        return name.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

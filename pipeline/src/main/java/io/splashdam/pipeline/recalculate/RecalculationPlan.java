@@ -1,0 +1,297 @@
+package io.splashdam.pipeline.recalculate;
+
+import io.splashdam.pipeline.InputReview;
+import io.splashdam.pipeline.Recalculation;
+import io.splashdam.pipeline.Recalculation.Obstacle;
+import io.splashdam.pipeline.Replacement;
+import io.splashdam.pipeline.ResetReport.Step;
+import io.splashdam.pipeline.SinkConnector;
+import io.splashdam.pipeline.definition.PipelineApplication;
+import io.splashdam.pipeline.provenance.Cause;
+import io.splashdam.pipeline.reset.Cluster;
+import io.splashdam.pipeline.reset.Scope;
+import io.splashdam.pipeline.reset.StageApplication;
+import io.splashdam.pipeline.reset.StageKind;
+import io.splashdam.streams.engine.changes.StoreDefinition;
+import io.splashdam.streams.engine.changes.TopologySummary;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * Decides which parts a recalculation starts again, and what stands in its way. It changes nothing. Used by one thread.
+ *
+ * <p>There are two rules. A part that starts again empties the topics that it writes, and all their readers and writers start
+ * again. If a part that starts again reads a topic that has lost records, the writers of that topic start again too.
+ */
+final class RecalculationPlan {
+    final Review review;
+
+    private final Cluster cluster;
+    private final History history;
+    private final Predicate<Cause> isCause;
+    private final Set<Part> restarted = new HashSet<>();
+    private final Set<String> emptied = new TreeSet<>();
+    private final Map<Part, Replacement> targets = new HashMap<>();
+    private final Set<Obstacle> obstacles = new LinkedHashSet<>();
+
+    /**
+     * @param isCause selects the reasons for which parts start again
+     * @param includesAll true to add all applications, and the sources that lose nothing by reading their input again
+     */
+    RecalculationPlan(Review review, Predicate<Cause> isCause, boolean includesAll) {
+        this.review = review;
+        this.cluster = review.request.cluster();
+        this.history = new History(cluster);
+        this.isCause = isCause;
+        review.parts.stream()
+                .filter(part -> review.has(part, isCause) || (includesAll && isPartOfAll(part)))
+                .forEach(this::restart);
+        parts().forEach(this::check);
+        checkOthers();
+    }
+
+    private boolean isPartOfAll(Part part) {
+        return part.application() != null
+                || review.input(part).filter(input -> input.losses().isEmpty()).isPresent();
+    }
+
+    private void restart(Part part) {
+        if (!restarted.add(part)) {
+            return;
+        }
+        part.stage().writes().forEach(this::empty);
+        String letters = part.stage().deadLetters();
+        if (letters != null
+                && review.parts.stream()
+                        .filter(each -> each.stage().isWriterOf(letters))
+                        .allMatch(restarted::contains)) {
+            empty(letters);
+        }
+        if (readsAllAgain(part)) {
+            part.stage().reads().stream()
+                    .filter(topic -> canBeWrittenAgain(topic)
+                            && missingHistory(part, topic).isPresent())
+                    .forEach(this::empty);
+        }
+    }
+
+    private void empty(String topic) {
+        if (emptied.add(topic)) {
+            review.parts.stream()
+                    .filter(part -> part.stage().reads().contains(topic)
+                            || part.stage().writes().contains(topic))
+                    .forEach(this::restart);
+        }
+    }
+
+    /** A sink that keeps its target reads only the topics that are emptied. */
+    private boolean readsAllAgain(Part part) {
+        return part.application() != null || replacesTarget(part);
+    }
+
+    private boolean canBeWrittenAgain(String topic) {
+        List<Part> writers = review.writersOf(topic).toList();
+        return !writers.isEmpty()
+                && writers.stream()
+                        .allMatch(each ->
+                                each.application() != null || review.input(each).isPresent());
+    }
+
+    private Optional<String> missingHistory(Part reader, String topic) {
+        if (emptied.contains(topic) || cluster.logClient().partitionCount(topic) < 0) {
+            return Optional.empty();
+        }
+        return history.expired(topic)
+                .or(() -> needsUpdates(reader, topic) ? history.compacted(topic) : Optional.empty());
+    }
+
+    /** The last rows are enough for a join of tables, and for a table that has never changed. */
+    private boolean needsUpdates(Part reader, String topic) {
+        StageApplication application = reader.stage().application();
+        if (application != null
+                && (application.globals().contains(topic)
+                        || application.tables().containsAll(reader.stage().reads()))) {
+            return false;
+        }
+        boolean isUnchanged = review.writersOf(topic).findAny().isPresent()
+                && review.writersOf(topic)
+                        .allMatch(each -> review.input(each).isPresent() && !review.has(each, Cause::isEdit));
+        return !(isUnchanged && review.definition().parts().isOnlyTable(topic));
+    }
+
+    // ---------------------------------------------------------------- obstacles
+
+    private void check(Part part) {
+        if (readsAllAgain(part)) {
+            for (String topic : part.stage().reads()) {
+                missingHistory(part, topic)
+                        .ifPresent(
+                                text -> addObstacle("topic." + topic, text + ", so the new results would lack some"));
+            }
+        }
+        review.entry(part).shared().stream()
+                .filter(emptied::contains)
+                .forEach(topic ->
+                        addObstacle("topic." + topic, "it has records of another writer, which would be lost"));
+        switch (part.kind()) {
+            case SOURCE -> checkSource(part);
+            case APPLICATION -> checkApplication(part);
+            case SINK -> checkSink(part);
+        }
+    }
+
+    private void checkSource(Part source) {
+        Optional<InputReview> input = review.input(source);
+        if (input.isPresent()) {
+            input.get().losses().forEach(text -> addObstacle(source.name(), text + ", so its records would be lost"));
+        } else if (review.hasProgress(source)) {
+            addObstacle(
+                    source.name(),
+                    "its topic may be the only copy of its records; "
+                            + source.stage().advice());
+        }
+    }
+
+    private void checkApplication(Part part) {
+        PipelineApplication application = Objects.requireNonNull(part.application());
+        if (!review.hasProgress(part)) {
+            return;
+        }
+        application.calls().forEach(call -> addObstacle(part.name(), call + " would be called again for all records"));
+        if (application.choosesTopics()) {
+            addObstacle(part.name(), "the topics that it chooses for each record would get the results twice");
+        }
+        Scope loops = Scope.ofApplications(review.request.stages().stream()
+                .filter(stage -> stage.application() != null)
+                .toList());
+        part.stage().writes().stream()
+                .filter(loops::mayHaveInput)
+                .forEach(topic ->
+                        addObstacle("topic." + topic, "it is part of a loop, whose first records would be lost"));
+    }
+
+    private void checkSink(Part sink) {
+        Replacement target = target(sink);
+        boolean isWrittenAgain = sink.stage().reads().stream().anyMatch(emptied::contains);
+        if (target.kind() == Replacement.Kind.IMPOSSIBLE && hasOldResults(sink)) {
+            obstacles.add(new Obstacle(sink.name(), target.text(), false));
+        } else if (keepsOldResults(sink) && isWrittenAgain) {
+            addObstacle(sink.name(), "it would send the results again; " + target.text());
+        }
+    }
+
+    /** Other programs have read the topics that are emptied, or have announced that they write them. */
+    private void checkOthers() {
+        if (emptied.isEmpty()) {
+            return;
+        }
+        String id = review.request.pipelineId();
+        Set<String> others = new TreeSet<>(cluster.admin().groups().keySet());
+        review.parts.forEach(part -> others.remove(part.group(id)));
+        review.removed().keySet().forEach(key -> others.remove(Part.groupOf(key, id)));
+        Map<String, String> announced =
+                cluster.topics().contains(TopologySummary.TOPIC) ? cluster.values(TopologySummary.TOPIC) : Map.of();
+        for (String group : others) {
+            cluster.topicsReadByOther(group).stream()
+                    .filter(emptied::contains)
+                    .forEach(
+                            topic -> addObstacle("topic." + topic, "group " + group + " would read its records again"));
+            new TopologySummary(group, StoreDefinition.parse(announced.getOrDefault(group, "")))
+                    .topics("outputs")
+                    .filter(emptied::contains)
+                    .forEach(topic ->
+                            addObstacle("topic." + topic, "the results of application " + group + " would be lost"));
+        }
+    }
+
+    private void addObstacle(String name, String reason) {
+        obstacles.add(new Obstacle(name, reason, true));
+    }
+
+    // ---------------------------------------------------------------- the targets of sinks
+
+    private Replacement target(Part sink) {
+        return targets.computeIfAbsent(sink, any -> {
+            SinkConnector connector = sink.sink();
+            if (connector == null) {
+                return new Replacement(Replacement.Kind.FOREIGN, "the target of a plugin keeps what it has received");
+            }
+            try {
+                return connector.replacement(review.replacementOf(sink));
+            } catch (IOException e) {
+                return new Replacement(Replacement.Kind.IMPOSSIBLE, String.valueOf(e.getMessage()));
+            }
+        });
+    }
+
+    boolean replacesTarget(Part part) {
+        return part.kind() == StageKind.SINK && target(part).kind() == Replacement.Kind.OWN;
+    }
+
+    /** A renamed sink has written nothing itself, but has a reason that names its predecessor. */
+    private boolean hasOldResults(Part sink) {
+        return review.hasResults(sink) || review.has(sink, cause -> cause == Cause.CHANGED);
+    }
+
+    /** Returns true if a part still has results of its earlier version after the recalculation. */
+    boolean keepsOldResults(Part part) {
+        PipelineApplication application = part.application();
+        if (application != null) {
+            return application.choosesTopics() && review.hasProgress(part);
+        }
+        return part.kind() == StageKind.SINK && target(part).kind() == Replacement.Kind.FOREIGN && hasOldResults(part);
+    }
+
+    // ---------------------------------------------------------------- the result
+
+    /** Returns the parts that start again, in the order of the pipeline. */
+    List<Part> parts() {
+        return review.parts.stream().filter(restarted::contains).toList();
+    }
+
+    Set<String> emptied() {
+        return emptied;
+    }
+
+    /** @param allowed the names of the obstacles that the user accepts */
+    Recalculation describe(Set<String> allowed) {
+        return new Recalculation(
+                review.differences(isCause),
+                parts().stream().map(this::step).toList(),
+                obstacles.stream()
+                        .filter(each -> !(each.canBeAllowed() && allowed.contains(each.name())))
+                        .toList());
+    }
+
+    private Step step(Part part) {
+        String reads = String.join(", ", new TreeSet<>(part.stage().reads()));
+        String writes = String.join(", ", new TreeSet<>(part.stage().writes()));
+        return switch (part.kind()) {
+            case SOURCE ->
+                new Step(
+                        "read again",
+                        part.name(),
+                        review.input(part).map(InputReview::input).orElse("what its origin still has")
+                                + ", into the emptied topic " + writes);
+            case APPLICATION ->
+                new Step(
+                        "recalculate",
+                        part.name(),
+                        "reads " + reads + " with empty state" + (writes.isEmpty() ? "" : ", and replaces " + writes));
+            case SINK ->
+                new Step(
+                        replacesTarget(part) ? "replace" : "continue",
+                        part.name(),
+                        target(part).text());
+        };
+    }
+}

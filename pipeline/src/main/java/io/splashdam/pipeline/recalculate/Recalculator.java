@@ -1,0 +1,86 @@
+package io.splashdam.pipeline.recalculate;
+
+import io.splashdam.pipeline.provenance.Cause;
+import io.splashdam.pipeline.provenance.Provenance;
+import io.splashdam.pipeline.provenance.ProvenanceLog;
+import io.splashdam.pipeline.provenance.Reason;
+import io.splashdam.pipeline.reset.Request;
+import io.splashdam.pipeline.reset.ResetOperation;
+import io.splashdam.pipeline.reset.StageKind;
+import io.splashdam.pipeline.reset.Stopped;
+import io.splashdam.pipeline.task.SourceOffsets;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Discards the results that a plan names, so that the next run calculates them. Each step can be repeated.
+ *
+ * <pre>
+ *   stopped? ─► mark as unfinished ─► reset ─► the sources forget their offsets ─► mark as fresh ─► the run replaces the targets
+ *                       └────────── a start is refused, or finishes the recalculation ──────┘
+ * </pre>
+ */
+final class Recalculator {
+    private static final Reason UNFINISHED = new Reason(Cause.UNFINISHED, "its recalculation has not finished");
+
+    private Recalculator() {}
+
+    /** Waits for the sessions of killed instances, and throws a {@link PipelineException} if a part of the plan is running. */
+    static void awaitStopped(RecalculationPlan plan) {
+        try (Stopped stopped = new Stopped(
+                plan.review.request, plan.parts().stream().map(Part::stage).toList())) {
+            stopped.await();
+        }
+    }
+
+    static void execute(RecalculationPlan plan) {
+        Review review = plan.review;
+        Request request = review.request;
+        review.provenanceLog.write(review.changedEntries());
+        review.provenanceLog.write(markedAsUnfinished(plan));
+        Set<String> applications = plan.parts().stream()
+                .filter(part -> part.application() != null)
+                .map(part -> part.stage().id())
+                .collect(Collectors.toSet());
+        ResetOperation.ofRecalculation(applications, plan.emptied()).run(request);
+        plan.parts().stream()
+                .filter(part -> part.source() != null)
+                .forEach(source -> SourceOffsets.delete(
+                        request.cluster().logClient(),
+                        request.pipelineId(),
+                        source.stage().id()));
+        review.provenanceLog.update(
+                plan.parts().stream().map(Part::key).toList(), (key, entry) -> entry.without(UNFINISHED::equals));
+    }
+
+    private static ProvenanceLog.Entries markedAsUnfinished(RecalculationPlan plan) {
+        var entries = new ProvenanceLog.Entries(new TreeMap<>(), new TreeMap<>());
+        plan.review.removed().forEach((key, entry) -> {
+            // Another part may still take the place of this one, and then has to know what it has written.
+            Set<String> left = new TreeSet<>(entry.writes());
+            left.removeAll(plan.emptied());
+            entries.parts().put(key, Review.retired(entry).withVersion(entry.fingerprint(), left));
+        });
+        for (Part part : plan.parts()) {
+            entries.parts().put(part.key(), afterwards(plan, part).with(UNFINISHED));
+            if (part.kind() == StageKind.SINK) {
+                entries.replacing().put(part.key(), plan.replacesTarget(part) ? part.fingerprint() : "");
+            }
+        }
+        return entries;
+    }
+
+    /** The first attempt has recorded what stays. A repetition no longer finds the progress that shows it. */
+    private static Provenance afterwards(RecalculationPlan plan, Part part) {
+        Provenance before = plan.review.entry(part);
+        if (before.has(Cause.UNFINISHED)) {
+            return before.without(reason -> reason.cause() != Cause.KEPT);
+        }
+        Provenance fresh = Provenance.of(part.fingerprint(), part.writes());
+        return plan.keepsOldResults(part)
+                ? fresh.with(new Reason(Cause.KEPT, "its target also has results from before a recalculation"))
+                : fresh;
+    }
+}

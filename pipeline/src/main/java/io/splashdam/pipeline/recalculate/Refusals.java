@@ -1,0 +1,64 @@
+package io.splashdam.pipeline.recalculate;
+
+import io.splashdam.pipeline.Difference;
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.Recalculation;
+import io.splashdam.pipeline.Recalculation.Obstacle;
+import io.splashdam.pipeline.provenance.Cause;
+import io.splashdam.state.remedy.Remedy;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Words the messages about results that differ from those of a fresh run. Each offers the same two answers. */
+public final class Refusals {
+    private Refusals() {}
+
+    /** Returns a sentence without a final period. */
+    public static String answers() {
+        return "To get the results of a fresh run, use " + Remedy.RECALCULATE + ". To keep the present ones, use "
+                + Remedy.ACCEPT;
+    }
+
+    /** Refuses a start that cannot continue with the present results. */
+    static PipelineException blocked(Review review) {
+        List<Difference> blocking = review.differences(cause -> cause.kind() == Difference.Kind.BLOCKED);
+        String remedy =
+                review.has(cause -> cause == Cause.UNFINISHED) ? "Finish it with " + Remedy.RECALCULATE : answers();
+        return new PipelineException(
+                PipelineException.Reason.CONFLICT, "the pipeline cannot continue:\n" + reasons(blocking) + remedy);
+    }
+
+    /** Refuses a recalculation that has obstacles. */
+    static PipelineException impossible(Recalculation refused) {
+        return new PipelineException(PipelineException.Reason.CONFLICT, describeImpossible(refused));
+    }
+
+    static String describeImpossible(Recalculation refused) {
+        List<String> names = refused.obstacles().stream()
+                .filter(Obstacle::canBeAllowed)
+                .map(Obstacle::name)
+                .distinct()
+                .toList();
+        boolean canBeAllowed = refused.obstacles().stream().allMatch(Obstacle::canBeAllowed);
+        return (refused.differences().isEmpty()
+                        ? ""
+                        : "the results differ from those of a fresh run:\n" + reasons(refused.differences()))
+                + "Nothing has been recalculated, because of:\n"
+                + refused.obstacles().stream().map(each -> "  " + each + "\n").collect(Collectors.joining())
+                + (canBeAllowed ? "To recalculate anyway, use " + Remedy.recalculateAllowing(names) + ". " : "")
+                + "To keep the present results, use " + Remedy.ACCEPT;
+    }
+
+    static PipelineException incomplete(List<String> losses) {
+        return new PipelineException(
+                PipelineException.Reason.INCOMPLETE,
+                "the results are incomplete. " + String.join(".\n", losses)
+                        + ".\nEach run to the end fails until you decide. " + answers());
+    }
+
+    private static String reasons(List<Difference> differences) {
+        return differences.stream()
+                .map(each -> "  " + each.part() + ": " + each.reason() + "\n")
+                .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,136 @@
+package io.splashdam.pipeline.recalculate;
+
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.Recalculation;
+import io.splashdam.pipeline.Recalculation.Obstacle;
+import io.splashdam.pipeline.definition.PipelineParts;
+import io.splashdam.pipeline.definition.RecalculationKeys;
+import io.splashdam.pipeline.provenance.Cause;
+import io.splashdam.pipeline.reset.Cluster;
+import io.splashdam.pipeline.reset.Request;
+import io.splashdam.pipeline.reset.ResetStages;
+import io.splashdam.pipeline.runtime.PipelineRun;
+import io.splashdam.streams.engine.log.Election;
+import io.splashdam.streams.engine.log.LogClient;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reviews a stopped pipeline, and recalculates or accepts its results. Each call reads the log anew. Used by one thread.
+ */
+final class Reviewer implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(Reviewer.class);
+
+    /** How long the sessions of killed instances are waited for, as in a reset. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+    private static final long ELECTION_CHECK_MS = 20;
+
+    private final PipelineRun run;
+    private final Fingerprints fingerprints;
+    private final LogClient logClient;
+    private final RecalculationKeys keys;
+
+    /**
+     * Says when a recalculation happens, and so for which causes.
+     *
+     * <p>A service does not recalculate for late records, which any live input has.
+     */
+    enum Occasion {
+        SERVICE(Cause::isEdit),
+        RUN_TO_END(cause -> cause.isEdit() || cause == Cause.DROPPED),
+        COMMAND(cause -> cause != Cause.KEPT);
+
+        @SuppressWarnings("ImmutableEnumChecker") // The predicates have no state.
+        final Predicate<Cause> isCause;
+
+        Occasion(Predicate<Cause> isCause) {
+            this.isCause = isCause;
+        }
+    }
+
+    Reviewer(PipelineRun run, Fingerprints fingerprints) {
+        this.run = run;
+        this.fingerprints = fingerprints;
+        this.keys = run.definition().settings().recalculation();
+        // A consumer waits for its last fetch when it is closed.
+        this.logClient = run.instance().logClient().withSettings(Map.of("fetch.max.wait.ms", 10));
+        logClient.retain();
+    }
+
+    Review review() {
+        PipelineParts parts = run.definition().parts();
+        var request = new Request(
+                new Cluster(logClient),
+                parts.id(),
+                ResetStages.of(parts, logClient),
+                run.definition(),
+                TIMEOUT,
+                log::info);
+        return new Review(request, fingerprints);
+    }
+
+    /** Also runs the checks of a start, so that nothing is deleted for a version that cannot start. */
+    Review reviewWithConflicts() {
+        Review review = review();
+        if (!review.has(cause -> cause == Cause.UNFINISHED)) {
+            review.addConflicts(run.instance().conflicts());
+        }
+        return review;
+    }
+
+    /** Returns what {@code recalculate.on.change} does. An obstacle to counting late records does not block an edit. */
+    RecalculationPlan planOnChange(Review review, Occasion occasion) {
+        var plan = new RecalculationPlan(review, occasion.isCause, false);
+        return plan.describe(keys.allowed()).obstacles().isEmpty()
+                ? plan
+                : new RecalculationPlan(review, Cause::isEdit, false);
+    }
+
+    /**
+     * Executes a plan unless it has obstacles, which the result then contains.
+     *
+     * @param planner is called again after each wait, because another instance may have done the work meanwhile
+     */
+    Recalculation recalculate(Function<Review, RecalculationPlan> planner, Set<String> allowed)
+            throws InterruptedException {
+        Recalculation first = planner.apply(reviewWithConflicts()).describe(allowed);
+        if (first.steps().isEmpty() || !first.obstacles().isEmpty()) {
+            return first;
+        }
+        try (Election election = logClient.election(run.definition().id() + "-recalculation")) {
+            while (election != null && election.role() != Election.Role.ACTIVE) {
+                run.pause();
+                Thread.sleep(ELECTION_CHECK_MS);
+            }
+            return executeIfStopped(planner.apply(reviewWithConflicts()), allowed);
+        }
+    }
+
+    private Recalculation executeIfStopped(RecalculationPlan plan, Set<String> allowed) {
+        Recalculation described = plan.describe(allowed);
+        if (described.steps().isEmpty() || !described.obstacles().isEmpty()) {
+            return described;
+        }
+        try {
+            Recalculator.awaitStopped(plan);
+        } catch (PipelineException e) {
+            var running = new Obstacle("pipeline", String.valueOf(e.getMessage()), false);
+            return new Recalculation(described.differences(), described.steps(), List.of(running));
+        }
+        log.info("Pipeline {} recalculates {}", run.definition().id(), described.parts());
+        Recalculator.execute(plan);
+        return described;
+    }
+
+    @Override
+    public void close() {
+        logClient.close();
+    }
+}
