@@ -1,22 +1,23 @@
 package io.splashdam.samples.newsfeed;
 
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Texts by the ids of their posts, so that posts can be added and removed again. */
-record Posts(Map<String, String> texts) {
+record Posts(SortedMap<String, String> texts) {
     static Posts of(String id, NewsFeed.Event event) {
-        return new Posts(Map.of(id, event.author() + ": " + event.text()));
+        return new Posts(new TreeMap<>(Map.of(id, event.author() + ": " + event.text())));
     }
 
     Posts with(Posts more) {
-        Map<String, String> all = new TreeMap<>(texts);
+        var all = new TreeMap<>(texts);
         all.putAll(more.texts);
         return new Posts(all);
     }
 
     Posts without(Posts gone) {
-        Map<String, String> left = new TreeMap<>(texts);
+        var left = new TreeMap<>(texts);
         left.keySet().removeAll(gone.texts.keySet());
         return new Posts(left);
     }

@@ -75,13 +75,10 @@ public final class Shop {
     }
 
     private static Pipeline checkout(Splashdam splashdam) {
+        var cities = JdbcSink.into(Database.at(DATABASE), "cities");
         return Pipeline.builder("checkout")
                 .application("checkout", Checkout.topology(new CardService()))
-                .sink(
-                        "city-minutes",
-                        Checkout.CITY_MINUTES,
-                        JdbcSink.into(Database.at(DATABASE), "cities"),
-                        Checkout.CityCount.class)
+                .sink("city-minutes", Checkout.CITY_MINUTES, cities, Checkout.CityCount.class)
                 .set("app.checkout.application.id", "checkout")
                 .set("commit.interval.ms", 500)
                 .set("processing.exception.handler", "continue")
