@@ -37,8 +37,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A read-only view of the real file system that calls the test before each system call. A test can thereby change files
- * between any two calls of a source, or make a call fail.
+ * A view of the real file system that calls the test before each system call. A test can thereby change files
+ * between any two calls of a connector, or make a call fail.
  */
 public final class InterceptedFileSystem extends FileSystem {
     /** The kinds of system calls. */
@@ -46,7 +46,8 @@ public final class InterceptedFileSystem extends FileSystem {
         STAT,
         LIST,
         OPEN,
-        READ
+        READ,
+        WRITE
     }
 
     /** Is called with the path in the real file system. */
@@ -81,7 +82,7 @@ public final class InterceptedFileSystem extends FileSystem {
     }
 
     private static AssertionError notUsed() {
-        return new AssertionError("Expected a call that only reads files");
+        return new AssertionError("Expected a call that the connectors use");
     }
 
     private record Wrapped(InterceptedFileSystem fileSystem, Path path) implements InvocationHandler {
@@ -180,19 +181,18 @@ public final class InterceptedFileSystem extends FileSystem {
         }
 
         @Override
-        public SeekableByteChannel newByteChannel(
-                Path path, Set<? extends OpenOption> options, FileAttribute<?>... all) {
-            throw notUsed();
+        public SeekableByteChannel newByteChannel(Path path, Set<? extends OpenOption> options, FileAttribute<?>... all) throws IOException {
+return newFileChannel(path, options, all);
         }
 
         @Override
-        public void createDirectory(Path path, FileAttribute<?>... attributes) {
-            throw notUsed();
+        public void createDirectory(Path path, FileAttribute<?>... attributes) throws IOException {
+Files.createDirectory(before(Call.WRITE, path), attributes);
         }
 
         @Override
-        public void delete(Path path) {
-            throw notUsed();
+        public void delete(Path path) throws IOException {
+Files.delete(before(Call.WRITE, path));
         }
 
         @Override
@@ -201,8 +201,8 @@ public final class InterceptedFileSystem extends FileSystem {
         }
 
         @Override
-        public void move(Path from, Path to, CopyOption... options) {
-            throw notUsed();
+        public void move(Path from, Path to, CopyOption... options) throws IOException {
+Files.move(before(Call.WRITE, from), real(to), options);
         }
 
         @Override
@@ -275,8 +275,9 @@ public final class InterceptedFileSystem extends FileSystem {
         }
 
         @Override
-        public int write(ByteBuffer from) {
-            throw notUsed();
+        public int write(ByteBuffer from) throws IOException {
+before(Call.WRITE, path);
+return file.write(from);
         }
 
         @Override
@@ -290,13 +291,15 @@ public final class InterceptedFileSystem extends FileSystem {
         }
 
         @Override
-        public FileChannel truncate(long size) {
-            throw notUsed();
+        public FileChannel truncate(long size) throws IOException {
+before(Call.WRITE, path);
+file.truncate(size);
+return this;
         }
 
         @Override
         public void force(boolean withMetadata) {
-            throw notUsed();
+// A process that is killed loses nothing that it has written.
         }
 
         @Override
@@ -320,8 +323,8 @@ public final class InterceptedFileSystem extends FileSystem {
         }
 
         @Override
-        public FileLock tryLock(long position, long size, boolean isShared) {
-            throw notUsed();
+        public FileLock tryLock(long position, long size, boolean isShared) throws IOException {
+return file.tryLock(position, size, isShared);
         }
     }
 

@@ -24,11 +24,18 @@ public interface Sink extends AutoCloseable {
 
     /**
      * Returns true if each record replaces or deletes an entry by its key, so that writing it again does no harm. If the log
-     * was restored from a backup, {@link #write} is then called without records to set the positions back.
+     * was restored from a backup, {@link #write} is then called without records to set the positions back. After a return
+     * to a savepoint, only such a sink receives the corrections.
      */
     default boolean isIdempotent() {
         return false;
     }
+
+    /**
+     * Receives the offsets of each partition that returns to savepoints have withdrawn. {@link #write} does not get their
+     * records. Called once, before the first record is written.
+     */
+    default void skipping(Map<TopicPartition, OffsetRanges> offsets) throws IOException {}
 
     /**
      * Names the fields of the JSON values that a sink writes to rows.

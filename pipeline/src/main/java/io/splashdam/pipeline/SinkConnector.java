@@ -1,5 +1,6 @@
 package io.splashdam.pipeline;
 
+
 import io.splashdam.broker.cluster.TopicPartition;
 import java.io.IOException;
 import java.util.List;
@@ -54,6 +55,11 @@ public interface SinkConnector {
      */
     default Optional<List<String>> keyFields() throws IOException {
         return Optional.empty();
+    }
+
+    /** Returns true if the sink that continues is a {@link RewindableSink}. */
+    default boolean isRewindable() {
+        return false;
     }
 
     /** Returns what the sink receives instead of keys and values with the id of a schema, if there is a registry. */

@@ -1,5 +1,7 @@
 package io.splashdam.connect.file;
 
+import io.splashdam.pipeline.Replacement;
+
 import io.splashdam.pipeline.FieldType;
 import io.splashdam.pipeline.Sink;
 import io.splashdam.pipeline.SinkConnector;
@@ -167,7 +169,26 @@ public record FileSink(
 
     @Override
     public Sink open(Context context) throws IOException {
-        return FileSinkWriter.open(this, context);
+        Replacement.Request request = context.replacement();
+        return request == null
+                ? FileSinkWriter.open(this, directory, context)
+                : FileReplacement.open(this, context, request);
+    }
+
+    @Override
+    public String fingerprint() {
+        return "directory=" + directory + " format=" + format + " extension=" + extension + " types=" + types
+                + " folders=" + folders + " folders.timezone=" + zone.normalized();
+    }
+
+    @Override
+    public Replacement replacement(Replacement.Request request) throws IOException {
+        return FileReplacement.check(directory, request);
+    }
+
+    @Override
+    public boolean isRewindable() {
+        return true;
     }
 
     @Override

@@ -1,5 +1,8 @@
 package io.splashdam.connect.file;
 
+import java.util.stream.Collectors;
+import java.util.Set;
+
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.failure.FormatVersion;
 import io.splashdam.connect.file.FileSink.Format;
@@ -33,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class FileSinkLock implements AutoCloseable {
     private static final String COLUMNS = "@columns ";
+    private static final String WRITTEN = ".written-";
+    private static final String TEMPORARY = ".tmp";
 
     private final FileChannel channel;
     private final FileLock lock;
@@ -45,7 +50,12 @@ final class FileSinkLock implements AutoCloseable {
     }
 
     /** The content of {@code .written-ID}. */
-    record Stored(List<Entry> entries, Columns columns) {}
+    record Stored(List<Entry> entries, Columns columns) {
+        /** Returns all topics of which the sink has written files, including those that it no longer reads. */
+        Set<String> topics() {
+            return entries.stream().map(entry -> entry.partition().topic()).collect(Collectors.toSet());
+        }
+    }
 
     /** Describes the valid part of a file. {@code conversion} is null if the open file is only renamed. */
     record Entry(
@@ -70,7 +80,7 @@ final class FileSinkLock implements AutoCloseable {
     }
 
     static FileSinkLock take(Path directory, String id) throws IOException {
-        Path path = directory.resolve(".lock-" + id);
+        Path path = lockFile(directory, id);
         FileChannel channel = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         @Nullable FileLock lock = null;
         try {
@@ -85,11 +95,37 @@ final class FileSinkLock implements AutoCloseable {
         if (lock == null) {
             throw new RetriableFailure(path + " is locked: another instance of this connector writes there", null);
         }
-        return new FileSinkLock(channel, lock, directory.resolve(".written-" + id));
+        return new FileSinkLock(channel, lock, writtenFile(directory, id));
+    }
+
+    static Path lockFile(Path directory, String id) {
+        return directory.resolve(".lock-" + id);
+    }
+
+    static Path writtenFile(Path directory, String id) {
+        return directory.resolve(WRITTEN + id);
+    }
+
+    /** Returns the ids of the sinks that have written to a directory. */
+    static List<String> ids(Path directory) throws IOException {
+        return SinkFiles.entries(directory).stream()
+                .map(SinkFiles::nameOf)
+                .filter(name -> name.startsWith(WRITTEN) && !name.endsWith(TEMPORARY))
+                .map(name -> name.substring(WRITTEN.length()))
+                .toList();
     }
 
     /** Returns what was stored last. */
     Stored stored() throws IOException {
+        return read(written);
+    }
+
+    /** Returns what a sink has stored last, without its lock. */
+    static Stored read(Path directory, String id) throws IOException {
+        return read(writtenFile(directory, id));
+    }
+
+    private static Stored read(Path written) throws IOException {
         Columns columns = Columns.NONE;
         List<Entry> entries = new ArrayList<>();
         for (String line : Files.exists(written) ? Files.readAllLines(written) : List.<String>of()) {
@@ -99,7 +135,7 @@ final class FileSinkLock implements AutoCloseable {
                 continue;
             }
             if (line.startsWith(COLUMNS)) {
-                columns = parseColumns(line);
+                columns = parseColumns(written, line);
                 continue;
             }
             if (words.length != 5 && !(words.length == 6 && words[5].matches("TEXT|JSON|CSV|PARQUET"))) {
@@ -107,11 +143,8 @@ final class FileSinkLock implements AutoCloseable {
                         written + " has the unknown line '" + line + "': use the version of Splashdam"
                                 + " that wrote it, or another directory. After a crash, another directory can miss or repeat the last records");
             }
-            int hyphen = words[0].lastIndexOf('-');
-            TopicPartition partition =
-                    new TopicPartition(words[0].substring(0, hyphen), Integer.parseInt(words[0].substring(hyphen + 1)));
             entries.add(new Entry(
-                    partition,
+                    parsePartition(words[0]),
                     Long.parseLong(words[1]),
                     Long.parseLong(words[2]),
                     Long.parseLong(words[3]),
@@ -121,7 +154,12 @@ final class FileSinkLock implements AutoCloseable {
         return new Stored(entries, columns);
     }
 
-    private Columns parseColumns(String line) throws IOException {
+    static TopicPartition parsePartition(String text) {
+        int hyphen = text.lastIndexOf('-');
+        return new TopicPartition(text.substring(0, hyphen), Integer.parseInt(text.substring(hyphen + 1)));
+    }
+
+    private static Columns parseColumns(Path written, String line) throws IOException {
         try {
             return Columns.parse(line.substring(COLUMNS.length()));
         } catch (BadFormat | IllegalArgumentException e) {
@@ -142,10 +180,19 @@ final class FileSinkLock implements AutoCloseable {
         if (!columns.isEmpty()) {
             text.append(COLUMNS).append(columns.toLine()).append('\n');
         }
-        Path temporary = written.resolveSibling(written.getFileName() + ".tmp");
-        write(temporary, text.toString().getBytes(StandardCharsets.UTF_8), StandardOpenOption.TRUNCATE_EXISTING);
-        Files.move(temporary, written, StandardCopyOption.ATOMIC_MOVE);
-        force(written.resolveSibling("."));
+        replace(written, text.toString());
+    }
+
+    /** Replaces the lines of a file atomically. */
+    static void replace(Path file, List<String> lines) throws IOException {
+        replace(file, lines.stream().map(line -> line + "\n").collect(Collectors.joining()));
+    }
+
+    private static void replace(Path file, String text) throws IOException {
+        Path temporary = file.resolveSibling(file.getFileName() + TEMPORARY);
+        write(temporary, text.getBytes(StandardCharsets.UTF_8), StandardOpenOption.TRUNCATE_EXISTING);
+        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+        force(file.resolveSibling("."));
     }
 
     /** Forces a file, or the names in a directory, to the disk. */
@@ -168,7 +215,9 @@ final class FileSinkLock implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        lock.release();
+        if (lock.isValid()) {
+            lock.release();
+        }
         channel.close();
     }
 }

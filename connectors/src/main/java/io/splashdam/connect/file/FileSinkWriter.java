@@ -1,8 +1,14 @@
 package io.splashdam.connect.file;
 
+import java.util.ArrayList;
+import io.splashdam.pipeline.OffsetRanges;
+import java.util.Optional;
+import io.splashdam.pipeline.RewindableSink;
+
 import static java.util.stream.Collectors.toMap;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.connect.file.FileRewind.ColumnChange;
 import io.splashdam.connect.file.FileSink.Folders;
 import io.splashdam.connect.file.FileSink.Format;
 import io.splashdam.connect.file.FileSinkLock.Entry;
@@ -50,58 +56,71 @@ import org.slf4j.LoggerFactory;
  *      a failure or a kill: written again      a failure or a kill: finished when the sink is opened again
  * </pre>
  */
-final class FileSinkWriter implements Sink {
+final class FileSinkWriter implements RewindableSink {
     private static final Logger log = LoggerFactory.getLogger(FileSinkWriter.class);
     private static final Pattern FILE_NAME = Pattern.compile("(.+?)-\\d{20}(?:-(\\d{20})\\.[^.]+|\\.tmp)");
     private static final List<String> FOLDER_COLUMNS = List.of("record_month", "record_date", "record_hour");
     private static final JsonLines JSON = new JsonLines(null);
 
     private final FileSink sink;
+    private final Path directory;
     private final FileSinkLock lock;
-    private final Map<TopicPartition, Long> positions;
+    private final FileRewind rewind;
+    private final Map<TopicPartition, Long> positions = new HashMap<>();
     private final Map<TopicPartition, Entry> lastFiles = new LinkedHashMap<>();
     private final Set<TopicPartition> open = new HashSet<>();
     private final Map<TopicPartition, Long> openSinceMs = new HashMap<>();
     private Columns columns = Columns.NONE;
 
-    private FileSinkWriter(FileSink sink, FileSinkLock lock, Map<TopicPartition, Long> committed) {
+    /** @param directory that of the sink, or the hidden folder of a replacement */
+    private FileSinkWriter(FileSink sink, Path directory, String id, FileSinkLock lock) {
         this.sink = sink;
+        this.directory = directory;
         this.lock = lock;
-        this.positions = new HashMap<>(committed);
+        this.rewind = new FileRewind(directory, id);
     }
 
-    static FileSinkWriter open(FileSink sink, SinkConnector.Context context) throws IOException {
+    static FileSinkWriter open(FileSink sink, Path directory, SinkConnector.Context context) throws IOException {
         if (sink.format().hasColumns()) {
             // A missing module must be reported before a record is accepted.
             Conversion.writerOf(sink.format());
         }
-        Files.createDirectories(sink.directory());
-        FileSinkLock lock = FileSinkLock.take(sink.directory(), context.id());
+        Files.createDirectories(directory);
+        FileSinkLock lock = FileSinkLock.take(directory, context.id());
         try {
-            FileSinkWriter writer = new FileSinkWriter(sink, lock, context.committed());
+            new FileSwap(directory, context.id()).end();
+            FileSinkWriter writer = new FileSinkWriter(sink, directory, context.id(), lock);
             writer.start(context);
             return writer;
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException | Error e) {
             lock.close();
             throw e;
         }
     }
 
+    /** Gives the files that a crash has left open their final names. */
+    static void finishOpenFiles(FileSink sink, String id, FileSinkLock lock) throws IOException {
+        new FileSinkWriter(sink, sink.directory(), id, lock).finishStored();
+    }
+
     private void start(SinkConnector.Context context) throws IOException {
+        positions.putAll(context.committed());
         finishStored();
         for (Map.Entry<String, String> topic : context.topicIds().entrySet()) {
             checkTopicId(context.id(), topic.getKey(), topic.getValue());
         }
-        columns = sink.format().hasColumns()
-                ? columns.declaring(sink.types(), sink.format() == Format.PARQUET)
-                : Columns.NONE;
+        columns = declared(columns);
         for (TopicPartition partition : context.partitions()) {
             Entry last = lastFiles.get(partition);
             if (last != null) {
                 positions.merge(partition, last.nextOffset(), Math::max);
             }
         }
-        scan(sink.directory(), context.partitions().stream().collect(toMap(Object::toString, each -> each)));
+        scan(directory, context.partitions().stream().collect(toMap(Object::toString, each -> each)));
+    }
+
+    private Columns declared(Columns known) {
+        return sink.format().hasColumns() ? known.declaring(sink.types(), sink.format() == Format.PARQUET) : Columns.NONE;
     }
 
     /** Finishes the files that the disk knows of. After a failed write, only the disk knows which sizes are valid. */
@@ -121,17 +140,17 @@ final class FileSinkWriter implements Sink {
 
     /** Gives a file its final name, without the rest of a failed write. It may already have been renamed, or even removed. */
     private void finish(Entry entry) throws IOException {
-        Path file = sink.directory().resolve(entry.openName());
+        Path file = directory.resolve(entry.openName());
         Format conversion = entry.conversion();
         if (conversion != null) {
             settleColumns();
-            Conversion.finish(sink.directory(), entry, conversion, columns);
+            Conversion.finish(directory, entry, conversion, columns);
         } else if (Files.exists(file)) {
             try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
                 channel.truncate(entry.bytes()).force(true);
             }
-            Files.move(file, sink.directory().resolve(entry.finalName()), StandardCopyOption.ATOMIC_MOVE);
-            FileSinkLock.force(sink.directory());
+            Files.move(file, directory.resolve(entry.finalName()), StandardCopyOption.ATOMIC_MOVE);
+            FileSinkLock.force(directory);
         }
     }
 
@@ -153,27 +172,31 @@ final class FileSinkWriter implements Sink {
 
     /** Starts over with a topic that has been created again, unless its files would get the names of existing ones. */
     private void checkTopicId(String connector, String topic, String id) throws IOException {
-        Path file = sink.directory().resolve(".id-" + topic);
+        Path file = topicIdFile(directory, topic);
         // The file is empty if the process was killed while it wrote the id.
         String stored = Files.exists(file) ? Files.readString(file) : "";
         if (stored.equals(id)) {
             return;
         }
         if (!stored.isEmpty()) {
-            String names = Pattern.quote(topic) + "-\\d+-\\d{20}-.*";
-            try (Stream<Path> files = Files.walk(sink.directory(), FileVisitOption.FOLLOW_LINKS)) {
-                if (files.anyMatch(each -> String.valueOf(each.getFileName()).matches(names))) {
-                    throw new IOException("topic " + topic + " was deleted and created again after " + connector
-                            + " had begun to write it to " + sink.directory() + ", so file names would repeat;"
-                            + " use another directory, or move or delete the files in this one");
-                }
+            if (SinkFiles.in(directory).stream().anyMatch(each -> each.partition().topic().equals(topic))) {
+                throw new IOException("topic " + topic + " was deleted and created again after " + connector
+                        + " had begun to write it to " + sink.directory() + ", so file names would repeat;"
+                        + " use another directory, or move or delete the files in this one");
             }
             lastFiles.keySet().removeIf(partition -> partition.topic().equals(topic));
-            columns = lastFiles.isEmpty() ? Columns.NONE : columns;
+            if (lastFiles.isEmpty()) {
+                columns = Columns.NONE;
+                rewind.forget();
+            }
             lock.store(lastFiles.values(), columns);
             log.info("Topic {} was created again, so the names of the files in {} start over", topic, sink.directory());
         }
         FileSinkLock.write(file, id.getBytes(StandardCharsets.UTF_8), StandardOpenOption.TRUNCATE_EXISTING);
+    }
+
+    static Path topicIdFile(Path directory, String topic) {
+        return directory.resolve(".id-" + topic);
     }
 
     /** Advances the positions to the ends of the finished files. Deletes incomplete files. */
@@ -182,7 +205,7 @@ final class FileSinkWriter implements Sink {
             for (Path file : files) {
                 String name = file.getFileName().toString();
                 Matcher matcher = FILE_NAME.matcher(name);
-                if (name.matches("record_[a-z]+=.*") && Files.isDirectory(file)) {
+                if (SinkFiles.FOLDER.matcher(name).matches() && Files.isDirectory(file)) {
                     scan(file, partitions);
                 } else if (matcher.matches() && matcher.group(2) == null) {
                     String partition = matcher.group(1);
@@ -210,21 +233,56 @@ final class FileSinkWriter implements Sink {
     }
 
     @Override
+    public Optional<Map<TopicPartition, OffsetRanges>> skipped() throws IOException {
+        Map<TopicPartition, OffsetRanges> stored = rewind.skipped();
+        return stored.isEmpty() && lastFiles.isEmpty() ? Optional.empty() : Optional.of(stored);
+    }
+
+    @Override
+    public void skipping(Map<TopicPartition, OffsetRanges> offsets) throws IOException {
+        rewind.storeSkipped(offsets);
+    }
+
+    @Override
+    public Map<TopicPartition, Long> positionsAfterRewind(Map<TopicPartition, Long> offsets) throws IOException {
+        return rewind.fileStarts(offsets);
+    }
+
+    @Override
+    public Optional<String> rewind(Map<TopicPartition, Long> offsets) throws IOException {
+        Map<TopicPartition, Long> starts = rewind.fileStarts(offsets);
+        Optional<Path> folder = rewind.setAside(offsets);
+        positions.putAll(starts);
+        // The entry names no file. It keeps the position, and shows that the earlier files belong to this sink.
+        starts.forEach((partition, start) ->
+                lastFiles.put(partition, new Entry(partition, start - 1, start, 0, sink.extension(), null)));
+        columns = declared(rewind.columnsBefore(offsets).orElse(columns));
+        lock.store(lastFiles.values(), columns);
+        rewind.undoColumnChanges(offsets);
+        return folder.map(Path::toString);
+    }
+
+    @Override
     public void write(List<SinkRecord> records, Map<TopicPartition, Long> nextOffsets)
             throws IOException, RejectedRecords {
         Map<TopicPartition, ByteArrayOutputStream> contents = new LinkedHashMap<>();
         Map<TopicPartition, Long> first = new HashMap<>();
         Map<SinkRecord, String> reasons = new IdentityHashMap<>();
+        List<ColumnChange> changes = new ArrayList<>();
         Columns before = columns;
         for (SinkRecord record : records) {
             if (record.value() == null && sink.skipsNullValues()) {
                 continue;
             }
             first.putIfAbsent(record.partition(), record.offset());
+            Columns previous = columns;
             try {
                 accept(record, contents.computeIfAbsent(record.partition(), any -> new ByteArrayOutputStream()));
             } catch (BadFormat e) {
                 reasons.put(record, String.valueOf(e.getMessage()));
+            }
+            if (!columns.equals(previous)) {
+                changes.add(new ColumnChange(record.partition(), record.offset(), previous));
             }
         }
         if (!reasons.isEmpty()) {
@@ -243,13 +301,14 @@ final class FileSinkWriter implements Sink {
                                 first.getOrDefault(partition, 0L),
                                 0,
                                 0,
-                                sink.extension(),
+                                sink.extension() + (directory.equals(sink.directory()) ? "" : SinkFiles.NEW),
                                 isConverted() ? sink.format() : null)
                         : Objects.requireNonNull(lastFiles.get(partition));
                 append(entry, content.getValue().toByteArray());
                 lastFiles.put(
                         partition, entry.plus(content.getValue().size(), nextOffsets.getOrDefault(partition, 0L)));
             }
+            rewind.addColumnChanges(changes);
             lock.store(lastFiles.values(), columns);
             finishIf(entry -> entry.bytes() >= sink.rollBytes());
         } catch (IOException e) {
@@ -315,7 +374,7 @@ final class FileSinkWriter implements Sink {
     }
 
     private void append(Entry entry, byte[] lines) throws IOException {
-        Path file = sink.directory().resolve(entry.openName());
+        Path file = directory.resolve(entry.openName());
         if (entry.bytes() > 0 && Files.size(file) != entry.bytes()) {
             throw new IOException("another program has changed " + file);
         }
@@ -346,6 +405,18 @@ final class FileSinkWriter implements Sink {
     /** The disk may be full, for example. The sink is then opened again, and reports which offsets it has written. */
     private RetriableFailure retriable(IOException failure) {
         return new RetriableFailure("cannot write to " + sink.directory() + ": " + failure.getMessage(), failure);
+    }
+
+    /** Finishes all files of a replacement, records them even if there are none, and releases the lock. */
+    void endStaging() throws IOException {
+        complete(0, true);
+        lock.store(lastFiles.values(), columns);
+        lock.close();
+    }
+
+    /** Releases the lock, and leaves the open files as they are. */
+    void abandon() throws IOException {
+        lock.close();
     }
 
     @Override

@@ -4,7 +4,8 @@
  * <pre>
  *   FileTail ─► TailSource ── LogScan: which files are next ── LogIdentity: which file is which ──┐
  *   DirectoryWatch ─► DirectorySource ── Inbox: which files are complete ───────────────────────────┴─► RecordReader ─► records
- *   FileSink ─► FileSinkWriter: append to an open file, force, rename
+ *   FileSink ─► FileSinkWriter: append to an open file, force, rename; FileRewind: set the latest files aside
+ *   FileSink ─► FileReplacement: write all files to a hidden folder ─► FileSwap: exchange them for the old ones
  * </pre>
  *
  * Everything that is open belongs to the thread of its task.

@@ -1,5 +1,7 @@
 package io.splashdam.connect.http;
 
+import java.util.Optional;
+
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.Sink;
 import io.splashdam.pipeline.SinkConnector;
@@ -64,6 +66,11 @@ public record HttpSink(
     public HttpSink withTimeoutMs(int ms) {
         HttpTarget changed = new HttpTarget(target.url(), target.headers(), target.isCompressed(), ms);
         return new HttpSink(changed, format, bulk, clock);
+    }
+
+    @Override
+    public Optional<List<String>> keyFields() {
+        return bulk != null && bulk.isKeyed() ? Optional.of(List.of()) : Optional.empty();
     }
 
     @Override

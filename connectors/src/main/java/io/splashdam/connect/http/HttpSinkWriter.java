@@ -43,6 +43,11 @@ final class HttpSinkWriter implements Sink {
         return committed;
     }
 
+    @Override
+    public boolean isIdempotent() {
+        return sink.keyFields().isPresent();
+    }
+
     /** The records of one {@link #write} that were written or rejected so far. */
     private record WriteProgress(Set<SinkRecord> written, Map<SinkRecord, String> rejected) {
         WriteProgress() {

@@ -131,7 +131,7 @@ class RecreatedTopicIT {
 
     /** A backup has the same topic id and older offsets. The topic then grows beyond the position of the target. */
     @Test
-    void aSinkRefusesALogThatWasRestoredFromABackup(@TempDir Path temp) {
+    void aFileSinkNoticesALogThatWasRestoredFromABackup(@TempDir Path temp) {
         FileSink sink = FileSink.into(temp);
         run(embedded, sink);
         GroupOffsets offsets = Broker.of(splashdam).client().groupOffsets();
@@ -141,7 +141,8 @@ class RecreatedTopicIT {
         offsets.commitWithMetadata("app-out", backup).join();
         append("d");
 
-        assertThat(run(embedded, sink).error()).contains("in-0 up to offset 3", "up to 2", "restored from a backup");
+        assertThat(run(embedded, sink).records()).isEqualTo(2);
+        assertThat(temp.resolve(".corrected-app-out/1/in-0-%020d-%020d.txt.old".formatted(2, 2))).hasContent("{\"item\":\"c\"}");
     }
 
     @Test

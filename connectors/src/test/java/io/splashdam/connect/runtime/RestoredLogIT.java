@@ -112,17 +112,21 @@ class RestoredLogIT {
         assertThat(rows("items")).isEqualTo("a1 a2 b1 c2 d2");
     }
 
-    @Test
-    void aFileSinkGetsANewNameAndDirectoryAndContinuesInACopyOfIt() throws Exception {
-        refuse(FileSink.into(temp.resolve("old")));
+    @ParameterizedTest
+    @ValueSource(strings = {"e3", "e3 a3 g3 f3 b3"})
+    void aFileSinkSetsTheLostRecordsAsideAndContinuesInACopyOfItsDirectory(String later) throws Exception {
+        FileSink sink = FileSink.into(temp.resolve("out"));
+        run("out", sink);
+        writeAndRestore(sink);
+        append(later);
 
-        run("new", FileSink.into(temp.resolve("fresh")));
-        copy("fresh", "moved");
+        assertThat(run("out", sink)).isNull();
+        copy("out", "moved");
         append("f4");
-        run("new", FileSink.into(temp.resolve("moved")));
+        assertThat(run("out", FileSink.into(temp.resolve("moved")))).isNull();
 
-        assertThat(lines("moved")).containsExactlyInAnyOrder(json("a1"), json("b1"), json("e3"), json("f4"));
-        assertThat(lines("old")).hasSize(5);
+        assertThat(lines("moved")).containsExactlyInAnyOrderElementsOf(jsons("a1 b1 f4 " + later));
+        assertThat(lines("out/.corrected-app-out/1")).containsExactlyInAnyOrderElementsOf(jsons("a2 c2 d2"));
     }
 
     @Test
@@ -207,6 +211,10 @@ class RestoredLogIT {
             builder.append(System.currentTimeMillis(), null, json(item).getBytes(StandardCharsets.UTF_8));
             Broker.of(splashdam).client().append("in", item.charAt(0) % 2, builder.build());
         }
+    }
+
+    private static List<String> jsons(String items) {
+        return Stream.of(items.split(" ")).map(RestoredLogIT::json).toList();
     }
 
     private static String json(String item) {

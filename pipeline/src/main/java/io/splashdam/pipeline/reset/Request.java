@@ -1,5 +1,10 @@
 package io.splashdam.pipeline.reset;
 
+import java.util.Optional;
+import io.splashdam.pipeline.SinkConnector;
+import java.util.stream.Stream;
+import io.splashdam.pipeline.task.Withdrawal;
+
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.definition.TopicDefinition;
@@ -32,6 +37,20 @@ public record Request(
     /** Returns the outputs that sinks write as tables, and their key fields. */
     public Map<String, List<String>> tables() {
         return definition == null ? Map.of() : ResetStages.tables(definition.parts());
+    }
+
+    /** Returns the connector of a sink, or nothing for a plugin of Kafka Connect. */
+    public Optional<SinkConnector> sink(String name) {
+        return Stream.ofNullable(definition)
+                .flatMap(each -> each.parts().connectors().stream())
+                .filter(each -> each.name().equals(name))
+                .flatMap(each -> Stream.ofNullable(each.sink()))
+                .findAny();
+    }
+
+    /** Reads what the returns to savepoints have withdrawn. */
+    public Withdrawal withdrawal() {
+        return new Withdrawal(cluster.logClient(), pipelineId);
     }
 
     /** Returns the id of the application with this name or id. */

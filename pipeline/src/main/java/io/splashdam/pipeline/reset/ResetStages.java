@@ -47,12 +47,17 @@ final class ResetStages {
         return stages;
     }
 
-    /** Returns the topics whose sinks all replace rows by the same {@link SinkConnector#keyFields}, and these fields. */
+    /**
+     * Returns the topics whose sinks replace rows by the same {@link SinkConnector#keyFields}, and these fields. Sinks that
+     * append do not count, because they skip the corrections.
+     */
     static Map<String, List<String>> tables(PipelineParts parts) {
         Map<String, Optional<List<String>>> found = new HashMap<>();
         for (ConnectorDefinition each : parts.connectors()) {
             Optional<List<String>> fields = keyFields(each);
-            each.topics().forEach(topic -> found.merge(topic, fields, (a, b) -> a.equals(b) ? a : Optional.empty()));
+            if (fields.isPresent() || !appends(each)) {
+                each.topics().forEach(topic -> found.merge(topic, fields, (a, b) -> a.equals(b) ? a : Optional.empty()));
+            }
         }
         Map<String, List<String>> tables = new HashMap<>();
         found.forEach((topic, fields) -> fields.ifPresent(same -> tables.put(topic, same)));
@@ -68,6 +73,15 @@ final class ResetStages {
         } catch (IOException e) {
             // A savepoint must not need the database. A return reports that it cannot correct this sink.
             return Optional.empty();
+        }
+    }
+
+    /** Returns false for a source, and for a sink whose target cannot be asked. */
+    private static boolean appends(ConnectorDefinition connector) {
+        try {
+            return connector.sink() != null && connector.sink().keyFields().isEmpty();
+        } catch (IOException e) {
+            return false;
         }
     }
 

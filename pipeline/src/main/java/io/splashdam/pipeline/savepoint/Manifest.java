@@ -1,5 +1,7 @@
 package io.splashdam.pipeline.savepoint;
 
+import io.splashdam.pipeline.task.Withdrawal;
+
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.reset.Journal;
 import io.splashdam.streams.engine.log.LogClient.Commit;
@@ -42,15 +44,26 @@ record Manifest(
     /**
      * @param content null unless the topic is compacted, or its sinks keep a row for each key
      * @param unread null unless an application of the pipeline reads the topic
-     * @param keyFields the fields of a value by which all sinks replace rows; empty for the key of a record, or else null
+     * @param keyFields the fields of a value by which the sinks replace rows; empty for the key of a record, or else null
      * @param hasExpired true if the sinks may have rows that are older than the content
+     * @param returns the earlier returns of each partition; null in a savepoint of 0.2.0
      */
     record Output(
             List<Long> ends,
             @Nullable Part content,
             @Nullable Part unread,
             @Nullable List<String> keyFields,
-            boolean hasExpired) {}
+            boolean hasExpired,
+            @Nullable List<List<Withdrawal.Return>> returns) {
+        /** Returns the end offset of a partition, which is 0 if the partition was added later. */
+        long end(int partition) {
+            return partition < ends.size() ? ends.get(partition) : 0;
+        }
+
+        List<Withdrawal.Return> returnsIn(int partition) {
+            return returns == null || partition >= returns.size() ? List.of() : returns.get(partition);
+        }
+    }
 
     /** Describes a file of records. The checksum is a CRC-32C. */
     record Part(String file, long records, long checksum) {}

@@ -1,5 +1,10 @@
 package io.splashdam.pipeline.savepoint;
 
+import java.util.ArrayList;
+import java.io.IOException;
+import java.util.stream.IntStream;
+import io.splashdam.pipeline.SinkConnector;
+
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
@@ -13,6 +18,7 @@ import io.splashdam.pipeline.reset.Scope;
 import io.splashdam.pipeline.reset.Stopped;
 import io.splashdam.pipeline.reset.TopicOwners;
 import io.splashdam.pipeline.task.Withdrawal;
+import io.splashdam.pipeline.task.Withdrawal.Return;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.input.InputRows;
 import io.splashdam.streams.engine.log.CompactedTopic;
@@ -45,6 +51,8 @@ import java.util.stream.Stream;
  * </pre>
  */
 final class Restore {
+    private static final String KEEPS = " keeps what the undone version has written, unless new results replace it: ";
+
     private final Cluster cluster;
     private final Request request;
     private final ReturnOperation operation;
@@ -135,6 +143,7 @@ final class Restore {
         if (operation.kept().contains(topic)
                 || (isSameTopic(topic)
                         && ends.equals(output.ends())
+                        && hasSameReturns(topic, output)
                         && firstLost(topic).isEmpty())) {
             report.step("keep output", topic, "its records stay, and new results follow them");
             return;
@@ -165,10 +174,18 @@ final class Restore {
                     "the applications skip those since the savepoint; "
                             + output.unread().records() + " unread ones are written again");
         }
-        if (output.content() != null || output.unread() != null) {
+        boolean hasSink = scope.unaffected().stream().anyMatch(sink -> sink.reads().contains(topic));
+        if (output.content() != null || output.unread() != null || hasSink) {
             report.note("what other producers have written to topic " + topic
                     + " since the savepoint is undone too, unless you add " + Remedy.keepTopicOnReturn(topic));
         }
+    }
+
+    /** A return to another savepoint can have withdrawn records without changing the end offsets. */
+    private boolean hasSameReturns(String topic, Manifest.Output output) {
+        List<List<Return>> present = request.withdrawal()
+                .returns(cluster.logClient().topicId(topic), output.ends().size());
+        return IntStream.range(0, present.size()).allMatch(number -> present.get(number).equals(output.returnsIn(number)));
     }
 
     private void planApplication(ResetStage stage, Set<String> present) {
@@ -243,25 +260,47 @@ final class Restore {
         }
         for (String topic : topics) {
             Manifest.Output output = Objects.requireNonNull(changed.get(topic));
-            report.step("write again", stage, topic + (output.content() != null ? " with its corrections" : ""));
-            String keeps = stage + " keeps what the undone version has written, unless new results replace it: ";
-            if (output.keyFields() == null) {
-                report.note(keeps + "the records of " + topic
+            SinkConnector sink = request.sink(stage.id()).orElse(null);
+            if (sink != null && sink.isRewindable()) {
+                report.step("correct files", stage, "at its next start, it sets aside what it has written of " + topic + " since the savepoint");
+            } else if (sink != null && output.keyFields() != null && replacesRows(sink)) {
+                report.step("write again", stage, topic + " with its corrections");
+                noteKeptRows(stage, topic, output);
+                continue;
+            } else {
+                report.step("write again", stage, topic);
+                report.note(stage + KEEPS + "the records of " + topic
                         + (isSameTopic(topic)
                                 ? " from the offsets " + output.ends() + " to before " + cluster.ends(topic)
                                 : " since the savepoint")
-                        + ". Remove them before the next start; the names of files contain their offsets");
-                continue;
+                        + ". Remove them from its target"
+                        + (sink == null ? " when it has caught up" : "; it skips those that it has not written yet"));
             }
-            String kept = correct(topic, output, true, true);
-            if (!kept.isEmpty()) {
-                report.note(keeps + "the rows " + kept
-                        + ". Their earlier records may have expired, or they are not plain JSON;"
-                        + " delete those that are new before the next start");
+            if (!isSameTopic(topic)) {
+                report.note(stage + " cannot write the results before the savepoint again, because topic " + topic
+                        + " has been emptied since; if its target lacks them, use " + Remedy.RECALCULATE);
             }
-            if (!isSameTopic(topic) || cluster.hasExpired(topic, output.ends())) {
-                report.note(keeps + "the rows whose records have been deleted from " + topic + " since the savepoint");
-            }
+        }
+    }
+
+    private static boolean replacesRows(SinkConnector sink) {
+        try {
+            return sink.keyFields().isPresent();
+        } catch (IOException e) {
+            // A return must not need the database. The savepoint has found a table with a key.
+            return true;
+        }
+    }
+
+    private void noteKeptRows(ResetStage stage, String topic, Manifest.Output output) {
+        String kept = correct(topic, output, true, true);
+        if (!kept.isEmpty()) {
+            report.note(stage + KEEPS + "the rows " + kept
+                    + ". Their earlier records may have expired, or they are not plain JSON;"
+                    + " delete those that are new before the next start");
+        }
+        if (!isSameTopic(topic) || cluster.hasExpired(topic, output.ends())) {
+            report.note(stage + KEEPS + "the rows whose records have been deleted from " + topic + " since the savepoint");
         }
     }
 
@@ -272,22 +311,19 @@ final class Restore {
     private void change() {
         Map<String, List<Long>> copies = new HashMap<>();
         changed.forEach((topic, output) -> {
-            if (scope.unaffected().stream().anyMatch(sink -> sink.reads().contains(topic))) {
-                withdraw(topic, isSameTopic(topic) ? output.ends() : List.of());
-            }
+            List<Long> undoneEnds = cluster.ends(topic);
+            // A sink that starts after an interrupted return must already skip the undone results.
+            withdraw(topic, output, undoneEnds);
             if (output.keyFields() != null) {
                 correct(topic, output, true, false);
             }
             if (output.content() != null && (output.keyFields() == null || cluster.isCompacted(topic))) {
                 correct(topic, output, false, false);
             }
-            if (output.keyFields() != null) {
-                // An empty range tells the sinks where the corrections end.
-                withdraw(topic, cluster.ends(topic));
-            }
             if (output.unread() != null) {
                 copies.put(topic, copier.append(topic, output.unread(), false));
             }
+            withdraw(topic, output, undoneEnds);
         });
         manifest.applications().forEach((id, saved) -> {
             Set<String> deleted = journal.deleted().getOrDefault(id, Set.of());
@@ -317,9 +353,18 @@ final class Restore {
         });
     }
 
-    private void withdraw(String topic, List<Long> from) {
+    /** Withdraws all records since the savepoint. Of the older ones, those are withdrawn that were so at the savepoint. */
+    private void withdraw(String topic, Manifest.Output output, List<Long> undoneEnds) {
+        boolean isSameTopic = isSameTopic(topic);
+        List<Long> ends = cluster.ends(topic);
+        List<List<Return>> returns = new ArrayList<>();
+        for (int number = 0; number < undoneEnds.size(); number++) {
+            List<Return> ofPartition = new ArrayList<>(isSameTopic ? output.returnsIn(number) : List.of());
+            ofPartition.add(new Return(isSameTopic ? output.end(number) : 0, undoneEnds.get(number), ends.get(number)));
+            returns.add(ofPartition);
+        }
         String id = request.pipelineId();
-        var entries = Withdrawal.entries(cluster.logClient().topicId(topic), from, cluster.ends(topic));
+        var entries = Withdrawal.entries(cluster.logClient().topicId(topic), returns);
         CompactedTopic.write(cluster.logClient(), id, ResetMarker.topicOf(id), entries, System.currentTimeMillis());
     }
 }

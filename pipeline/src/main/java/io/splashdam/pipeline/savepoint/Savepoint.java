@@ -1,5 +1,7 @@
 package io.splashdam.pipeline.savepoint;
 
+import io.splashdam.pipeline.task.Withdrawal;
+
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
@@ -60,17 +62,17 @@ final class Savepoint {
         try (Stopped stopped = new Stopped(request, scope.applications())) {
             stopped.await();
             archive.prepare();
-            archive.complete(stopped.read(() -> savepoint.save(request.tables())));
+            archive.complete(stopped.read(() -> savepoint.save(request.tables(), request.withdrawal())));
         }
         return savepoint.report.build(true);
     }
 
-    private Manifest save(Map<String, List<String>> tables) {
+    private Manifest save(Map<String, List<String>> tables, Withdrawal withdrawal) {
         var owners = new TopicOwners(cluster, scope, Journal.empty());
         scope.applications().forEach(stage -> save(stage, owners.internalTopics(stage)));
         scope.writtenAgain().stream()
                 .filter(cluster.topics()::contains)
-                .forEach(topic -> saveOutput(topic, tables.get(topic)));
+                .forEach(topic -> saveOutput(topic, tables.get(topic), withdrawal));
         return manifest;
     }
 
@@ -118,7 +120,7 @@ final class Savepoint {
         report.noteUnsavedStores(id, saved.definitions(), "a return");
     }
 
-    private void saveOutput(String topic, @Nullable List<String> keyFields) {
+    private void saveOutput(String topic, @Nullable List<String> keyFields, Withdrawal withdrawal) {
         List<Long> ends = cluster.ends(topic);
         manifest.topicIds().put(topic, cluster.logClient().topicId(topic));
         manifest.outputs()
@@ -131,7 +133,8 @@ final class Savepoint {
                                         : null,
                                 manifest.offsetsIn(topic).findAny().isPresent() ? saveUnread(topic, ends) : null,
                                 keyFields,
-                                cluster.hasExpired(topic, List.of())));
+                                cluster.hasExpired(topic, List.of()),
+                                withdrawal.returns(cluster.logClient().topicId(topic), ends.size())));
     }
 
     private Manifest.Part saveAll(String action, String topic, List<Long> ends) {

@@ -45,13 +45,13 @@ final class SinkProgress {
         this.logClient = logClient;
         this.stamps = new TopicStamps(logClient);
         topics.forEach(stamps::remember);
-        this.committed = Map.copyOf(stamps.valid(group, logClient.committedOffsets(group)));
+        this.committed = new HashMap<>(stamps.valid(group, logClient.committedOffsets(group)));
         this.committedMetadata = logClient.committedMetadata(group, committed.keySet());
     }
 
-    /** Returns the offsets that the group had when the sink was opened. */
+    /** Returns the offsets that the group had when the sink was opened, or to which it has been set back. */
     Map<TopicPartition, Long> committed() {
-        return committed;
+        return Map.copyOf(committed);
     }
 
     /**
@@ -62,19 +62,15 @@ final class SinkProgress {
     long start(TopicPartition partition, Sink sink) throws IOException {
         long beginning = logClient.beginningOffset(partition);
         long position = sink.positions().getOrDefault(partition, beginning);
-        long end = logClient.endOffset(partition);
-        long limit = CommitMetadata.decode(committedMetadata.getOrDefault(partition, ""))
-                .emittedMs()
-                .getOrDefault(LIMIT, end);
-        boolean isAhead = position > Math.max(beginning, Math.min(end, limit));
+        boolean isAhead = isAhead(partition, position);
         boolean isUnchecked = position > beginning && !committed.containsKey(partition);
         if (sink.isIdempotent() && (isAhead || isUnchecked)) {
-            long offset = committed.getOrDefault(partition, beginning);
-            position = offset <= end ? offset : beginning;
+            position = confirmed(partition);
             rewind(sink, partition, position);
         } else if (isAhead) {
+            long end = logClient.endOffset(partition);
             throw new IOException("the target contains " + partition + " up to offset " + position + ", but the "
-                    + (position > end ? "topic ends at " + end : "log has only passed it records up to " + limit)
+                    + (position > end ? "topic ends at " + end : "log has only passed it records up to " + limit(partition))
                     + "; if the log was restored from a backup or has lost records, " + REMEDY);
         } else if (isUnchecked) {
             log.warn(
@@ -88,6 +84,31 @@ final class SinkProgress {
         long start = Math.max(position, beginning);
         written.put(partition, start);
         return start;
+    }
+
+    /** Returns true if a target with this position has received records that the log no longer has. */
+    boolean isAhead(TopicPartition partition, long position) {
+        long possible = Math.min(logClient.endOffset(partition), limit(partition));
+        return position > Math.max(logClient.beginningOffset(partition), possible);
+    }
+
+    private long limit(TopicPartition partition) {
+        return CommitMetadata.decode(committedMetadata.getOrDefault(partition, ""))
+                .emittedMs()
+                .getOrDefault(LIMIT, Long.MAX_VALUE);
+    }
+
+    /** Returns the offset up to which a target that is ahead is known to agree with the log. */
+    long confirmed(TopicPartition partition) {
+        long beginning = logClient.beginningOffset(partition);
+        long offset = committed.getOrDefault(partition, beginning);
+        return offset <= logClient.endOffset(partition) ? offset : beginning;
+    }
+
+    /** Commits lower offsets, before the target is rewound to them. */
+    void setBack(Map<TopicPartition, Long> offsets, OutputTransaction transaction) {
+        commit(offsets, transaction);
+        committed.putAll(offsets);
     }
 
     /** Stores the offset in the target at once, because the next {@link #announce} can make its old position look valid. */

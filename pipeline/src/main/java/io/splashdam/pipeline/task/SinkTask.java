@@ -1,5 +1,8 @@
 package io.splashdam.pipeline.task;
 
+import io.splashdam.pipeline.OffsetRanges;
+import io.splashdam.pipeline.RewindableSink;
+
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.RejectedRecords;
@@ -83,6 +86,9 @@ public final class SinkTask extends ConnectorTask {
     private final Map<TopicPartition, Long> correctionEnds = new HashMap<>();
 
     private final Map<TopicPartition, Long> afterCorrections = new HashMap<>();
+
+    /** The offsets that were withdrawn when the sink was opened. */
+    private Map<TopicPartition, OffsetRanges> skipped = Map.of();
 
     /** Is read when it is first needed. */
     private @Nullable Withdrawal withdrawal;
@@ -207,8 +213,7 @@ public final class SinkTask extends ConnectorTask {
         progress = checked;
         RecordSource source = logClient.source(ProcessingGuarantee.EXACTLY_ONCE);
         recordSource = source;
-        source.setOutOfRangePolicy(OutOfRangePolicy.skippingDeleted(
-                logClient, (partition, from, to) -> missed(partition.toString(), from, to)));
+        source.setOutOfRangePolicy(OutOfRangePolicy.skippingDeleted(logClient, this::missedUnlessSkipped));
         if (isReplacing) {
             beginReplacement(open(pending), source);
         } else {
@@ -217,40 +222,40 @@ public final class SinkTask extends ConnectorTask {
     }
 
     private void beginReplacement(PendingReplacement pending, RecordSource source) throws IOException {
-        sink = connector.open(new SinkConnector.Context(group, partitions, Map.of(), topicIds, pending.request()));
+        Sink openedSink =
+                connector.open(new SinkConnector.Context(group, partitions, Map.of(), topicIds, pending.request()));
+        sink = openedSink;
+        skipped = withdrawal().skipped(partitions, topicIds, openedSink.isIdempotent());
+        openedSink.skipping(skipped);
         for (TopicPartition partition : partitions) {
             long start = logClient.beginningOffset(partition);
             replacedOffsets.put(partition, start);
             replacementEnds.put(partition, logClient.endOffset(partition));
-            source.assign(partition, start);
-            lags.advance(partition, start, InputLags.UNKNOWN_TIME);
+            assign(partition, start, source);
         }
     }
 
     private void continueTarget(SinkProgress checked, RecordSource source, OutputTransaction opened)
             throws IOException {
-        Map<TopicPartition, Long> committed = checked.committed();
-        Sink openedSink = connector.open(new SinkConnector.Context(group, partitions, committed, topicIds));
+        Sink openedSink = connector.open(new SinkConnector.Context(group, partitions, checked.committed(), topicIds));
         sink = openedSink;
+        skipped = withdrawal().skipped(partitions, topicIds, openedSink.isIdempotent());
+        if (openedSink instanceof RewindableSink rewindable) {
+            new SinkRewind(name, rewindable, checked, logClient).run(skipped, opened);
+        }
+        openedSink.skipping(skipped);
+        Map<TopicPartition, Long> committed = checked.committed();
         Map<TopicPartition, Long> positions = openedSink.positions();
         var knownPartitions = new KnownPartitions(logClient, group, SourceOffsets.topicOf(applicationId));
         for (TopicPartition partition : partitions) {
             long start = checked.start(partition, openedSink);
             long reached = Math.max(positions.getOrDefault(partition, -1L), committed.getOrDefault(partition, -1L));
             if (reached >= 0) {
-                missed(partition.toString(), reached, start);
+                missedUnlessSkipped(partition, reached, start);
             } else if (!openedSink.storesPositions()) {
                 knownPartitions.expectNew(partition, "To write all records again, use another connector name");
             }
-            if (openedSink.isIdempotent() && partitions.size() > 1) {
-                long end = withdrawal().end(topicIds.getOrDefault(partition.topic(), ""), partition.partition());
-                if (start < end && end <= logClient.endOffset(partition)) {
-                    correctionEnds.put(partition, end);
-                }
-            }
-            afterCorrections.put(partition, correctionEnds.getOrDefault(partition, start));
-            source.assign(partition, start);
-            lags.advance(partition, start, InputLags.UNKNOWN_TIME);
+            assign(partition, start, source);
         }
         // A return can also happen while the sink runs.
         withdrawal = null;
@@ -264,6 +269,24 @@ public final class SinkTask extends ConnectorTask {
         if (!openedSink.storesPositions()) {
             knownPartitions.onCommitted(Set.copyOf(partitions), clock.millis());
         }
+    }
+
+    private void assign(TopicPartition partition, long start, RecordSource source) {
+        if (open(sink).isIdempotent() && partitions.size() > 1) {
+            long end = withdrawal().end(topicIds.getOrDefault(partition.topic(), ""), partition.partition());
+            if (start < end && end <= logClient.endOffset(partition)) {
+                correctionEnds.put(partition, end);
+            }
+        }
+        afterCorrections.put(partition, correctionEnds.getOrDefault(partition, start));
+        source.assign(partition, start);
+        lags.advance(partition, start, InputLags.UNKNOWN_TIME);
+    }
+
+    private void missedUnlessSkipped(TopicPartition partition, long from, long end) {
+        skipped.getOrDefault(partition, OffsetRanges.NONE)
+                .gaps(from, end)
+                .forEach(gap -> missed(partition.toString(), gap.from(), gap.end()));
     }
 
     private Map<String, String> topicIds() {
@@ -382,7 +405,11 @@ public final class SinkTask extends ConnectorTask {
             lags.advance(batch.partition(), batch.baseOffset() + rows.origin(0), rows.timestampMs(0));
         }
         String topicId = topicIds.getOrDefault(batch.partition().topic(), "");
+        OffsetRanges withdrawn = skipped.getOrDefault(batch.partition(), OffsetRanges.NONE);
         for (int row = 0; row < rows.count() && batch.offset(row) < end; row++) {
+            if (withdrawn.contains(batch.offset(row))) {
+                continue;
+            }
             SinkRecord record = new SinkRecord(
                     batch.partition(),
                     batch.baseOffset() + rows.origin(row),

@@ -1,5 +1,12 @@
 package io.splashdam.pipeline.task;
 
+import java.util.Arrays;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import io.splashdam.pipeline.OffsetRanges;
+import java.util.stream.Stream;
+import io.splashdam.broker.cluster.TopicPartition;
+
 import io.splashdam.pipeline.SinkRecord;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.ResetMarker;
@@ -12,31 +19,82 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies the results that returns to savepoints have undone, and the tombstones of these returns. A sink skips those
- * that its target rejects. The offsets are in the topic of the pipeline's {@link ResetMarker}. Immutable.
+ * Identifies the records that returns to savepoints have withdrawn, and the tombstones of these returns (ADR 187). The
+ * offsets are in the topic of the pipeline's {@link ResetMarker}. Immutable.
  *
  * <pre>
- *   key: withdrawn/TOPIC_ID/PARTITION/FIRST_OFFSET      value: the end offset
+ *   key: returns/TOPIC_ID/PARTITION                   value: FROM:UNDONE_END:END for each {@link Return}, with blanks between
+ *   key: withdrawn/TOPIC_ID/PARTITION/FIRST_OFFSET    value: the end offset. Only 0.2.0 has written these keys, and
+ *                                                     a sink skips their records only if its target rejects them
  * </pre>
  */
 public final class Withdrawal {
     private static final String HEADER = "splashdam.withdrawn";
 
-    private final Map<String, String> ranges;
+    private final Map<String, String> entries;
 
-    Withdrawal(LogClient logClient, String pipelineId) {
-        this.ranges = ResetMarker.read(logClient, pipelineId);
+    /**
+     * Describes a return in one partition. The names are part of the format of a savepoint.
+     *
+     * @param from the end offset at the savepoint
+     * @param undoneEnd the offset after the undone results. Corrections and copies of unread records follow them
+     * @param end the offset of the first new result
+     */
+    public record Return(long from, long undoneEnd, long end) {
+        private static Return parse(String text) {
+            String[] offsets = text.split(":", -1);
+            return new Return(Long.parseLong(offsets[0]), Long.parseLong(offsets[1]), Long.parseLong(offsets[2]));
+        }
+
+        private String encode() {
+            return from + ":" + undoneEnd + ":" + end;
+        }
     }
 
-    /** Returns the entries for the records between two offsets of each partition. A missing first offset is 0. */
-    public static Map<String, Long> entries(String topicId, List<Long> from, List<Long> to) {
-        Map<String, Long> entries = new HashMap<>();
-        for (int partition = 0; partition < to.size(); partition++) {
+    /** Reads the returns of a pipeline from the log. */
+    public Withdrawal(LogClient logClient, String pipelineId) {
+        this.entries = ResetMarker.read(logClient, pipelineId);
+    }
+
+    /** Returns the entries that replace the returns of each partition of a topic. */
+    public static Map<String, String> entries(String topicId, List<List<Return>> returns) {
+        Map<String, String> entries = new HashMap<>();
+        for (int partition = 0; partition < returns.size(); partition++) {
             entries.put(
-                    prefix(topicId, partition) + (partition < from.size() ? from.get(partition) : 0),
-                    to.get(partition));
+                    key(topicId, partition),
+                    returns.get(partition).stream().map(Return::encode).collect(Collectors.joining(" ")));
         }
         return entries;
+    }
+
+    /** Returns the returns that are in effect for each partition of a topic, with the oldest one first. */
+    public List<List<Return>> returns(String topicId, int partitionCount) {
+        return IntStream.range(0, partitionCount)
+                .mapToObj(partition -> returnsIn(topicId, partition).toList())
+                .toList();
+    }
+
+    private Stream<Return> returnsIn(String topicId, int partition) {
+        return Stream.ofNullable(entries.get(key(topicId, partition)))
+                .flatMap(text -> Arrays.stream(text.split(" ")))
+                .map(Return::parse);
+    }
+
+    /**
+     * Returns the offsets that a sink does not write. A sink that replaces rows needs the corrections. It also needs the
+     * copies of unread records, because compaction may have removed their originals.
+     */
+    Map<TopicPartition, OffsetRanges> skipped(
+            List<TopicPartition> partitions, Map<String, String> topicIds, boolean replacesRows) {
+        Map<TopicPartition, OffsetRanges> skipped = new HashMap<>();
+        for (TopicPartition partition : partitions) {
+            List<OffsetRanges.Range> ranges = returnsIn(
+                            topicIds.getOrDefault(partition.topic(), ""), partition.partition())
+                    .map(each -> new OffsetRanges.Range(each.from, replacesRows ? each.undoneEnd : each.end))
+                    .toList();
+            skipped.put(partition, new OffsetRanges(ranges));
+        }
+        return Map.copyOf(skipped);
     }
 
     /** Marks a tombstone, also for the sinks of other pipelines. The undone value names the row to delete. */
@@ -60,23 +118,29 @@ public final class Withdrawal {
 
     /** Returns the offset after the corrections of the last return, or 0. */
     long end(String topicId, int partition) {
-        return ranges.entrySet().stream()
-                .filter(range -> range.getKey().startsWith(prefix(topicId, partition)))
-                .mapToLong(range -> Long.parseLong(range.getValue()))
-                .reduce(0, Math::max);
+        return allReturnsIn(topicId, partition).mapToLong(Return::end).reduce(0, Math::max);
     }
 
+    /** Returns true for an undone result, and for a tombstone of a return. */
     boolean includes(SinkRecord record) {
-        String prefix = prefix(record.topicId(), record.partition().partition());
         return find(record.headers()).isPresent()
-                || ranges.entrySet().stream()
-                        .anyMatch(range -> range.getKey().startsWith(prefix)
-                                && record.offset()
-                                        >= Long.parseLong(range.getKey().substring(prefix.length()))
-                                && record.offset() < Long.parseLong(range.getValue()));
+                || allReturnsIn(record.topicId(), record.partition().partition())
+                        .anyMatch(each -> record.offset() >= each.from && record.offset() < each.undoneEnd);
     }
 
-    private static String prefix(String topicId, int partition) {
-        return "withdrawn/" + topicId + "/" + partition + "/";
+    /** Includes the returns of 0.2.0. */
+    private Stream<Return> allReturnsIn(String topicId, int partition) {
+        String prefix = "withdrawn/" + topicId + "/" + partition + "/";
+        Stream<Return> old = entries.entrySet().stream()
+                .filter(entry -> entry.getKey().startsWith(prefix))
+                .map(entry -> {
+                    long end = Long.parseLong(entry.getValue());
+                    return new Return(Long.parseLong(entry.getKey().substring(prefix.length())), end, end);
+                });
+        return Stream.concat(old, returnsIn(topicId, partition));
+    }
+
+    private static String key(String topicId, int partition) {
+        return "returns/" + topicId + "/" + partition;
     }
 }

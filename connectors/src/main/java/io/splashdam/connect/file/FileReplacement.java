@@ -1,0 +1,161 @@
+package io.splashdam.connect.file;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.connect.file.FileSinkLock.Entry;
+import io.splashdam.connect.file.FileSinkLock.Stored;
+import io.splashdam.connect.file.SinkFiles.Finished;
+import io.splashdam.pipeline.OffsetRanges;
+import io.splashdam.pipeline.RejectedRecords;
+import io.splashdam.pipeline.Replacement;
+import io.splashdam.pipeline.Sink;
+import io.splashdam.pipeline.SinkConnector;
+import io.splashdam.pipeline.SinkRecord;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Writes all files of a sink again, to a hidden folder, and publishes them with a {@link FileSwap}. A file belongs to the
+ * sink whose {@code .written-ID} names its topic.
+ */
+final class FileReplacement implements Sink {
+    private final FileSink sink;
+    private final List<String> formerIds;
+    private final FileSinkLock lock;
+    private final FileSwap swap;
+    private final FileSinkWriter staged;
+
+    private FileReplacement(
+            FileSink sink, List<String> formerIds, FileSinkLock lock, FileSwap swap, FileSinkWriter staged) {
+        this.sink = sink;
+        this.formerIds = formerIds;
+        this.lock = lock;
+        this.swap = swap;
+        this.staged = staged;
+    }
+
+    /** Implements {@link SinkConnector#replacement}. */
+    static Replacement check(Path directory, Replacement.Request request) throws IOException {
+        Set<String> own = new HashSet<>();
+        Map<String, String> otherWriters = new HashMap<>();
+        // The files are listed first, because a running sink records a topic before its first file appears.
+        List<Finished> files = SinkFiles.in(directory);
+        for (String id : FileSinkLock.ids(directory)) {
+            Set<String> topics = FileSinkLock.read(directory, id).topics();
+            if (id.equals(request.id()) || request.formerIds().contains(id)) {
+                own.addAll(topics);
+            } else {
+                topics.forEach(topic -> otherWriters.put(topic, id));
+            }
+        }
+        int count = 0;
+        for (Finished file : files) {
+            String topic = file.partition().topic();
+            if (!own.contains(topic) && !request.topics().contains(topic)) {
+                continue;
+            }
+            String other = otherWriters.get(topic);
+            if (other != null) {
+                return impossible("sink " + other + " has also written topic " + topic + " to " + directory
+                        + "; use another directory, or move the files of this topic away and delete "
+                        + FileSinkLock.writtenFile(directory, other));
+            }
+            if (!own.contains(topic)) {
+                return impossible(directory + " has files of topic " + topic + " that this sink has not written, such as "
+                        + SinkFiles.nameOf(file.path()) + "; move them away, or use another directory");
+            }
+            count++;
+        }
+        return new Replacement(
+                Replacement.Kind.OWN,
+                count == 0
+                        ? "writes new files to " + directory
+                        : "replaces " + count + (count == 1 ? " file in " : " files in ") + directory
+                                + ", and keeps the old results in " + new FileSwap(directory, request.id()).replaced());
+    }
+
+    private static Replacement impossible(String text) {
+        return new Replacement(Replacement.Kind.IMPOSSIBLE, text);
+    }
+
+    static FileReplacement open(FileSink sink, SinkConnector.Context context, Replacement.Request request)
+            throws IOException {
+        Files.createDirectories(sink.directory());
+        FileSinkLock lock = FileSinkLock.take(sink.directory(), context.id());
+        try {
+            FileSwap swap = new FileSwap(sink.directory(), context.id());
+            swap.resume();
+            Replacement possible = check(sink.directory(), request);
+            if (possible.kind() != Replacement.Kind.OWN) {
+                throw new IOException(possible.text());
+            }
+            FileSinkWriter.finishOpenFiles(sink, context.id(), lock);
+            List<String> formerIds = FileSinkLock.ids(sink.directory()).stream()
+                    .filter(id -> request.formerIds().contains(id) && !id.equals(context.id()))
+                    .toList();
+            return new FileReplacement(
+                    sink, formerIds, lock, swap, FileSinkWriter.open(sink, swap.staging(), context));
+        } catch (IOException | RuntimeException | Error e) {
+            lock.close();
+            throw e;
+        }
+    }
+
+    @Override
+    public Map<TopicPartition, Long> positions() {
+        return Map.of();
+    }
+
+    @Override
+    public void skipping(Map<TopicPartition, OffsetRanges> offsets) throws IOException {
+        staged.skipping(offsets);
+    }
+
+    @Override
+    public void write(List<SinkRecord> records, Map<TopicPartition, Long> nextOffsets)
+            throws IOException, RejectedRecords {
+        staged.write(records, nextOffsets);
+    }
+
+    @Override
+    public void publish(Map<TopicPartition, Long> nextOffsets) throws IOException {
+        staged.endStaging();
+        for (String id : formerIds) {
+            adopt(id);
+        }
+        swap.commit();
+    }
+
+    /** Makes the files of a former sink the files of this one, and deletes the hidden files of the former sink. */
+    private void adopt(String formerId) throws IOException {
+        Path directory = sink.directory();
+        try (FileSinkLock formerLock = FileSinkLock.take(directory, formerId)) {
+            FileSwap formerSwap = new FileSwap(directory, formerId);
+            formerSwap.end();
+            FileSinkWriter.finishOpenFiles(sink, formerId, formerLock);
+            Stored own = lock.stored();
+            Map<TopicPartition, Entry> entries = new LinkedHashMap<>();
+            formerLock.stored().entries().forEach(entry -> entries.put(entry.partition(), entry));
+            own.entries().forEach(entry -> entries.put(entry.partition(), entry));
+            lock.store(entries.values(), own.columns());
+            SinkFiles.deleteTree(formerSwap.replaced());
+            new FileRewind(directory, formerId).forget();
+            Files.deleteIfExists(FileSinkLock.lockFile(directory, formerId));
+            Files.deleteIfExists(FileSinkLock.writtenFile(directory, formerId));
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (lock) {
+            staged.abandon();
+            SinkFiles.deleteTree(swap.staging());
+        }
+    }
+}
