@@ -30,7 +30,9 @@ public final class FolderContent {
     /** Returns the sorted lines of the files with an extension. */
     public static List<String> lines(Path directory, String extension) throws IOException {
         List<String> lines = new ArrayList<>();
-        files(directory, ".*\\." + extension).values().forEach(text -> lines.addAll(text.lines().toList()));
+        files(directory, ".*\\." + extension)
+                .values()
+                .forEach(text -> lines.addAll(text.lines().toList()));
         lines.sort(null);
         return lines;
     }

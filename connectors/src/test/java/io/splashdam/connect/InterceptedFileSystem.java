@@ -181,18 +181,19 @@ public final class InterceptedFileSystem extends FileSystem {
         }
 
         @Override
-        public SeekableByteChannel newByteChannel(Path path, Set<? extends OpenOption> options, FileAttribute<?>... all) throws IOException {
-return newFileChannel(path, options, all);
+        public SeekableByteChannel newByteChannel(Path path, Set<? extends OpenOption> options, FileAttribute<?>... all)
+                throws IOException {
+            return newFileChannel(path, options, all);
         }
 
         @Override
         public void createDirectory(Path path, FileAttribute<?>... attributes) throws IOException {
-Files.createDirectory(before(Call.WRITE, path), attributes);
+            Files.createDirectory(before(Call.WRITE, path), attributes);
         }
 
         @Override
         public void delete(Path path) throws IOException {
-Files.delete(before(Call.WRITE, path));
+            Files.delete(before(Call.WRITE, path));
         }
 
         @Override
@@ -202,7 +203,7 @@ Files.delete(before(Call.WRITE, path));
 
         @Override
         public void move(Path from, Path to, CopyOption... options) throws IOException {
-Files.move(before(Call.WRITE, from), real(to), options);
+            Files.move(before(Call.WRITE, from), real(to), options);
         }
 
         @Override
@@ -276,8 +277,8 @@ Files.move(before(Call.WRITE, from), real(to), options);
 
         @Override
         public int write(ByteBuffer from) throws IOException {
-before(Call.WRITE, path);
-return file.write(from);
+            before(Call.WRITE, path);
+            return file.write(from);
         }
 
         @Override
@@ -292,14 +293,14 @@ return file.write(from);
 
         @Override
         public FileChannel truncate(long size) throws IOException {
-before(Call.WRITE, path);
-file.truncate(size);
-return this;
+            before(Call.WRITE, path);
+            file.truncate(size);
+            return this;
         }
 
         @Override
         public void force(boolean withMetadata) {
-// A process that is killed loses nothing that it has written.
+            // A process that is killed loses nothing that it has written.
         }
 
         @Override
@@ -324,7 +325,7 @@ return this;
 
         @Override
         public FileLock tryLock(long position, long size, boolean isShared) throws IOException {
-return file.tryLock(position, size, isShared);
+            return file.tryLock(position, size, isShared);
         }
     }
 

@@ -17,8 +17,8 @@ public interface RewindableSink extends Sink {
     Optional<Map<TopicPartition, OffsetRanges>> skipped() throws IOException;
 
     /**
-     * Returns the positions that {@link #rewind} would give these partitions. A position is lower than its offset if the
-     * target can only remove earlier records too, such as those of the same file.
+     * Returns the positions that {@link #rewind} would change. The target may have to remove further records, such as
+     * the earlier ones of the same file, or those of other partitions.
      */
     Map<TopicPartition, Long> positionsAfterRewind(Map<TopicPartition, Long> offsets) throws IOException;
 

@@ -1,6 +1,5 @@
 package io.splashdam.pipeline;
 
-
 import io.splashdam.broker.cluster.TopicPartition;
 import java.io.IOException;
 import java.util.List;

@@ -67,8 +67,9 @@ final class FileReplacement implements Sink {
                         + FileSinkLock.writtenFile(directory, other));
             }
             if (!own.contains(topic)) {
-                return impossible(directory + " has files of topic " + topic + " that this sink has not written, such as "
-                        + SinkFiles.nameOf(file.path()) + "; move them away, or use another directory");
+                return impossible(
+                        directory + " has files of topic " + topic + " that this sink has not written, such as "
+                                + SinkFiles.nameOf(file.path()) + "; move them away, or use another directory");
             }
             count++;
         }
@@ -99,8 +100,7 @@ final class FileReplacement implements Sink {
             List<String> formerIds = FileSinkLock.ids(sink.directory()).stream()
                     .filter(id -> request.formerIds().contains(id) && !id.equals(context.id()))
                     .toList();
-            return new FileReplacement(
-                    sink, formerIds, lock, swap, FileSinkWriter.open(sink, swap.staging(), context));
+            return new FileReplacement(sink, formerIds, lock, swap, FileSinkWriter.open(sink, swap.staging(), context));
         } catch (IOException | RuntimeException | Error e) {
             lock.close();
             throw e;

@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.toMap;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.file.SinkFiles.Finished;
-import io.splashdam.connect.format.Columns;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
 import io.splashdam.pipeline.OffsetRanges;
 import java.io.IOException;
@@ -20,8 +19,8 @@ import java.util.Optional;
  * Sets the latest files of a sink aside, and keeps the facts that this needs (ADR 187). The caller holds the lock of the sink.
  *
  * <pre>
- *   .skipped-ID       orders-0 100-199,350-400          the withdrawn offsets that the files do not contain
- *   .columns-ID       orders-0 120 untyped {"id":…}     a record that has changed the columns, and the columns before it
+ *   .skipped-ID       the withdrawn offsets that the files do not contain, as in orders-0 100-199,350-400
+ *   .columns-ID       a line for each {@link ColumnChange}
  *   .corrected-ID/1/  the files of the first rewind. They may be the only copy of their records, and are never deleted
  * </pre>
  */
@@ -61,45 +60,43 @@ final class FileRewind {
         }
     }
 
-    /** Describes a record that has changed the columns. */
-    record ColumnChange(TopicPartition partition, long offset, Columns before) {}
-
     void addColumnChanges(List<ColumnChange> changes) throws IOException {
         if (!changes.isEmpty()) {
             List<String> lines = new ArrayList<>(lines(columnChanges));
-            changes.forEach(each -> lines.add(
-                    each.partition() + " " + each.offset() + " " + each.before().toLine()));
+            changes.forEach(change -> lines.add(change.toLine()));
             FileSinkLock.replace(columnChanges, lines);
         }
     }
 
-    /** Returns the columns before the first change by a record from these offsets on, if there is such a change. */
-    Optional<Columns> columnsBefore(Map<TopicPartition, Long> offsets) throws IOException {
-        Optional<String> first = lines(columnChanges).stream()
-                .filter(line -> isFrom(line, offsets))
+    /** Returns the first change of the columns by a record from these offsets on. */
+    Optional<ColumnChange> firstColumnChange(Map<TopicPartition, Long> offsets) throws IOException {
+        return columnChanges().stream()
+                .filter(change -> change.isUndoneBy(offsets))
                 .findFirst();
-        try {
-            return first.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(Columns.parse(first.get().split(" ", 3)[2]));
-        } catch (BadFormat e) {
-            throw new IOException(columnChanges + " is damaged; delete it", e);
-        }
     }
 
-    /** Forgets the change that {@link #columnsBefore} finds, and all later ones. */
+    /** Forgets the {@link #firstColumnChange} and all later ones. */
     void undoColumnChanges(Map<TopicPartition, Long> offsets) throws IOException {
-        List<String> lines = lines(columnChanges);
-        List<String> kept =
-                lines.stream().takeWhile(line -> !isFrom(line, offsets)).toList();
-        if (kept.size() < lines.size()) {
-            FileSinkLock.replace(columnChanges, kept);
+        if (firstColumnChange(offsets).isPresent()) {
+            FileSinkLock.replace(
+                    columnChanges,
+                    columnChanges().stream()
+                            .takeWhile(change -> !change.isUndoneBy(offsets))
+                            .map(ColumnChange::toLine)
+                            .toList());
         }
     }
 
-    private static boolean isFrom(String change, Map<TopicPartition, Long> offsets) {
-        String[] words = change.split(" ", 3);
-        return Long.parseLong(words[1]) >= offsets.getOrDefault(FileSinkLock.parsePartition(words[0]), Long.MAX_VALUE);
+    private List<ColumnChange> columnChanges() throws IOException {
+        List<ColumnChange> changes = new ArrayList<>();
+        try {
+            for (String line : lines(columnChanges)) {
+                changes.add(ColumnChange.parse(line));
+            }
+        } catch (BadFormat e) {
+            throw new IOException(columnChanges + " has unknown columns; delete it", e);
+        }
+        return changes;
     }
 
     /** Lowers each offset to the first offset of the file that contains it. */

@@ -1,8 +1,7 @@
 package io.splashdam.connect.file;
 
-import io.splashdam.pipeline.Replacement;
-
 import io.splashdam.pipeline.FieldType;
+import io.splashdam.pipeline.Replacement;
 import io.splashdam.pipeline.Sink;
 import io.splashdam.pipeline.SinkConnector;
 import java.io.IOException;

@@ -1,8 +1,5 @@
 package io.splashdam.connect.file;
 
-import java.util.stream.Collectors;
-import java.util.Set;
-
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.failure.FormatVersion;
 import io.splashdam.connect.file.FileSink.Format;
@@ -22,6 +19,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,24 +1,17 @@
 package io.splashdam.connect.file;
 
-import java.util.ArrayList;
-import io.splashdam.pipeline.OffsetRanges;
-import java.util.Optional;
-import io.splashdam.pipeline.RewindableSink;
-
 import static java.util.stream.Collectors.toMap;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.connect.file.FileRewind.ColumnChange;
-import io.splashdam.connect.file.FileSink.Folders;
 import io.splashdam.connect.file.FileSink.Format;
 import io.splashdam.connect.file.FileSinkLock.Entry;
 import io.splashdam.connect.file.FileSinkLock.Stored;
 import io.splashdam.connect.format.Columns;
-import io.splashdam.connect.format.JsonLines;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
+import io.splashdam.pipeline.OffsetRanges;
 import io.splashdam.pipeline.RejectedRecords;
 import io.splashdam.pipeline.RetriableFailure;
-import io.splashdam.pipeline.Sink;
+import io.splashdam.pipeline.RewindableSink;
 import io.splashdam.pipeline.SinkConnector;
 import io.splashdam.pipeline.SinkRecord;
 import io.splashdam.state.remedy.Remedy;
@@ -27,12 +20,12 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
-import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -40,11 +33,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,17 +52,17 @@ import org.slf4j.LoggerFactory;
 final class FileSinkWriter implements RewindableSink {
     private static final Logger log = LoggerFactory.getLogger(FileSinkWriter.class);
     private static final Pattern FILE_NAME = Pattern.compile("(.+?)-\\d{20}(?:-(\\d{20})\\.[^.]+|\\.tmp)");
-    private static final List<String> FOLDER_COLUMNS = List.of("record_month", "record_date", "record_hour");
-    private static final JsonLines JSON = new JsonLines(null);
 
     private final FileSink sink;
     private final Path directory;
     private final FileSinkLock lock;
     private final FileRewind rewind;
+    private final RecordEncoder encoder;
     private final Map<TopicPartition, Long> positions = new HashMap<>();
     private final Map<TopicPartition, Entry> lastFiles = new LinkedHashMap<>();
     private final Set<TopicPartition> open = new HashSet<>();
     private final Map<TopicPartition, Long> openSinceMs = new HashMap<>();
+    private List<TopicPartition> partitions = List.of();
     private Columns columns = Columns.NONE;
 
     /** @param directory that of the sink, or the hidden folder of a replacement */
@@ -77,6 +70,7 @@ final class FileSinkWriter implements RewindableSink {
         this.sink = sink;
         this.directory = directory;
         this.lock = lock;
+        this.encoder = new RecordEncoder(sink);
         this.rewind = new FileRewind(directory, id);
     }
 
@@ -104,6 +98,7 @@ final class FileSinkWriter implements RewindableSink {
     }
 
     private void start(SinkConnector.Context context) throws IOException {
+        partitions = context.partitions();
         positions.putAll(context.committed());
         finishStored();
         for (Map.Entry<String, String> topic : context.topicIds().entrySet()) {
@@ -120,7 +115,9 @@ final class FileSinkWriter implements RewindableSink {
     }
 
     private Columns declared(Columns known) {
-        return sink.format().hasColumns() ? known.declaring(sink.types(), sink.format() == Format.PARQUET) : Columns.NONE;
+        return sink.format().hasColumns()
+                ? known.declaring(sink.types(), sink.format() == Format.PARQUET)
+                : Columns.NONE;
     }
 
     /** Finishes the files that the disk knows of. After a failed write, only the disk knows which sizes are valid. */
@@ -179,7 +176,8 @@ final class FileSinkWriter implements RewindableSink {
             return;
         }
         if (!stored.isEmpty()) {
-            if (SinkFiles.in(directory).stream().anyMatch(each -> each.partition().topic().equals(topic))) {
+            if (SinkFiles.in(directory).stream()
+                    .anyMatch(each -> each.partition().topic().equals(topic))) {
                 throw new IOException("topic " + topic + " was deleted and created again after " + connector
                         + " had begun to write it to " + sink.directory() + ", so file names would repeat;"
                         + " use another directory, or move or delete the files in this one");
@@ -245,18 +243,29 @@ final class FileSinkWriter implements RewindableSink {
 
     @Override
     public Map<TopicPartition, Long> positionsAfterRewind(Map<TopicPartition, Long> offsets) throws IOException {
-        return rewind.fileStarts(offsets);
+        Map<TopicPartition, Long> wrong = new HashMap<>(offsets);
+        // The files of all partitions have the columns that a wrong record has added.
+        Map<TopicPartition, Long> withWrongColumns =
+                rewind.firstColumnChange(offsets).map(ColumnChange::fileStarts).orElse(Map.of());
+        for (TopicPartition partition : partitions) {
+            long start = withWrongColumns.getOrDefault(partition, Long.MAX_VALUE);
+            if (start < positions.getOrDefault(partition, 0L)) {
+                wrong.merge(partition, start, Math::min);
+            }
+        }
+        return rewind.fileStarts(wrong);
     }
 
     @Override
     public Optional<String> rewind(Map<TopicPartition, Long> offsets) throws IOException {
-        Map<TopicPartition, Long> starts = rewind.fileStarts(offsets);
-        Optional<Path> folder = rewind.setAside(offsets);
+        Map<TopicPartition, Long> starts = positionsAfterRewind(offsets);
+        Optional<Path> folder = rewind.setAside(starts);
         positions.putAll(starts);
         // The entry names no file. It keeps the position, and shows that the earlier files belong to this sink.
         starts.forEach((partition, start) ->
                 lastFiles.put(partition, new Entry(partition, start - 1, start, 0, sink.extension(), null)));
-        columns = declared(rewind.columnsBefore(offsets).orElse(columns));
+        columns = declared(
+                rewind.firstColumnChange(offsets).map(ColumnChange::before).orElse(columns));
         lock.store(lastFiles.values(), columns);
         rewind.undoColumnChanges(offsets);
         return folder.map(Path::toString);
@@ -277,12 +286,15 @@ final class FileSinkWriter implements RewindableSink {
             first.putIfAbsent(record.partition(), record.offset());
             Columns previous = columns;
             try {
-                accept(record, contents.computeIfAbsent(record.partition(), any -> new ByteArrayOutputStream()));
+                columns = encoder.accept(
+                        record,
+                        columns,
+                        contents.computeIfAbsent(record.partition(), any -> new ByteArrayOutputStream()));
             } catch (BadFormat e) {
                 reasons.put(record, String.valueOf(e.getMessage()));
             }
             if (!columns.equals(previous)) {
-                changes.add(new ColumnChange(record.partition(), record.offset(), previous));
+                changes.add(new ColumnChange(record.partition(), record.offset(), nextFileStarts(), previous));
             }
         }
         if (!reasons.isEmpty()) {
@@ -302,7 +314,7 @@ final class FileSinkWriter implements RewindableSink {
                                 0,
                                 0,
                                 sink.extension() + (directory.equals(sink.directory()) ? "" : SinkFiles.NEW),
-                                isConverted() ? sink.format() : null)
+                                encoder.isConverted() ? sink.format() : null)
                         : Objects.requireNonNull(lastFiles.get(partition));
                 append(entry, content.getValue().toByteArray());
                 lastFiles.put(
@@ -316,61 +328,13 @@ final class FileSinkWriter implements RewindableSink {
         }
     }
 
-    private boolean isConverted() {
-        return sink.format().hasColumns() || sink.folders() != Folders.NONE;
-    }
-
-    /** Makes all checks here, because a record that failed in the conversion would stop the sink for ever. */
-    private void accept(SinkRecord record, ByteArrayOutputStream content) throws BadFormat {
-        byte[] value = record.value();
-        if (value == null) {
-            throw new BadFormat(
-                    "has no value, which a file cannot represent; to skip deletions, set behavior.on.null.values=ignore"
-                            + Remedy.inJava("FileSink.skippingNullValues"));
-        }
-        if (sink.folders() != Folders.NONE && record.timestampMs() == -1) {
-            throw new BadFormat("has no timestamp, which its folder requires");
-        }
-        String folder = sink.folders().of(record.timestampMs(), sink.zone());
-        if (sink.format().hasColumns()) {
-            columns = columnsWith(record, value, folder);
-        } else {
-            value = line(value);
-        }
-        if (isConverted()) {
-            content.writeBytes(Conversion.frame(folder, value));
-        } else {
-            content.writeBytes(value);
-            content.write('\n');
-        }
-    }
-
-    private Columns columnsWith(SinkRecord record, byte[] value, String folder) throws BadFormat {
-        Columns next = columns.accepting(value, record.fieldTypes());
-        for (String name : FOLDER_COLUMNS) {
-            if (next.has(name) && folder.contains(name)) {
-                throw new BadFormat(
-                        "has the field " + name + ", which readers would replace by its folder; rename the field");
-            }
-        }
-        return next;
-    }
-
-    private byte[] line(byte[] value) throws BadFormat {
-        boolean isJson = sink.format() == Format.JSON;
-        if (isJson && JSON.parse(value, List.of()) == null) {
-            throw new BadFormat("is blank, but a JSON object is expected");
-        }
-        byte[] line = isJson ? value.clone() : value;
-        for (int i = 0; i < line.length; i++) {
-            if (isJson && (line[i] == '\n' || line[i] == '\r')) {
-                // Valid JSON has line ends only as white space.
-                line[i] = ' ';
-            } else if (line[i] == '\n') {
-                throw new BadFormat("has a line feed at byte " + (i + 1) + ", which a file of lines cannot hold");
-            }
-        }
-        return line;
+    /** Returns the lowest offset of each partition that is not in a finished file yet. */
+    private Map<TopicPartition, Long> nextFileStarts() {
+        Map<TopicPartition, Long> starts = new HashMap<>();
+        partitions.forEach(partition -> starts.put(partition, positions.getOrDefault(partition, 0L)));
+        lastFiles.forEach((partition, last) ->
+                starts.merge(partition, open.contains(partition) ? last.firstOffset() : last.nextOffset(), Math::max));
+        return starts;
     }
 
     private void append(Entry entry, byte[] lines) throws IOException {

@@ -1,7 +1,5 @@
 package io.splashdam.connect.http;
 
-import java.util.Optional;
-
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.Sink;
 import io.splashdam.pipeline.SinkConnector;
@@ -9,6 +7,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -200,7 +200,8 @@ class FileReplacementTest {
 
     @Test
     void aMissingDirectoryIsOwnAndIsNotCreatedByTheQuestion() throws IOException {
-        assertThat(FileSink.into(temp.resolve("out")).replacement(REQUEST).kind()).isEqualTo(Kind.OWN);
+        assertThat(FileSink.into(temp.resolve("out")).replacement(REQUEST).kind())
+                .isEqualTo(Kind.OWN);
         assertThat(temp).isEmptyDirectory();
     }
 

@@ -66,7 +66,8 @@ class CorrectedFilesIT extends SavedStateFixture {
     }
 
     private PipelineBuilder withoutSink(String prefix) {
-        return pipeline(builder -> in(builder).mapValues(value -> prefix + value).to("out"));
+        return pipeline(
+                builder -> in(builder).mapValues(value -> prefix + value).to("out"));
     }
 
     private PipelineBuilder version(String prefix) {

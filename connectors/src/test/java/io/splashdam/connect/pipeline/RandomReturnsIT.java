@@ -95,15 +95,17 @@ class RandomReturnsIT extends SavedStateFixture {
         return pipeline(builder -> builder.<String, String>stream("orders")
                         .map((key, n) -> KeyValue.pair(key, "{\"n\":" + (isWrong ? "-" : "") + n + extra + "}"))
                         .to("clean"))
-                .application("b", builder -> builder.<String, String>stream("clean")
-                        .groupBy((key, value) -> isWrong && key.equals("k0") ? "wrong" : key)
-                        .aggregate(
-                                () -> "0",
-                                (key, value, sum) -> String.valueOf(Long.parseLong(sum) + amount(value)),
-                                Materialized.as("sums"))
-                        .toStream()
-                        .mapValues(RandomReturnsIT::total)
-                        .to("totals"))
+                .application(
+                        "b",
+                        builder -> builder.<String, String>stream("clean")
+                                .groupBy((key, value) -> isWrong && key.equals("k0") ? "wrong" : key)
+                                .aggregate(
+                                        () -> "0",
+                                        (key, value, sum) -> String.valueOf(Long.parseLong(sum) + amount(value)),
+                                        Materialized.as("sums"))
+                                .toStream()
+                                .mapValues(RandomReturnsIT::total)
+                                .to("totals"))
                 .topic("clean", partitions)
                 .topic("totals", partitions)
                 .set("statestore.cache.max.bytes", 0)
@@ -118,11 +120,14 @@ class RandomReturnsIT extends SavedStateFixture {
                 .sink(
                         "updates",
                         "totals",
-                        FileSink.into(interruption.watch(temp.resolve("updates"))).withRollBytes(1500))
+                        FileSink.into(interruption.watch(temp.resolve("updates")))
+                                .withRollBytes(1500))
                 .sink(
                         "table",
                         "totals",
-                        JdbcSink.into(Database.at(url()), "totals").replacing("id").creatingTable())
+                        JdbcSink.into(Database.at(url()), "totals")
+                                .replacing("id")
+                                .creatingTable())
                 .set("sink.rows.commit.max.bytes", 2000)
                 .set("sink.updates.commit.max.bytes", 2000)
                 .set("sink.table.commit.max.bytes", 4000);

@@ -142,7 +142,8 @@ class RecreatedTopicIT {
         append("d");
 
         assertThat(run(embedded, sink).records()).isEqualTo(2);
-        assertThat(temp.resolve(".corrected-app-out/1/in-0-%020d-%020d.txt.old".formatted(2, 2))).hasContent("{\"item\":\"c\"}");
+        assertThat(temp.resolve(".corrected-app-out/1/in-0-%020d-%020d.txt.old".formatted(2, 2)))
+                .hasContent("{\"item\":\"c\"}");
     }
 
     @Test

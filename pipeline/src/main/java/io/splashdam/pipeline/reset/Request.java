@@ -1,17 +1,16 @@
 package io.splashdam.pipeline.reset;
 
-import java.util.Optional;
 import io.splashdam.pipeline.SinkConnector;
-import java.util.stream.Stream;
-import io.splashdam.pipeline.task.Withdrawal;
-
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.definition.TopicDefinition;
+import io.splashdam.pipeline.task.Withdrawal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -56,7 +56,8 @@ final class ResetStages {
         for (ConnectorDefinition each : parts.connectors()) {
             Optional<List<String>> fields = keyFields(each);
             if (fields.isPresent() || !appends(each)) {
-                each.topics().forEach(topic -> found.merge(topic, fields, (a, b) -> a.equals(b) ? a : Optional.empty()));
+                each.topics()
+                        .forEach(topic -> found.merge(topic, fields, (a, b) -> a.equals(b) ? a : Optional.empty()));
             }
         }
         Map<String, List<String>> tables = new HashMap<>();

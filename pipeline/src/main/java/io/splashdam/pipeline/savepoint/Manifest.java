@@ -1,9 +1,8 @@
 package io.splashdam.pipeline.savepoint;
 
-import io.splashdam.pipeline.task.Withdrawal;
-
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.reset.Journal;
+import io.splashdam.pipeline.task.Withdrawal;
 import io.splashdam.streams.engine.log.LogClient.Commit;
 import java.util.List;
 import java.util.Map;

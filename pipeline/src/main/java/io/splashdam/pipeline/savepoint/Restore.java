@@ -1,14 +1,10 @@
 package io.splashdam.pipeline.savepoint;
 
-import java.util.ArrayList;
-import java.io.IOException;
-import java.util.stream.IntStream;
-import io.splashdam.pipeline.SinkConnector;
-
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.ResetReport;
+import io.splashdam.pipeline.SinkConnector;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.InternalTopics;
 import io.splashdam.pipeline.reset.Journal;
@@ -25,9 +21,11 @@ import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LogClient.Commit;
 import io.splashdam.streams.engine.log.ResetMarker;
 import io.splashdam.streams.engine.log.ResetState;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -39,6 +37,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -174,7 +173,8 @@ final class Restore {
                     "the applications skip those since the savepoint; "
                             + output.unread().records() + " unread ones are written again");
         }
-        boolean hasSink = scope.unaffected().stream().anyMatch(sink -> sink.reads().contains(topic));
+        boolean hasSink =
+                scope.unaffected().stream().anyMatch(sink -> sink.reads().contains(topic));
         if (output.content() != null || output.unread() != null || hasSink) {
             report.note("what other producers have written to topic " + topic
                     + " since the savepoint is undone too, unless you add " + Remedy.keepTopicOnReturn(topic));
@@ -185,7 +185,8 @@ final class Restore {
     private boolean hasSameReturns(String topic, Manifest.Output output) {
         List<List<Return>> present = request.withdrawal()
                 .returns(cluster.logClient().topicId(topic), output.ends().size());
-        return IntStream.range(0, present.size()).allMatch(number -> present.get(number).equals(output.returnsIn(number)));
+        return IntStream.range(0, present.size())
+                .allMatch(number -> present.get(number).equals(output.returnsIn(number)));
     }
 
     private void planApplication(ResetStage stage, Set<String> present) {
@@ -262,7 +263,10 @@ final class Restore {
             Manifest.Output output = Objects.requireNonNull(changed.get(topic));
             SinkConnector sink = request.sink(stage.id()).orElse(null);
             if (sink != null && sink.isRewindable()) {
-                report.step("correct files", stage, "at its next start, it sets aside what it has written of " + topic + " since the savepoint");
+                report.step(
+                        "correct files",
+                        stage,
+                        "at its next start, it sets aside what it has written of " + topic + " since the savepoint");
             } else if (sink != null && output.keyFields() != null && replacesRows(sink)) {
                 report.step("write again", stage, topic + " with its corrections");
                 noteKeptRows(stage, topic, output);
@@ -300,7 +304,8 @@ final class Restore {
                     + " delete those that are new before the next start");
         }
         if (!isSameTopic(topic) || cluster.hasExpired(topic, output.ends())) {
-            report.note(stage + KEEPS + "the rows whose records have been deleted from " + topic + " since the savepoint");
+            report.note(
+                    stage + KEEPS + "the rows whose records have been deleted from " + topic + " since the savepoint");
         }
     }
 

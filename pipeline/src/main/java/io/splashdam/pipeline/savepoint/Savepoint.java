@@ -1,7 +1,5 @@
 package io.splashdam.pipeline.savepoint;
 
-import io.splashdam.pipeline.task.Withdrawal;
-
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
@@ -15,6 +13,7 @@ import io.splashdam.pipeline.reset.Scope;
 import io.splashdam.pipeline.reset.Start;
 import io.splashdam.pipeline.reset.Stopped;
 import io.splashdam.pipeline.reset.TopicOwners;
+import io.splashdam.pipeline.task.Withdrawal;
 import io.splashdam.streams.engine.commit.ProgressTopic;
 import io.splashdam.streams.engine.input.InputRows;
 import io.splashdam.streams.engine.log.LogClient.Commit;

@@ -70,7 +70,9 @@ final class SinkProgress {
         } else if (isAhead) {
             long end = logClient.endOffset(partition);
             throw new IOException("the target contains " + partition + " up to offset " + position + ", but the "
-                    + (position > end ? "topic ends at " + end : "log has only passed it records up to " + limit(partition))
+                    + (position > end
+                            ? "topic ends at " + end
+                            : "log has only passed it records up to " + limit(partition))
                     + "; if the log was restored from a backup or has lost records, " + REMEDY);
         } else if (isUnchecked) {
             log.warn(

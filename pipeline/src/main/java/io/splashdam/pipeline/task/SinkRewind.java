@@ -77,8 +77,8 @@ final class SinkRewind {
             String place) {
         if (isAhead) {
             log.warn(
-                    "Connector {} writes again from the offsets {}, because its target is ahead of the log, as after a"
-                            + " restore. It has moved the later records to {}; only there are those that the log has lost",
+                    "Connector {} writes again from the offsets {}, because its target is ahead of its group, as after a"
+                            + " restore. It has moved the later records to {}, which is the only copy of those that the log has lost",
                     name,
                     positions,
                     place);

@@ -1,12 +1,11 @@
 package io.splashdam.pipeline.task;
 
-import io.splashdam.pipeline.OffsetRanges;
-import io.splashdam.pipeline.RewindableSink;
-
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.ConnectSettings;
+import io.splashdam.pipeline.OffsetRanges;
 import io.splashdam.pipeline.RejectedRecords;
 import io.splashdam.pipeline.RetriableFailure;
+import io.splashdam.pipeline.RewindableSink;
 import io.splashdam.pipeline.Sink;
 import io.splashdam.pipeline.SinkConnector;
 import io.splashdam.pipeline.SinkRecord;

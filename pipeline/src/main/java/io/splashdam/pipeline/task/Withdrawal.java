@@ -1,19 +1,18 @@
 package io.splashdam.pipeline.task;
 
-import java.util.Arrays;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import io.splashdam.pipeline.OffsetRanges;
-import java.util.stream.Stream;
 import io.splashdam.broker.cluster.TopicPartition;
-
+import io.splashdam.pipeline.OffsetRanges;
 import io.splashdam.pipeline.SinkRecord;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.ResetMarker;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
