@@ -56,6 +56,11 @@ public interface SinkConnector {
         return Optional.empty();
     }
 
+    /** Returns true if the sink that continues is a {@link RewindableSink}. */
+    default boolean isRewindable() {
+        return false;
+    }
+
     /** Returns what the sink receives instead of keys and values with the id of a schema, if there is a registry. */
     default Decoding decoding() {
         return Decoding.NOTHING;

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +65,11 @@ public record HttpSink(
     public HttpSink withTimeoutMs(int ms) {
         HttpTarget changed = new HttpTarget(target.url(), target.headers(), target.isCompressed(), ms);
         return new HttpSink(changed, format, bulk, clock);
+    }
+
+    @Override
+    public Optional<List<String>> keyFields() {
+        return bulk != null && bulk.isKeyed() ? Optional.of(List.of()) : Optional.empty();
     }
 
     @Override

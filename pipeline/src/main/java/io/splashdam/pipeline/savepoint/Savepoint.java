@@ -15,6 +15,7 @@ import io.splashdam.pipeline.reset.Scope;
 import io.splashdam.pipeline.reset.Start;
 import io.splashdam.pipeline.reset.Stopped;
 import io.splashdam.pipeline.reset.TopicOwners;
+import io.splashdam.pipeline.task.Withdrawal;
 import io.splashdam.streams.engine.commit.ProgressTopic;
 import io.splashdam.streams.engine.input.InputRows;
 import io.splashdam.streams.engine.log.LogClient.Commit;
@@ -64,6 +65,7 @@ final class Savepoint {
             archive.prepare();
             savepoint.saveProvenance(request.pipelineId());
             archive.complete(stopped.read(() -> savepoint.save(request.tables())));
+            archive.complete(stopped.read(() -> savepoint.save(request.tables(), request.withdrawal())));
         }
         return savepoint.report.build(true);
     }
@@ -77,11 +79,12 @@ final class Savepoint {
     }
 
     private Manifest save(Map<String, List<String>> tables) {
+    private Manifest save(Map<String, List<String>> tables, Withdrawal withdrawal) {
         var owners = new TopicOwners(cluster, scope, Journal.empty());
         scope.applications().forEach(stage -> save(stage, owners.internalTopics(stage)));
         scope.writtenAgain().stream()
                 .filter(cluster.topics()::contains)
-                .forEach(topic -> saveOutput(topic, tables.get(topic)));
+                .forEach(topic -> saveOutput(topic, tables.get(topic), withdrawal));
         return manifest;
     }
 
@@ -129,7 +132,7 @@ final class Savepoint {
         report.noteUnsavedStores(id, saved.definitions(), "a return");
     }
 
-    private void saveOutput(String topic, @Nullable List<String> keyFields) {
+    private void saveOutput(String topic, @Nullable List<String> keyFields, Withdrawal withdrawal) {
         List<Long> ends = cluster.ends(topic);
         manifest.topicIds().put(topic, cluster.logClient().topicId(topic));
         manifest.outputs()
@@ -142,7 +145,8 @@ final class Savepoint {
                                         : null,
                                 manifest.offsetsIn(topic).findAny().isPresent() ? saveUnread(topic, ends) : null,
                                 keyFields,
-                                cluster.hasExpired(topic, List.of())));
+                                cluster.hasExpired(topic, List.of()),
+                                withdrawal.returns(cluster.logClient().topicId(topic), ends.size())));
     }
 
     private Manifest.Part saveAll(String action, String topic, List<Long> ends) {
