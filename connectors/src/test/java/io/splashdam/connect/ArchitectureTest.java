@@ -21,7 +21,7 @@ class ArchitectureTest {
             .should()
             .notDependOnEachOther()
             .ignoreDependency(resideInAnyPackage("..types"), resideInAnyPackage("io.splashdam.connect.."))
-            .ignoreDependency(resideInAnyPackage("io.splashdam.connect.."), resideInAnyPackage("..format"));
+            .ignoreDependency(resideInAnyPackage("io.splashdam.connect.."), resideInAnyPackage("..format", "..table"));
 
     @ArchTest
     static final ArchRule connectorsDoNotRunPipelines = noClasses()

@@ -66,6 +66,11 @@ public record Database(String url, Map<String, String> properties, int timeoutMs
                 : new ReentrantLock();
     }
 
+    /** Returns the name of the database or of its file, which stays the same if it moves to another host or directory. */
+    String nameWithoutHost() {
+        return toString().replaceFirst("^(jdbc:(?!sqlite:)[^/]*)//[^/]*", "$1").replaceFirst(".*[/:\\\\]", "");
+    }
+
     private boolean isH2File() {
         return url.matches("(?s)jdbc:h2:(?!mem:|tcp:|ssl:).*");
     }

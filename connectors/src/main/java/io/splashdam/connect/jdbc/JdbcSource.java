@@ -1,5 +1,6 @@
 package io.splashdam.connect.jdbc;
 
+import io.splashdam.connect.table.TableComparison;
 import io.splashdam.pipeline.Source;
 import io.splashdam.pipeline.SourceConnector;
 import java.io.IOException;
@@ -83,6 +84,13 @@ public record JdbcSource(
     @Override
     public boolean hasTextKeys() {
         return true;
+    }
+
+    @Override
+    public String fingerprint() {
+        return "new rows of " + table + " in " + database.nameWithoutHost() + ", incrementing=" + incrementing
+                + (timestamp == null ? "" : ", timestamp=" + timestamp)
+                + (timeZone == null ? "" : ", db.timezone=" + timeZone.getId());
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.splashdam.connect.jdbc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.splashdam.connect.table.TableComparison;
 import io.splashdam.pipeline.Source;
 import io.splashdam.pipeline.SourceOutput;
 import io.splashdam.pipeline.row.BadRowException;

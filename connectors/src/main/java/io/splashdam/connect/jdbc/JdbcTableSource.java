@@ -1,5 +1,7 @@
 package io.splashdam.connect.jdbc;
 
+import io.splashdam.connect.table.TableComparison;
+import io.splashdam.pipeline.InputReview;
 import io.splashdam.pipeline.Source;
 import io.splashdam.pipeline.SourceConnector;
 import java.io.IOException;
@@ -7,6 +9,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Keeps a topic equal to a small table, exactly once. It reads the whole table again and again, and writes a JSON object for
@@ -73,7 +76,24 @@ public record JdbcTableSource(
 
     @Override
     public Source open(Map<String, String> committed) throws IOException {
+        for (Map.Entry<String, String> offset : committed.entrySet()) {
+            if (!TableComparison.isOwn(offset.getKey())) {
+                throw JdbcPosition.ofAnotherMode(offset.getValue());
+            }
+        }
         return JdbcTableReader.open(this, new TableComparison(committed));
+    }
+
+    @Override
+    public String fingerprint() {
+        return "all rows of " + table + " in " + database.nameWithoutHost()
+                + (keyColumns.isEmpty() ? "" : ", key=" + String.join(",", keyColumns));
+    }
+
+    /** Returns no findings, because the source can read its table again. Does not connect to the database. */
+    @Override
+    public Optional<InputReview> review(Map<String, String> committed) {
+        return Optional.of(new InputReview(List.of(), List.of(), List.of(), "all rows of table " + table));
     }
 
     /** Returns compaction, because retention would delete the rows that do not change. */

@@ -44,6 +44,11 @@ public record TopicSource(Supplier<LogConnection> cluster, String topic) impleme
     }
 
     @Override
+    public String fingerprint() {
+        return "topic " + topic + " of another cluster";
+    }
+
+    @Override
     public String system() {
         return "another cluster";
     }

@@ -1,16 +1,17 @@
-package io.splashdam.connect.jdbc;
+package io.splashdam.connect.table;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.pipeline.SourceOutput;
 import io.splashdam.pipeline.SourceRecord;
-import java.io.IOException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares one reading of a table with the previous one (ADR 158). Each row is a source partition, whose offset is a digest of
@@ -19,12 +20,15 @@ import java.util.Map;
  * <p>A first scan finds the rows that are gone, and a second one writes the others if any have changed. Deletions thus
  * precede the rows that replace them, as a unique constraint in a target requires.
  *
+ * <p>A source whose keys are unique calls {@link #beginScan} and {@link #onRow} for both scans. If the last of several rows
+ * of a key wins, the source calls {@link #beginAnnouncing} and {@link #announce}, and then {@link #writeIfAnnounced}.
+ *
  * <pre>
  *   =KEY       a row that the topic has
  *   !DIGEST    a row that has been rejected, and is not reported again
  * </pre>
  */
-final class TableComparison {
+public final class TableComparison {
     private static final String ROW = "=";
     private static final String REJECTED = "!";
     private static final int DIGEST_BYTES = 12;
@@ -35,12 +39,18 @@ final class TableComparison {
     private final MessageDigest sha256;
 
     private static final class Row {
+        /** Null if the row has been announced, but the topic does not have it. */
+        @Nullable
         String digest;
+
+        /** The digest of the row that has to replace it, or null. */
+        @Nullable
+        String announced;
 
         /** The last scan that has found the row. */
         int scan;
 
-        Row(String digest) {
+        Row(@Nullable String digest) {
             this.digest = digest;
         }
     }
@@ -53,13 +63,15 @@ final class TableComparison {
 
     private boolean hasChanges;
 
-    TableComparison(Map<String, String> committed) throws IOException {
-        for (Map.Entry<String, String> offset : committed.entrySet()) {
-            if (!isOwn(offset.getKey())) {
-                throw JdbcPosition.ofAnotherMode(offset.getValue());
+    private int announcedRows;
+
+    /** Continues from those of the offsets that are {@linkplain #isOwn its own}. */
+    public TableComparison(Map<String, String> committed) {
+        committed.forEach((partition, offset) -> {
+            if (isOwn(partition)) {
+                rows.put(partition, new Row(offset));
             }
-            rows.put(offset.getKey(), new Row(offset.getValue()));
-        }
+        });
         try {
             this.sha256 = MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
@@ -67,24 +79,24 @@ final class TableComparison {
         }
     }
 
-    static boolean isOwn(String sourcePartition) {
+    public static boolean isOwn(String sourcePartition) {
         return sourcePartition.startsWith(ROW) || sourcePartition.startsWith(REJECTED);
     }
 
     /** Begins a scan. It writes the changes that the previous scan has noticed, or all rows if there have been none. */
-    void beginScan() {
+    public void beginScan() {
         scan++;
         isWriting = hasChanges || rows.isEmpty();
         hasChanges = false;
     }
 
     /** Returns true if the last scan has noticed new or changed rows, so that another one must follow at once. */
-    boolean hasChanges() {
+    public boolean hasChanges() {
         return hasChanges;
     }
 
     /** Passes on a row if it is new or has changed. Returns the number of bytes that the output has received. */
-    long onRow(String key, byte[] row, String place, SourceOutput output) {
+    public long onRow(String key, byte[] row, String place, SourceOutput output) {
         if (isSeen(ROW + key)) {
             return onBadRow(row, place, "another row has the same key; set key to columns that identify a row", output);
         }
@@ -95,8 +107,45 @@ final class TableComparison {
         return 2L * key.length() + row.length + OFFSET_BYTES;
     }
 
+    /** Begins a scan that reports bad rows at once, and announces the other rows. */
+    public void beginAnnouncing() {
+        scan++;
+        isWriting = true;
+        announcedRows = 0;
+        rows.values().forEach(row -> row.announced = null);
+    }
+
+    /** Notes the value that a key is to have, unless a later call gives it another one. */
+    public void announce(String key, byte[] value) {
+        Row row = rows.computeIfAbsent(ROW + key, partition -> new Row(null));
+        String digest = digest(value);
+        row.scan = scan;
+        announcedRows -= row.announced == null ? 0 : 1;
+        row.announced = digest.equals(row.digest) ? null : digest;
+        announcedRows += row.announced == null ? 0 : 1;
+    }
+
+    /** Returns true if new or changed rows have been announced, and have not been written yet. */
+    public boolean hasAnnouncedRows() {
+        return announcedRows > 0;
+    }
+
+    /** Passes on a record if its value is the announced one, and the topic does not have it yet. */
+    public void writeIfAnnounced(
+            String key, byte[] value, SourceRecord record, Supplier<String> place, SourceOutput output) {
+        String partition = ROW + key;
+        Row row = rows.get(partition);
+        if (row != null && row.announced != null && row.announced.equals(digest(value))) {
+            row.digest = row.announced;
+            row.announced = null;
+            announcedRows--;
+            output.offer(partition, record, place);
+            output.setOffset(partition, row.digest);
+        }
+    }
+
     /** Keeps the last value of a key whose row cannot be read now. */
-    void keep(String key) {
+    public void keep(String key) {
         Row row = rows.get(ROW + key);
         if (row != null) {
             row.scan = scan;
@@ -104,7 +153,7 @@ final class TableComparison {
     }
 
     /** Reports a row, unless the previous reading has reported it. Returns the bytes like {@link #onRow}. */
-    long onBadRow(byte[] row, String place, String reason, SourceOutput output) {
+    public long onBadRow(byte[] row, String place, String reason, SourceOutput output) {
         String partition = REJECTED + digest(row);
         if (isSeen(partition) || !mustWrite(partition, REJECTED, output)) {
             return 0;
@@ -120,7 +169,7 @@ final class TableComparison {
 
     private boolean mustWrite(String partition, String digest, SourceOutput output) {
         Row row = rows.get(partition);
-        boolean isChanged = row == null || !row.digest.equals(digest);
+        boolean isChanged = row == null || !digest.equals(row.digest);
         if (isChanged && isWriting) {
             row = new Row(digest);
             rows.put(partition, row);
@@ -134,7 +183,7 @@ final class TableComparison {
     }
 
     /** Writes tombstones for the rows that a complete scan has not found. Returns true if all are written. */
-    boolean deleteMissing(SourceOutput output, long maxBytes) {
+    public boolean deleteMissing(SourceOutput output, long maxBytes) {
         long bytes = 0;
         for (var all = rows.entrySet().iterator(); all.hasNext(); ) {
             Map.Entry<String, Row> row = all.next();
@@ -143,7 +192,7 @@ final class TableComparison {
                 if (bytes >= maxBytes) {
                     return false;
                 }
-                if (partition.startsWith(ROW)) {
+                if (partition.startsWith(ROW) && row.getValue().digest != null) {
                     output.add(
                             partition,
                             SourceRecord.of(partition.substring(ROW.length()).getBytes(UTF_8), null));
