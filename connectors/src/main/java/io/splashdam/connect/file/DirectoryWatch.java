@@ -142,6 +142,11 @@ public record DirectoryWatch(
     }
 
     @Override
+    public String fingerprint() {
+        return "directory " + directory.normalize() + ", " + RecordSettings.describe(format, charset);
+    }
+
+    @Override
     public String system() {
         return "directory " + directory;
     }

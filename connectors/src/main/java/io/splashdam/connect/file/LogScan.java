@@ -220,9 +220,26 @@ final class LogScan {
             return;
         }
         try (TextFile content = file.open()) {
+            String previous = positions.activeKey();
             String key = assign(file, identity.activeKey(file, content));
+            if (previous != null && !previous.equals(key)) {
+                warnIfRewritten(previous);
+            }
             positions.setActive(key);
             select(key, file, tail.isOnce());
+        }
+    }
+
+    /** Warns if the file that was at the path has other content now, and has not become a rotated file. */
+    private void warnIfRewritten(String previous) {
+        TailPosition read = positions.of(previous);
+        boolean isRotated =
+                snapshot.listing().rotated().stream().anyMatch(file -> previous.equals(identity.keyOf(file)));
+        if (read.position() > 0 && !isRotated) {
+            warnings.add(
+                    "the file was rewritten after " + read.position() + " bytes had been read, and is read from its"
+                            + " beginning, so records can arrive twice. If it is a data file and not a log, use type=files"
+                            + " (in Java: DataFiles), which notices edits");
         }
     }
 

@@ -1,6 +1,11 @@
 package io.splashdam.connect.file;
 
+import io.splashdam.connect.format.CsvLines;
+import io.splashdam.connect.format.FileFormat;
+import io.splashdam.connect.format.JsonLines;
+import io.splashdam.connect.format.ParquetRows;
 import io.splashdam.connect.format.RecordFormat;
+import io.splashdam.connect.format.TextLines;
 import java.nio.charset.Charset;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +18,32 @@ import org.jspecify.annotations.Nullable;
 record RecordSettings(RecordFormat format, @Nullable Charset charset, int maxRecordBytes) {
     static final int DEFAULT_MAX_RECORD_BYTES = 1 << 19;
     private static final int LARGEST_RECORD_BYTES = 1 << 28;
+
+    /** Returns the settings that determine the records. Pipelines store this text, so it must stay the same in later versions. */
+    static String describe(@Nullable FileFormat format, @Nullable Charset charset) {
+        return "format=" + describe(format) + (charset == null ? "" : ", charset=" + charset.name());
+    }
+
+    private static String describe(@Nullable FileFormat format) {
+        if (format instanceof CsvLines csv) {
+            return "csv, csv.separator='" + csv.separator() + "'" + describeKey(csv.key());
+        }
+        if (format instanceof JsonLines json) {
+            return "json" + describeKey(json.key());
+        }
+        if (format instanceof ParquetRows parquet) {
+            return "parquet" + describeKey(parquet.key());
+        }
+        if (format instanceof TextLines text) {
+            return text.isUtf8() ? "utf8" : "text";
+        }
+        // The text of a user's format may contain an identity hash code.
+        return format == null ? "whole" : format.getClass().getName();
+    }
+
+    private static String describeKey(@Nullable String key) {
+        return key == null ? "" : ", key=" + key;
+    }
 
     static void checkMaxRecordBytes(int bytes) {
         if (bytes < 1 || bytes > LARGEST_RECORD_BYTES) {

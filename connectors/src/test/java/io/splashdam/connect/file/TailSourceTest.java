@@ -3,6 +3,10 @@ package io.splashdam.connect.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.splashdam.connect.CollectingOutput;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.Source;
@@ -21,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 class TailSourceTest {
     @TempDir
@@ -54,6 +59,37 @@ class TailSourceTest {
         try (Source source = tail().open(out.offsets)) {
             read(source);
         }
+    }
+
+    @Test
+    void aRewrittenFileIsReadAgainWithAWarningThatNamesDataFiles() throws IOException {
+        Logger logger = (Logger) LoggerFactory.getLogger(TailSource.class);
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.start();
+        logger.addAppender(log);
+        try {
+            append("one\n");
+            readOnce();
+            Files.move(file(), directory.resolve("log.1"));
+            append("500\n");
+            readOnce();
+            assertThat(log.list).noneMatch(event -> event.getLevel() == Level.WARN);
+            Files.writeString(file(), "550\n");
+            readOnce();
+            // An editor keeps the old file as a backup.
+            Files.move(file(), directory.resolve("log~"));
+            append("600\n");
+            readOnce();
+        } finally {
+            logger.detachAppender(log);
+        }
+
+        assertThat(out.values).containsExactly("one", "500", "550", "600");
+        assertThat(log.list)
+                .filteredOn(event -> event.getLevel() == Level.WARN)
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .hasSize(2)
+                .allMatch(text -> text.contains("was rewritten") && text.contains("DataFiles"));
     }
 
     @Test
