@@ -9,7 +9,7 @@
   </parent>
   <artifactId>splashdam-parquet</artifactId>
   <name>Splashdam :: connectors :: parquet</name>
-  <description>Lets the file sink write Parquet and the directory source read it, without Hadoop.</description>
+  <description>Lets the file sink write Parquet and the file sources read it, without Hadoop.</description>
   <properties>
     <readme.as.javadoc.phase>package</readme.as.javadoc.phase>
   </properties>

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.CollectingOutput;
+import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.file.DirectoryWatch;
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.connect.file.FileSink.Format;
@@ -58,6 +59,39 @@ class RecordFilesIT {
 
         assertThat(DuckDb.rows("SELECT max(level) FROM '" + temp + "/out/*.parquet'"))
                 .containsExactly("10.5");
+    }
+
+    @Test
+    void dataFilesContinueAtTheirRowAndNoticeAReplacedFile() throws Exception {
+        Path in = Files.createDirectory(temp.resolve("in"));
+        Files.createFile(in.resolve("_SUCCESS"));
+        DuckDb.execute("COPY (FROM range(3) t(id)) TO '" + in.resolve("a.parquet") + "'");
+        DataFiles events = DataFiles.of(in).as(ParquetRows.of("id")).once();
+        CollectingOutput rows = new CollectingOutput();
+        CollectingOutput table = new CollectingOutput();
+        poll(events, rows, 1, 2);
+        Files.move(in.resolve("a.parquet"), in.resolve("b.parquet"));
+        poll(events, rows, 1, 5);
+        poll(events.asTable(), table, 1 << 20, 1);
+        assertThat(rows.keys).containsExactly("0", "1", "2");
+
+        DuckDb.execute("COPY (FROM range(1, 4) t(id)) TO '" + in.resolve("b.parquet") + "'");
+
+        assertThatThrownBy(() -> events.open(rows.offsets).close()).hasMessageContaining("b.parquet was edited");
+        assertThat(events.review(events.accept(rows.offsets)).orElseThrow().edits())
+                .isEmpty();
+        poll(events.asTable(), table, 1 << 20, 1);
+        assertThat(table.keys).containsExactly("0", "1", "2", "0", "3");
+        assertThat(table.values.get(3)).isNull();
+        assertThat(rows.rejected).isEmpty();
+    }
+
+    private static void poll(DataFiles files, CollectingOutput output, long maxBytes, int starts) throws IOException {
+        for (int i = 0; i < starts; i++) {
+            try (Source source = files.open(Map.copyOf(output.offsets))) {
+                source.poll(output, maxBytes);
+            }
+        }
     }
 
     @Test

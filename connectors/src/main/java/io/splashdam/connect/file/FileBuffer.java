@@ -3,6 +3,7 @@ package io.splashdam.connect.file;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the part of an open file that is in memory.
@@ -28,6 +29,7 @@ final class FileBuffer {
     private Fingerprint earlier;
     private long nextPieceEnd;
     private boolean isChanged;
+    private @Nullable ContentChecksum checksum;
 
     /**
      * Creates a buffer, and reads its history from the file.
@@ -48,6 +50,16 @@ final class FileBuffer {
         System.arraycopy(history, 0, bytes, 0, history.length);
         at = history.length;
         filled = at;
+    }
+
+    /** Adds all bytes that are taken from now on to the checksum of the content before {@link #offset}. */
+    void continueChecksum(ContentChecksum before) {
+        checksum = before;
+    }
+
+    /** Returns the checksum of everything before {@link #offset}, or 0 without {@link #continueChecksum}. */
+    long checksum() {
+        return checksum == null ? 0 : checksum.value();
     }
 
     byte[] bytes() {
@@ -93,6 +105,9 @@ final class FileBuffer {
             earlier = earlier.passing(offset, next, bytes, at);
             nextPieceEnd = Fingerprint.pieceEndAfter(next);
         }
+        if (checksum != null) {
+            checksum.update(bytes, at, to - at);
+        }
         offset = next;
         at = to;
     }
@@ -100,6 +115,9 @@ final class FileBuffer {
     /** Continues after the first {@code length} bytes of the file, which the caller has read. */
     void skipBeginning(byte[] beginning, int length) {
         earlier = Fingerprint.EMPTY;
+        if (checksum != null) {
+            checksum = new ContentChecksum();
+        }
         offset = 0;
         nextPieceEnd = Fingerprint.pieceEndAfter(0);
         at = 0;

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Follows a log file: {@code FileTail.of(Path.of("access.log"))}. Each line is read once, also when the file is rotated or truncated
- * while the source runs, is paused or stopped. The limitations are listed in {@code docs/reference/connectors.md}.
+ * while the source runs, is paused or stopped. The limitations are listed in {@code docs/reference/connectors.md}. A rewritten file
+ * is read again from its beginning, so use {@link DataFiles} for data that may be edited.
  *
  * @param charset the charset of files without a byte order mark; if it is null, UTF-8 is assumed and text is not validated
  * @param isOnce whether the source stops at the end of the file; the last line then needs no line end
@@ -101,6 +102,12 @@ public record FileTail(
     @Override
     public boolean hasTextKeys() {
         return true;
+    }
+
+    @Override
+    public String fingerprint() {
+        return "log " + path.normalize() + ", " + RecordSettings.describe(format, charset)
+                + (rotatedFiles.isEmpty() ? "" : ", rotated.files=" + String.join(",", rotatedFiles));
     }
 
     @Override

@@ -52,6 +52,11 @@ final class Inbox {
      */
     record Arrival(String key, LogFile file, boolean isSettled) {}
 
+    /** Returns true for the name of a hidden or unfinished file. */
+    static boolean isIgnored(String name) {
+        return UNFINISHED.matcher(name).matches();
+    }
+
     boolean isMoved(String key) {
         return key.indexOf(File.separatorChar) >= 0;
     }
@@ -66,7 +71,7 @@ final class Inbox {
         try (DirectoryStream<Path> paths = Files.newDirectoryStream(watch.directory())) {
             for (Path path : paths) {
                 String name = path.getFileName().toString();
-                LogFile file = UNFINISHED.matcher(name).matches() ? null : LogFile.at(path);
+                LogFile file = isIgnored(name) ? null : LogFile.at(path);
                 if (file != null) {
                     found.put(name, file);
                 }

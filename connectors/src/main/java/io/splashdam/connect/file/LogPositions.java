@@ -84,6 +84,11 @@ final class LogPositions {
         return name;
     }
 
+    /** Returns true for the key of an offset that is not a position. */
+    static boolean isProperty(String key) {
+        return key.endsWith(REAL_PATHS) || key.endsWith(GLOBS);
+    }
+
     private void load(String key, String value) throws IOException {
         if (key.equals(name + REAL_PATHS) || key.equals(name + GLOBS)) {
             properties.put(key, value);

@@ -48,6 +48,7 @@ final class RecordReader implements AutoCloseable {
 
     private long line;
     private Fingerprint fingerprint;
+    private long checksum;
 
     /** Holds the beginning of a record that is too long, until its end is found. */
     private byte @Nullable [] tooLong;
@@ -88,6 +89,17 @@ final class RecordReader implements AutoCloseable {
     /** Returns the fingerprint of the content before {@link #position}. */
     Fingerprint fingerprint() {
         return fingerprint;
+    }
+
+    /** Lets the reader continue the checksum of the content before its position. Must be called before the first read. */
+    void continueChecksum(ContentChecksum before) {
+        buffer.continueChecksum(before);
+        checksum = before.value();
+    }
+
+    /** Returns the checksum of the bytes before {@link #position}, as they were when they were read. */
+    long checksum() {
+        return checksum;
     }
 
     /** Returns true if a part of the file could not be read. It has been rejected. */
@@ -172,6 +184,7 @@ final class RecordReader implements AutoCloseable {
     private void keepFingerprint() {
         if (tooLong == null) {
             fingerprint = buffer.fingerprint();
+            checksum = buffer.checksum();
         }
     }
 

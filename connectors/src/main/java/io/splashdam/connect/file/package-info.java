@@ -1,7 +1,9 @@
 /**
- * Reads log files and the files of a directory, and writes files of records.
+ * Reads data files, log files and the files of a directory, and writes files of records.
  *
  * <pre>
+ *   DataFiles ─► EventFileSource ── FileComparison: which files were edited ──┐
+ *            └─► TableFileSource ── TableReading: which rows have changed ────┴─► DataFileReader ─► RecordReader, ParquetFile
  *   FileTail ─► TailSource ── LogScan: which files are next ── LogIdentity: which file is which ──┐
  *   DirectoryWatch ─► DirectorySource ── Inbox: which files are complete ───────────────────────────┴─► RecordReader ─► records
  *   FileSink ─► FileSinkWriter: append to an open file, force, rename

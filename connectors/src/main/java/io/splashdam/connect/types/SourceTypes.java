@@ -1,5 +1,6 @@
 package io.splashdam.connect.types;
 
+import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.file.DirectoryWatch;
 import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.format.CsvLines;
@@ -42,12 +43,30 @@ final class SourceTypes {
     static SourceConnector of(ConnectorProperties connectorProperties) {
         String type = connectorProperties.required("type");
         return switch (type) {
+            case "files" -> files(connectorProperties);
             case "file" -> file(connectorProperties);
             case "directory" -> directory(connectorProperties);
             case "jdbc" -> jdbc(connectorProperties);
             case "topic" -> topic(connectorProperties);
-            default -> throw new IllegalArgumentException("type=" + type + ": expected file, directory, jdbc or topic");
+            default ->
+                throw new IllegalArgumentException("type=" + type + ": expected files, file, directory, jdbc or topic");
         };
+    }
+
+    private static SourceConnector files(ConnectorProperties connectorProperties) {
+        DataFiles byDefault = DataFiles.of(connectorProperties.required("path"));
+        FileFormat format = format(connectorProperties, "text");
+        if (format == null) {
+            throw new IllegalArgumentException(
+                    "format=whole: expected text, utf8, json, csv or parquet, or type=directory");
+        }
+        connectorProperties.warnUnless(format instanceof RecordFormat, "charset", "format=text, utf8, json or csv");
+        DataFiles files = byDefault
+                .as(format)
+                .withCharset(charset(connectorProperties))
+                .withMaxRecordBytes(connectorProperties.number("max.record.bytes", byDefault.maxRecordBytes()))
+                .withSettleMs(connectorProperties.number("settle.ms", (int) byDefault.settleMs()));
+        return connectorProperties.flag("once") ? files.once() : files;
     }
 
     private static SourceConnector file(ConnectorProperties connectorProperties) {
@@ -55,7 +74,7 @@ final class SourceTypes {
         FileFormat chosen = format(connectorProperties, "text");
         if (!(chosen instanceof RecordFormat format)) {
             throw new IllegalArgumentException("format=" + (chosen == null ? "whole" : "parquet")
-                    + ": expected text, utf8, json or csv, or type=directory");
+                    + ": expected text, utf8, json or csv, or " + (chosen == null ? "type=directory" : "type=files"));
         }
         return new FileTail(
                 byDefault.path(),
@@ -113,7 +132,7 @@ final class SourceTypes {
             case "parquet" -> new ParquetRows(key);
             default ->
                 throw new IllegalArgumentException("format=" + format + ": expected text, utf8, json or csv"
-                        + (byDefault.equals("whole") ? ", or parquet or whole" : ""));
+                        + (byDefault.equals("whole") ? ", or parquet or whole" : ", or parquet with type=files"));
         };
     }
 

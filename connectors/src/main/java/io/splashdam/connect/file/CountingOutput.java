@@ -1,0 +1,78 @@
+package io.splashdam.connect.file;
+
+import io.splashdam.pipeline.SourceOutput;
+import io.splashdam.pipeline.SourceRecord;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Counts what a source passes on during one poll. Owned by one thread. */
+final class CountingOutput implements SourceOutput {
+    /** The approximate size of a record or an offset, without its key and value. */
+    private static final int OVERHEAD_BYTES = 50;
+
+    /** Null if everything is discarded. */
+    private final @Nullable SourceOutput target;
+
+    private final boolean passesRecords;
+    private long records;
+    private long bytes;
+
+    private CountingOutput(@Nullable SourceOutput target, boolean passesRecords) {
+        this.target = target;
+        this.passesRecords = passesRecords;
+    }
+
+    static CountingOutput to(SourceOutput target) {
+        return new CountingOutput(target, true);
+    }
+
+    /** Returns an output for records that the topic already has. */
+    static CountingOutput onlyOffsetsTo(SourceOutput target) {
+        return new CountingOutput(target, false);
+    }
+
+    static CountingOutput discarding() {
+        return new CountingOutput(null, false);
+    }
+
+    long records() {
+        return records;
+    }
+
+    /** Returns the approximate size of the records, rejected lines and offsets. */
+    long bytes() {
+        return bytes;
+    }
+
+    @Override
+    public void add(String sourcePartition, SourceRecord record) {
+        offer(sourcePartition, record, () -> sourcePartition);
+    }
+
+    @Override
+    public boolean offer(String sourcePartition, SourceRecord record, Supplier<String> place) {
+        records++;
+        bytes += OVERHEAD_BYTES + length(record.key()) + length(record.value());
+        return target == null || !passesRecords || target.offer(sourcePartition, record, place);
+    }
+
+    private static long length(byte @Nullable [] data) {
+        return data == null ? 0 : data.length;
+    }
+
+    @Override
+    public void reject(String sourcePartition, String place, byte[] data, String reason) {
+        bytes += OVERHEAD_BYTES + length(data);
+        if (target != null && passesRecords) {
+            target.reject(sourcePartition, place, data, reason);
+        }
+    }
+
+    @Override
+    public void setOffset(String sourcePartition, @Nullable String offset) {
+        bytes += OVERHEAD_BYTES + (long) sourcePartition.length();
+        if (target != null) {
+            target.setOffset(sourcePartition, offset);
+        }
+    }
+}

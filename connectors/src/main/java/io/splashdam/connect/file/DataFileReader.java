@@ -1,0 +1,47 @@
+package io.splashdam.connect.file;
+
+import io.splashdam.connect.format.ParquetRows;
+import io.splashdam.connect.format.RecordFormat;
+import io.splashdam.pipeline.RetriableFailure;
+import io.splashdam.pipeline.SourceOutput;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the records of one data file from a position on. Owned by one thread. */
+interface DataFileReader extends AutoCloseable {
+    enum Result {
+        /** There is more to read now. */
+        MORE,
+        /** All records have been read. */
+        END,
+        /** The file ends within a line or within its compressed data. Its writer may continue. */
+        UNFINISHED,
+        /** The file has been rewritten. */
+        CHANGED
+    }
+
+    /**
+     * Opens a file. Returns null if it is gone, or if it cannot be continued at the position.
+     *
+     * @param readsLastLine whether a last line without a line end is a record
+     */
+    static @Nullable DataFileReader open(DataFiles files, DataFile file, FilePosition from, boolean readsLastLine)
+            throws IOException {
+        try {
+            return files.format() instanceof RecordFormat format
+                    ? TextFileReader.open(files, format, file, from, readsLastLine)
+                    : ParquetFileReader.open(files, (ParquetRows) files.format(), file, from);
+        } catch (RetriableFailure e) {
+            return null;
+        }
+    }
+
+    /** Passes records to {@code output} until about {@code maxBytes} were read or the file ends. */
+    Result read(SourceOutput output, long maxBytes) throws IOException;
+
+    /** Returns the position after the last record. The caller has to note whether there have been records. */
+    FilePosition position();
+
+    @Override
+    void close() throws IOException;
+}

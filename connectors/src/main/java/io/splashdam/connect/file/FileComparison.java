@@ -1,0 +1,177 @@
+package io.splashdam.connect.file;
+
+import io.splashdam.connect.file.FilePosition.Content;
+import io.splashdam.connect.file.FilePosition.State;
+import io.splashdam.connect.format.ParquetRows;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares the files of a listing with the positions of a source of events. An instance is used for one listing.
+ *
+ * <ol>
+ *   <li>A file keeps the position of its path if it still begins with the content that was read.
+ *   <li>Another file takes the longest remaining position with whose content it begins. It has been renamed.
+ *   <li>The file of each position that is left has been edited, is no longer selected, or has been deleted.
+ * </ol>
+ */
+final class FileComparison {
+    private final DataFiles files;
+    private final SortedMap<String, FilePosition> positions = new TreeMap<>();
+    private final SortedMap<String, FilePosition> unassigned = new TreeMap<>();
+    private final SortedSet<String> edited = new TreeSet<>();
+    private final SortedSet<String> replaced = new TreeSet<>();
+    private final SortedSet<String> deselected = new TreeSet<>();
+    private final SortedSet<String> deleted = new TreeSet<>();
+    private long checkedBytes;
+
+    FileComparison(DataFiles files, Map<String, FilePosition> known, FileListing listing) throws IOException {
+        this.files = files;
+        known.forEach((name, position) -> {
+            // A file that has given no records may change or vanish without an effect on the results.
+            if (position.hasRecords()) {
+                unassigned.put(name, position);
+            }
+        });
+        List<DataFile> others = new ArrayList<>();
+        for (DataFile file : listing.files()) {
+            FilePosition own = known.get(file.name());
+            boolean isFirstChoice = own != null && (own.hasRecords() || own.isUnchanged(file));
+            if (own != null && isFirstChoice && assign(file, own)) {
+                unassigned.remove(file.name());
+            } else {
+                others.add(file);
+            }
+        }
+        for (DataFile file : others) {
+            identify(file, known.get(file.name()));
+        }
+        unassigned.forEach((name, position) -> classify(name, position, listing));
+    }
+
+    private void identify(DataFile file, @Nullable FilePosition own) throws IOException {
+        String earlierName = earlierName(file);
+        FilePosition moved = earlierName == null ? null : unassigned.remove(earlierName);
+        if (moved != null && !assign(file, moved)) {
+            // The last line has been extended.
+            edited.add(file.name());
+        } else if (moved == null && own != null && !own.hasRecords() && !assign(file, own)) {
+            positions.put(file.name(), FilePosition.unread(file));
+        }
+    }
+
+    /** Gives a position to a file, and returns true, if the file can be continued there. */
+    private boolean assign(DataFile file, FilePosition position) throws IOException {
+        FilePosition verified = position.isUnchanged(file) ? position : verify(file, position);
+        if (verified != null) {
+            positions.put(file.name(), verified);
+        }
+        return verified != null;
+    }
+
+    private @Nullable FilePosition verify(DataFile file, FilePosition position) throws IOException {
+        checkedBytes += Math.min(position.length(), file.size());
+        boolean wasFinished = position.state() == State.FINISHED;
+        if (files.format() instanceof ParquetRows) {
+            if (position.length() == 0) {
+                return position.in(file, file.size() == 0);
+            }
+            boolean isSame = file.size() == position.length()
+                    && Content.stored(file, file.size()).equals(position.content());
+            return isSame ? position.in(file, wasFinished) : null;
+        }
+        try (TextFile text = TextFile.open(file.path())) {
+            if (TextFileReader.verify(text, position.content(), files.charset()) == null) {
+                return null;
+            }
+            // A damaged gzip file has no proper end, but must not be rejected a second time.
+            boolean isRejected =
+                    text.isGzip() && wasFinished && position.stamp().equals(file.stamp());
+            return position.in(file, isRejected || text.endsAt(position.length()));
+        }
+    }
+
+    /** Returns the name of the longest unassigned position with whose content a file begins. Reads the file at most once. */
+    private @Nullable String earlierName(DataFile file) throws IOException {
+        Map<Content, String> names = new HashMap<>();
+        unassigned.forEach((name, position) -> names.putIfAbsent(position.content(), name));
+        names.remove(Content.EMPTY);
+        if (names.isEmpty()) {
+            return null;
+        }
+        if (files.format() instanceof ParquetRows) {
+            checkedBytes += file.size();
+            return names.get(Content.stored(file, file.size()));
+        }
+        String found = null;
+        ContentChecksum checksum = new ContentChecksum();
+        try (TextFile text = TextFile.open(file.path())) {
+            for (long length :
+                    names.keySet().stream().mapToLong(Content::length).sorted().toArray()) {
+                if ((!text.isGzip() && length > file.size()) || !checksum.advanceTo(text, length)) {
+                    break;
+                }
+                found = names.getOrDefault(Content.of(checksum), found);
+            }
+        }
+        checkedBytes += checksum.length();
+        return found;
+    }
+
+    private void classify(String name, FilePosition position, FileListing listing) {
+        if (positions.containsKey(name)) {
+            replaced.add(name);
+            return;
+        }
+        positions.put(name, position);
+        if (listing.byName().containsKey(name)) {
+            edited.add(name);
+        } else if (!Files.isRegularFile(Path.of(name))) {
+            deleted.add(name);
+        } else if (position.state() != State.EXCLUDED) {
+            deselected.add(name);
+        }
+    }
+
+    /** Returns the positions under the present names of their files, including deleted files. New files have none. */
+    SortedMap<String, FilePosition> positions() {
+        return positions;
+    }
+
+    /** Returns the names of the selected files that cannot be continued. */
+    SortedSet<String> edited() {
+        return edited;
+    }
+
+    /** Returns the names of the files that exist, but are no longer selected. */
+    SortedSet<String> deselected() {
+        return deselected;
+    }
+
+    /** Returns the approximate number of bytes that had to be read. */
+    long checkedBytes() {
+        return checkedBytes;
+    }
+
+    List<String> edits() {
+        List<String> edits = new ArrayList<>(FileListing.sentence(edited, "was edited", "were edited"));
+        edits.addAll(FileListing.sentence(replaced, "was replaced by another file", "were replaced by other files"));
+        String selection = " no longer selected by " + files.pattern();
+        edits.addAll(FileListing.sentence(deselected, "is" + selection, "are" + selection));
+        return edits;
+    }
+
+    List<String> losses() {
+        return FileListing.sentence(deleted, "was deleted", "were deleted");
+    }
+}

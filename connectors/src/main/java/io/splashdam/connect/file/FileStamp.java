@@ -1,0 +1,55 @@
+package io.splashdam.connect.file;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the attributes that change when a file is written or replaced. Another stamp does not prove other content.
+ *
+ * @param inode the inode, or -1 if the file system has none
+ * @param changedNs the time of the last change (ctime), which programs cannot set. Without it, the same as {@code writtenNs}
+ */
+record FileStamp(long inode, long size, long writtenNs, long changedNs) {
+    private static final long FINE_GRANULARITY_MS = 100;
+    private static final long COARSE_GRANULARITY_MS = 2100;
+
+    /** Returns null if there is no regular file at that path. Follows symbolic links. */
+    static @Nullable FileStamp at(Path path) throws IOException {
+        try {
+            Map<String, Object> found =
+                    Files.readAttributes(path, "unix:ino,size,lastModifiedTime,ctime,isRegularFile");
+            return Boolean.TRUE.equals(found.get("isRegularFile"))
+                            && found.get("ino") instanceof Number inode
+                            && found.get("size") instanceof Number size
+                            && found.get("lastModifiedTime") instanceof FileTime written
+                            && found.get("ctime") instanceof FileTime changed
+                    ? new FileStamp(inode.longValue(), size.longValue(), nanos(written), nanos(changed))
+                    : null;
+        } catch (NoSuchFileException e) {
+            return null;
+        } catch (UnsupportedOperationException | IllegalArgumentException e) {
+            // The file system does not have the attributes of Unix.
+            LogFile file = LogFile.at(path);
+            return file == null ? null : new FileStamp(-1, file.size(), nanos(file.written()), nanos(file.written()));
+        }
+    }
+
+    private static long nanos(FileTime time) {
+        return time.to(TimeUnit.NANOSECONDS);
+    }
+
+    long changedMs() {
+        return TimeUnit.NANOSECONDS.toMillis(changedNs);
+    }
+
+    /** Returns for how long after a change another change can get the same time. FAT counts in steps of two seconds. */
+    long granularityMs() {
+        return changedNs % TimeUnit.SECONDS.toNanos(1) == 0 ? COARSE_GRANULARITY_MS : FINE_GRANULARITY_MS;
+    }
+}

@@ -1,0 +1,77 @@
+package io.splashdam.connect.file;
+
+import io.splashdam.connect.file.FilePosition.Content;
+import io.splashdam.connect.format.ParquetRows;
+import io.splashdam.connect.format.RowInput.Damaged;
+import io.splashdam.pipeline.SourceOutput;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a data file of Parquet. Its position has the checksum of the whole file, because its rows depend on its end. */
+final class ParquetFileReader implements DataFileReader {
+    private final DataFiles files;
+    private final DataFile file;
+    private final FilePosition from;
+    private final Content content;
+    private final ParquetFile rows;
+    private boolean isFinished;
+
+    private ParquetFileReader(DataFiles files, DataFile file, FilePosition from, Content content, ParquetFile rows) {
+        this.files = files;
+        this.file = file;
+        this.from = from;
+        this.content = content;
+        this.rows = rows;
+    }
+
+    static @Nullable ParquetFileReader open(DataFiles files, ParquetRows format, DataFile file, FilePosition from)
+            throws IOException {
+        Content content = Content.stored(file, file.size());
+        if (from.length() > 0 && !content.equals(from.content())) {
+            return null;
+        }
+        var rows = new ParquetFile(file.path(), format, files.maxRecordBytes(), from.line());
+        return new ParquetFileReader(files, file, from, content, rows);
+    }
+
+    @Override
+    public Result read(SourceOutput output, long maxBytes) throws IOException {
+        if (file.hasChanged()) {
+            return Result.CHANGED;
+        }
+        if (file.size() == 0) {
+            // Spark writes an empty file _SUCCESS beside its data.
+            isFinished = true;
+            return Result.END;
+        }
+        try {
+            rows.read(output, file.name(), maxBytes);
+            isFinished = rows.isAtEnd();
+            return isFinished ? Result.END : Result.MORE;
+        } catch (Damaged e) {
+            return onDamaged(e, output);
+        }
+    }
+
+    private Result onDamaged(Damaged damage, SourceOutput output) throws IOException {
+        if (file.hasChanged()) {
+            return Result.CHANGED;
+        }
+        if (damage.isIncomplete() && !files.isOnce()) {
+            return Result.UNFINISHED;
+        }
+        output.reject(file.name(), rows.place(), new byte[0], String.valueOf(damage.getMessage()));
+        isFinished = true;
+        return Result.END;
+    }
+
+    @Override
+    public FilePosition position() {
+        return from.advancedTo(content, rows.row(), isFinished);
+    }
+
+    @Override
+    public void close() throws IOException {
+        rows.close();
+    }
+}

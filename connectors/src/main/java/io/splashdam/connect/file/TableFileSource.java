@@ -1,0 +1,205 @@
+package io.splashdam.connect.file;
+
+import io.splashdam.connect.file.TableReading.Kind;
+import io.splashdam.connect.file.TableReading.Phase;
+import io.splashdam.connect.format.RecordFormat;
+import io.splashdam.connect.table.TableComparison;
+import io.splashdam.pipeline.RetriableFailure;
+import io.splashdam.pipeline.Source;
+import io.splashdam.pipeline.SourceOutput;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a topic equal to the rows of data files. Decides when a {@link TableReading} begins: a service reads appended rows
+ * at once, and other changes when all files have settled. Owned by the thread of the connector's task.
+ */
+final class TableFileSource implements Source {
+    private static final Logger log = LoggerFactory.getLogger(TableFileSource.class);
+
+    /** Parsing the rows twice takes about this many times as long as a checksum of the files. */
+    private static final int READING_COST = 10;
+
+    /** Identifies a reading that need not be repeated, because it would find the same incomplete file. */
+    private record Attempt(Kind kind, List<FileStamp> stamps) {}
+
+    private final DataFiles files;
+    private final FileWatch watch;
+    private final TableOffsets offsets;
+    private final TableComparison comparison;
+    private @Nullable TableReading reading;
+    private @Nullable Attempt lastAttempt;
+    private String warning = "";
+
+    /** True until the topic has the rows that existed at the start, or the source has given up waiting for their writer. */
+    private boolean isStarting = true;
+
+    TableFileSource(DataFiles files, Map<String, String> committed) throws IOException {
+        this.files = files;
+        this.watch = new FileWatch(files);
+        this.offsets = new TableOffsets(files, committed);
+        this.comparison = new TableComparison(committed);
+        FileListing listing = watch.list();
+        offsets.continuesTail(listing);
+        failIfAllAreGone(listing);
+    }
+
+    @Override
+    public void poll(SourceOutput output, long maxBytes) throws IOException {
+        try {
+            if (reading == null && !isExhausted() && watch.isDue()) {
+                scan(watch.list(), output);
+            }
+            if (reading != null) {
+                advance(reading, output, Math.max(1, maxBytes));
+            }
+        } catch (RetriableFailure e) {
+            log.debug("{}; the next poll lists the files again", e.getMessage());
+            lastAttempt = null;
+            close();
+        }
+    }
+
+    private void scan(FileListing listing, SourceOutput output) throws IOException {
+        boolean continuesTail = offsets.continuesTail(listing);
+        if (listing.files().isEmpty()) {
+            failIfAllAreGone(listing);
+            isStarting &= !offsets.positions().isEmpty();
+            return;
+        }
+        SortedMap<String, FilePosition> present = offsets.measure(listing);
+        watch.onChecked(listing.files().stream()
+                .filter(file -> !isUnchanged(file))
+                .mapToLong(DataFile::size)
+                .sum());
+        if (offsets.isComplete() && offsets.hasSameContent(present)) {
+            offsets.update(present, output);
+            isStarting = false;
+        } else if (continuesTail) {
+            begin(Kind.ADOPTED, listing, present, output);
+        } else if (files.isOnce() || isSettled(listing)) {
+            begin(Kind.SETTLED, listing, present, output);
+        } else {
+            if (!offsets.hasSameContent(present) && TableReading.isOnlyAppended(offsets, listing)) {
+                begin(Kind.APPENDED, listing, present, output);
+            }
+            isStarting &= listing.files().stream().allMatch(file -> file.ageMs() < watch.patienceMs());
+        }
+    }
+
+    private boolean isUnchanged(DataFile file) {
+        FilePosition position = offsets.positions().get(file.name());
+        return position != null && position.isUnchanged(file);
+    }
+
+    private void failIfAllAreGone(FileListing listing) throws IOException {
+        boolean hasWaited = files.isOnce() || listing.quietMs() >= watch.patienceMs();
+        boolean needsFiles = files.isOnce() || !offsets.positions().isEmpty();
+        if (listing.files().isEmpty() && needsFiles && hasWaited) {
+            throw new IOException(new FileSelection(files).describeNothing()
+                    + ", but the table keeps its rows; restore the file, or write one without rows to empty the table");
+        }
+    }
+
+    private boolean isSettled(FileListing listing) throws IOException {
+        boolean lacksFile =
+                !listing.byName().keySet().containsAll(offsets.positions().keySet());
+        if (lacksFile && listing.quietMs() < watch.patienceMs()) {
+            return false;
+        }
+        for (DataFile file : listing.files()) {
+            if (!isSettled(file)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean isSettled(DataFile file) throws IOException {
+        if (file.quietMs() < files.settleMs()) {
+            return false;
+        }
+        boolean hasWaited = file.quietMs() >= watch.patienceMs();
+        FilePosition before = offsets.positions().get(file.name());
+        if (file.size() == 0 && before != null && before.length() > 0) {
+            // A shell empties the file before the program that writes it has started.
+            if (hasWaited) {
+                warnOnce(file.name()
+                        + " has become empty. The table keeps its rows until the file has been written again");
+            }
+            return false;
+        }
+        return hasWaited || !looksUnfinished(file, before);
+    }
+
+    /** Returns true if a file has become shorter, or ends within a line, as it does when a writer with a buffer pauses. */
+    private boolean looksUnfinished(DataFile file, @Nullable FilePosition before) throws IOException {
+        if (!(files.format() instanceof RecordFormat)) {
+            // The reader of Parquet knows whether a file is complete.
+            return false;
+        }
+        boolean isShorter = before != null && file.size() < before.length();
+        return isShorter || TextFileReader.endsWithinLine(file, files.charset());
+    }
+
+    private void begin(Kind kind, FileListing listing, SortedMap<String, FilePosition> present, SourceOutput output) {
+        var attempt =
+                new Attempt(kind, listing.files().stream().map(DataFile::stamp).toList());
+        if (!attempt.equals(lastAttempt)) {
+            lastAttempt = attempt;
+            output.beginLoad();
+            watch.onChecked(READING_COST
+                    * listing.files().stream().mapToLong(DataFile::size).sum());
+            reading = new TableReading(files, listing, present, kind, offsets, comparison);
+        } else if (kind == Kind.SETTLED) {
+            warnOnce("a file of " + files.pattern() + " is incomplete. The table keeps its rows until it is complete");
+            isStarting = false;
+        }
+    }
+
+    private void advance(TableReading current, SourceOutput output, long maxBytes) throws IOException {
+        current.advance(output, maxBytes);
+        if (!current.hasEnded()) {
+            return;
+        }
+        close();
+        if (current.phase() == Phase.COMPLETE) {
+            isStarting = false;
+            warning = "";
+        }
+        if (current.phase() != Phase.UNFINISHED) {
+            lastAttempt = null;
+        }
+    }
+
+    private void warnOnce(String text) {
+        if (!text.equals(warning)) {
+            log.warn("{}", text);
+        }
+        warning = text;
+    }
+
+    @Override
+    public boolean hasBacklog() {
+        return isStarting || reading != null;
+    }
+
+    @Override
+    public boolean isExhausted() {
+        return files.isOnce() && !hasBacklog();
+    }
+
+    @Override
+    public void close() throws IOException {
+        TableReading open = reading;
+        reading = null;
+        if (open != null) {
+            open.close();
+        }
+    }
+}

@@ -1,0 +1,155 @@
+package io.splashdam.connect.file;
+
+import io.splashdam.connect.file.FilePosition.Content;
+import io.splashdam.connect.file.RecordReader.BadHeader;
+import io.splashdam.connect.format.RecordFormat;
+import io.splashdam.connect.format.TextEncoding;
+import io.splashdam.pipeline.SourceOutput;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.util.zip.ZipException;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a data file of text, which may be compressed, and keeps the checksum of all that it has read. */
+final class TextFileReader implements DataFileReader {
+    private static final int MAX_MARK_BYTES = 4;
+
+    private final DataFiles files;
+    private final DataFile file;
+    private final FilePosition from;
+    private final RecordReader reader;
+    private final boolean readsLastLine;
+    private boolean isFinished;
+
+    private TextFileReader(
+            DataFiles files, DataFile file, FilePosition from, RecordReader reader, boolean readsLastLine) {
+        this.files = files;
+        this.file = file;
+        this.from = from;
+        this.reader = reader;
+        this.readsLastLine = readsLastLine;
+    }
+
+    static @Nullable TextFileReader open(
+            DataFiles files, RecordFormat format, DataFile file, FilePosition from, boolean readsLastLine)
+            throws IOException {
+        TextFile text = TextFile.open(file.path());
+        try {
+            ContentChecksum checksum = verify(text, from.content(), files.charset());
+            if (checksum == null) {
+                text.close();
+                return null;
+            }
+            var settings = new RecordSettings(format, files.charset(), files.maxRecordBytes());
+            var reader = new RecordReader(text, settings, from.length(), from.line(), Fingerprint.EMPTY);
+            reader.continueChecksum(checksum);
+            return new TextFileReader(files, file, from, reader, readsLastLine);
+        } catch (IOException e) {
+            text.close();
+            throw e;
+        }
+    }
+
+    /** Returns the checksum of some content if the file still begins with the same lines, and otherwise null. */
+    static @Nullable ContentChecksum verify(TextFile text, Content content, @Nullable Charset charset)
+            throws IOException {
+        if (!text.isGzip() && text.storedBytes() < content.length()) {
+            return null;
+        }
+        ContentChecksum checksum = new ContentChecksum();
+        if (content.length() == 0) {
+            return checksum;
+        }
+        TextEncoding encoding = encoding(text, charset);
+        checksum.advanceTo(text, Math.max(0, content.length() - encoding.unitBytes()));
+        // The last character is read separately, because going back in a gzip file would decompress it again.
+        byte[] last = characterAt(text, checksum.length(), encoding);
+        checksum.update(last, 0, last.length);
+        if (!Content.of(checksum).equals(content)) {
+            return null;
+        }
+        if (isLineEnd(last, encoding)) {
+            return checksum;
+        }
+        byte[] next = characterAt(text, content.length(), encoding);
+        return next.length == 0 || isLineEnd(next, encoding) ? checksum : null;
+    }
+
+    /** Returns true if an uncompressed file ends within a line. */
+    static boolean endsWithinLine(DataFile file, @Nullable Charset charset) throws IOException {
+        try (TextFile text = TextFile.open(file.path())) {
+            TextEncoding encoding = encoding(text, charset);
+            if (text.isGzip() || file.size() < encoding.unitBytes()) {
+                return false;
+            }
+            return !isLineEnd(characterAt(text, file.size() - encoding.unitBytes(), encoding), encoding);
+        }
+    }
+
+    private static TextEncoding encoding(TextFile text, @Nullable Charset charset) throws IOException {
+        byte[] head = bytesAt(text, 0, MAX_MARK_BYTES);
+        return TextEncoding.detect(head, head.length, false, charset);
+    }
+
+    private static byte[] characterAt(TextFile text, long position, TextEncoding encoding) throws IOException {
+        return bytesAt(text, position, encoding.unitBytes());
+    }
+
+    private static byte[] bytesAt(TextFile text, long position, int maxBytes) throws IOException {
+        try {
+            return text.before(position + maxBytes, maxBytes);
+        } catch (ZipException e) {
+            // The damage is reported when the records are read.
+            return new byte[0];
+        }
+    }
+
+    private static boolean isLineEnd(byte[] character, TextEncoding encoding) {
+        return encoding.contentEnd(character, 0, character.length) < character.length;
+    }
+
+    @Override
+    public Result read(SourceOutput output, long maxBytes) throws IOException {
+        RecordReader.Result result = read(output, maxBytes, false);
+        if (result == RecordReader.Result.MORE) {
+            return Result.MORE;
+        }
+        boolean isComplete = result == RecordReader.Result.END && isComplete();
+        if (isComplete) {
+            result = read(output, Long.MAX_VALUE - reader.position(), true);
+        }
+        if (result == RecordReader.Result.CHANGED) {
+            return Result.CHANGED;
+        }
+        isFinished = isComplete || reader.isDamaged() || reader.file().endsAt(reader.position());
+        return isFinished ? Result.END : Result.UNFINISHED;
+    }
+
+    private RecordReader.Result read(SourceOutput output, long maxBytes, boolean isComplete) throws IOException {
+        try {
+            return reader.read(output, file.name(), maxBytes, isComplete);
+        } catch (BadHeader e) {
+            reader.rejectLines(e);
+            return reader.read(output, file.name(), maxBytes, isComplete);
+        }
+    }
+
+    private boolean isComplete() throws IOException {
+        TextFile text = reader.file();
+        if (text.isGzip()) {
+            return files.isOnce() || !text.isIncomplete();
+        }
+        // A file that has grown since it was listed is still being written.
+        return readsLastLine && text.storedBytes() == file.size();
+    }
+
+    @Override
+    public FilePosition position() {
+        return from.advancedTo(new Content(reader.position(), reader.checksum()), reader.line(), isFinished);
+    }
+
+    @Override
+    public void close() throws IOException {
+        reader.close();
+    }
+}

@@ -1,0 +1,98 @@
+package io.splashdam.connect.file;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.connect.CollectingOutput;
+import io.splashdam.pipeline.InputReview;
+import io.splashdam.pipeline.Source;
+import io.splashdam.pipeline.SourceConnector;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Writes files, and runs sources on them with the offsets of the previous run. */
+abstract class DataFilesFixture {
+    @TempDir
+    Path directory;
+
+    final CollectingOutput out = new CollectingOutput();
+
+    private final Instant start = Instant.now();
+
+    /** The clock begins at the time of the files, and advances only by this much. */
+    long skippedMs;
+
+    final InstantSource clock = () -> start.plusMillis(skippedMs);
+
+    DataFiles files(String glob) {
+        return DataFiles.of(directory + "/" + glob).withClock(clock);
+    }
+
+    Path path(String name) {
+        return directory.resolve(name);
+    }
+
+    void write(String name, String text) throws IOException {
+        Files.createDirectories(path(name).getParent());
+        Files.writeString(path(name), text);
+    }
+
+    void append(String name, String text) throws IOException {
+        Files.writeString(path(name), text, StandardOpenOption.APPEND);
+    }
+
+    void writeGzip(String name, String text) throws IOException {
+        try (OutputStream gzip = new GZIPOutputStream(Files.newOutputStream(path(name)))) {
+            gzip.write(text.getBytes(UTF_8));
+        }
+    }
+
+    /** Runs to the end, and returns the new values. */
+    List<String> run(SourceConnector connector) throws IOException {
+        out.values.clear();
+        out.keys.clear();
+        try (Source source = connector.once().open(Map.copyOf(out.offsets))) {
+            for (int i = 0; i < 10_000 && !source.isExhausted(); i++) {
+                source.poll(out, 1 << 20);
+            }
+            assertThat(source.isExhausted()).isTrue();
+            assertThat(source.hasBacklog()).isFalse();
+        }
+        return out.values;
+    }
+
+    /** Polls a service while some time passes, and returns the new values. */
+    List<String> follow(Source source, long ms) throws IOException {
+        out.values.clear();
+        out.keys.clear();
+        for (int i = 0; i < 4; i++) {
+            skippedMs += ms / 4;
+            source.poll(out, 1 << 20);
+        }
+        return out.values;
+    }
+
+    InputReview review(SourceConnector connector) throws IOException {
+        return connector.review(Map.copyOf(out.offsets)).orElseThrow();
+    }
+
+    void accept(SourceConnector connector) throws IOException {
+        Map<String, String> accepted = connector.accept(Map.copyOf(out.offsets));
+        out.offsets.clear();
+        out.offsets.putAll(accepted);
+    }
+
+    void assertNoFindings(SourceConnector connector) throws IOException {
+        InputReview review = review(connector);
+        assertThat(review).isEqualTo(new InputReview(List.of(), List.of(), List.of(), review.input()));
+    }
+}

@@ -1,0 +1,56 @@
+package io.splashdam.connect.types;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.connect.file.DataFiles;
+import io.splashdam.connect.format.CsvLines;
+import io.splashdam.connect.jdbc.Database;
+import io.splashdam.connect.jdbc.JdbcTableSource;
+import io.splashdam.pipeline.InputReview;
+import io.splashdam.pipeline.definition.ConnectorProperties;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SourceFingerprintsTest {
+    /** Pipelines store these texts. Another text would make them recalculate after an upgrade. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            type=files path=./in/*.csv format=csv key=id once=true settle.ms=5 | files in/*.csv, format=csv, csv.separator=',', key=id
+            type=files path=in format=parquet max.record.bytes=9 | files in, format=parquet
+            type=file path=a.log format=json charset=latin1 rotation.wait.ms=5 | log a.log, format=json, charset=ISO-8859-1
+            type=directory directory=in delete=true | directory in, format=whole
+            type=jdbc url=jdbc:postgresql://db:5432/shop?password=x table=t key=a,b refresh.ms=1 | all rows of t in shop, key=a,b
+            type=jdbc url=jdbc:sqlserver://db:1433;password=x table=t | all rows of t in
+            type=jdbc url=jdbc:sqlite:/home/a/shop.db table=t incrementing=id batch.max.rows=5 | new rows of t in shop.db, incrementing=id
+            type=topic bootstrap=there:9092 from=orders | topic orders of another cluster
+            """)
+    void aFingerprintHasOnlyTheSettingsThatDetermineTheRecords(String settings, String expected) {
+        Map<String, String> keys = new HashMap<>();
+        for (String setting : settings.split(" ", -1)) {
+            String[] parts = setting.split("=", 2);
+            keys.put(parts[0], parts[1]);
+        }
+
+        String fingerprint =
+                SourceTypes.of(new ConnectorProperties("source.in.", keys)).fingerprint();
+
+        assertThat(fingerprint.strip()).isEqualTo(expected);
+    }
+
+    @Test
+    void theModeOfDataFilesIsNoPartOfTheirFingerprint() {
+        DataFiles files = DataFiles.of("in/*.csv").as(CsvLines.of("id"));
+
+        assertThat(files.asTable().fingerprint()).isEqualTo(files.fingerprint());
+    }
+
+    @Test
+    void aTableIsReviewedWithoutItsDatabase() {
+        assertThat(JdbcTableSource.of(Database.at("jdbc:unknown:shop"), "t").review(Map.of("=1", "digest")))
+                .contains(new InputReview(List.of(), List.of(), List.of(), "all rows of table t"));
+    }
+}
