@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>{@code
  * try (Pipeline pipeline = Pipeline.builder("quakes")
- *         .source("raw", FileTail.of(Path.of("quakes.csv")))
+ *         .source("raw", DataFiles.of("quakes.csv"))
  *         .application("clean", Clean.topology())
  *         .application("daily", Daily.topology())
  *         .sink("daily", FileSink.into(Path.of("out")))

@@ -1,7 +1,7 @@
 package io.splashdam.samples.delays;
 
+import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.file.FileSink;
-import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
@@ -58,8 +58,8 @@ public final class Delays {
     /** Reads two CSV files in a directory, and writes the ranking to files beside them. */
     public static PipelineBuilder pipeline(Path files, int partitions) {
         return Pipeline.builder("delays")
-                .source("airlines", FileTail.of(files.resolve("airlines.csv")).as(CsvLines.of("carrier")))
-                .source("flights", FileTail.of(files.resolve("flights.csv")).as(CsvLines.of("carrier")))
+                .source("airlines", DataFiles.of(files.resolve("airlines.csv")).as(CsvLines.of("carrier")))
+                .source("flights", DataFiles.of(files.resolve("flights.csv")).as(CsvLines.of("carrier")))
                 .topic("flights", partitions)
                 .application("clean", Delays::clean)
                 .application("rank", Delays::rank)
