@@ -22,9 +22,7 @@ record History(Cluster cluster) {
         if (first.values().stream().allMatch(offset -> offset == 0) || !deletes(topic)) {
             return Optional.empty();
         }
-        OptionalLong sinceMs = first.keySet().stream()
-                .filter(partition -> first.get(partition) > 0)
-                .flatMapToLong(partition -> firstTimestampMs(partition).stream())
+        OptionalLong sinceMs = first.entrySet().stream().filter(each -> each.getValue() > 0).flatMapToLong(each -> firstTimestampMs(each.getKey()).stream())
                 .max();
         return Optional.of(
                 sinceMs.isPresent()

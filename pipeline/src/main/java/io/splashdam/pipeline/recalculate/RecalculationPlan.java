@@ -1,5 +1,7 @@
 package io.splashdam.pipeline.recalculate;
 
+import io.splashdam.streams.engine.log.LogClient;
+
 import io.splashdam.pipeline.InputReview;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.Recalculation.Obstacle;
@@ -110,8 +112,18 @@ final class RecalculationPlan {
         if (emptied.contains(topic) || cluster.logClient().partitionCount(topic) < 0) {
             return Optional.empty();
         }
+        // Only sinks skip the results that a return to a savepoint has withdrawn.
+        if (reader.application() != null && hasWithdrawnRecords(topic)) {
+            return Optional.of("it has records that a return to a savepoint has withdrawn");
+        }
         return history.expired(topic)
                 .or(() -> needsUpdates(reader, topic) ? history.compacted(topic) : Optional.empty());
+    }
+
+    private boolean hasWithdrawnRecords(String topic) {
+        LogClient logClient = cluster.logClient();
+        return review.request.withdrawal().returns(logClient.topicId(topic), logClient.partitionCount(topic)).stream()
+                .anyMatch(returns -> !returns.isEmpty());
     }
 
     /** The last rows are enough for a join of tables, and for a table that has never changed. */

@@ -1,5 +1,7 @@
 package io.splashdam.pipeline.savepoint;
 
+import io.splashdam.pipeline.provenance.Cause;
+
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
@@ -357,8 +359,24 @@ final class Restore {
             }
             copier.install(id, saved, offsets);
         });
-        Optional.ofNullable(manifest.provenance())
-                .ifPresent(new ProvenanceLog(cluster.logClient(), request.pipelineId())::write);
+        restoreProvenance();
+    }
+
+    /** An output that has been created again, as by a recalculation, lacks the results from before the savepoint. */
+    private void restoreProvenance() {
+        var provenanceLog = new ProvenanceLog(cluster.logClient(), request.pipelineId());
+        Optional.ofNullable(manifest.provenance()).ifPresent(provenanceLog::write);
+        for (String topic : changed.keySet()) {
+            if (!isSameTopic(topic)) {
+                var reason = new io.splashdam.pipeline.provenance.Reason(
+                        Cause.CHANGED, "topic " + topic + " has been emptied since the savepoint to which it has returned");
+                List<String> writers = scope.applications().stream()
+                        .filter(stage -> stage.writes().contains(topic))
+                        .map(Object::toString)
+                        .toList();
+                provenanceLog.update(writers, (key, entry) -> entry.with(reason));
+            }
+        }
     }
 
     /** Withdraws all records since the savepoint. Of the older ones, those are withdrawn that were so at the savepoint. */

@@ -418,7 +418,7 @@ public final class Lifecycle {
         }
     }
 
-    public void showDifferences(List<String> l) {}
+    
 
     public boolean isPaused() {
         return isPaused;
