@@ -49,6 +49,7 @@ public record ApplicationCheck(History history) implements Check {
             waiting.ifPresent(found::add);
             lateLoss(application).ifPresent(found::add);
             deletedInput(application).ifPresent(found::add);
+            differences(application).ifPresent(found::add);
             if (cause.isEmpty()) {
                 failingCalls(application).ifPresent(found::add);
             }
@@ -88,6 +89,21 @@ public record ApplicationCheck(History history) implements Check {
                 .sorted()
                 .findFirst()
                 .map(text -> Finding.bad(Subject.ofApplication(application.id()), "records.late", text + "."));
+    }
+
+    private static Optional<Finding> differences(ApplicationState application) {
+        List<String> sentences = application
+                .reports()
+                .flatMap(report -> report.differences().stream())
+                .map(text -> text.endsWith(".") ? text : text + ".")
+                .distinct()
+                .toList();
+        return sentences.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Finding.slow(
+                        Subject.ofApplication(application.id()),
+                        "results.differ",
+                        "The results differ from those of a fresh run: " + String.join(" ", sentences)));
     }
 
     private static Optional<Finding> deletedInput(ApplicationState application) {

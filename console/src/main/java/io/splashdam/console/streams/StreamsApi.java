@@ -186,7 +186,7 @@ public final class StreamsApi {
                                 each.threads(),
                                 each.tasks().size(),
                                 each.failure(),
-                                each.settings()))
+                                each.shownSettings()))
                         .toList(),
                 Listing.of(
                         call,

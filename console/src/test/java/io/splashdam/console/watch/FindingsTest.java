@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.console.snapshot.Step;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -48,6 +49,20 @@ class FindingsTest {
         assertThat(shop.watch(10)).extracting(Finding::text).containsExactly("Half are late.");
 
         shop.lateLoss = "";
+        assertThat(shop.watch(10)).isEmpty();
+    }
+
+    @Test
+    void reportsResultsThatDifferFromAFreshRun() {
+        shop.differences = List.of("The code has changed", "A file was edited.");
+        assertThat(shop.watch(10)).singleElement().satisfies(finding -> {
+            assertThat(finding.kind()).isEqualTo("results.differ");
+            assertThat(finding.text())
+                    .isEqualTo(
+                            "The results differ from those of a fresh run: The code has changed. A file was edited.");
+        });
+
+        shop.differences = List.of();
         assertThat(shop.watch(10)).isEmpty();
     }
 

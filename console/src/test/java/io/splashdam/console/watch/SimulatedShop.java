@@ -56,6 +56,7 @@ final class SimulatedShop {
     int ordersPerSecond = 100;
     double chargeMs = 8;
     String lateLoss = "";
+    List<String> differences = List.of();
     boolean isConsuming = true;
     boolean isReporting = true;
     String group = "billing";
@@ -125,7 +126,7 @@ final class SimulatedShop {
                 "RUNNING",
                 second * 1_000,
                 1,
-                Map.of(),
+                InstanceReport.entriesOf(differences),
                 "",
                 TOPOLOGY,
                 Map.of(

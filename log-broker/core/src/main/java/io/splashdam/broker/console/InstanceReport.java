@@ -2,7 +2,10 @@ package io.splashdam.broker.console;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Describes one instance of a streams application at one moment. Counters begin at 0 with the instance. What the
@@ -13,7 +16,8 @@ import java.util.stream.Collectors;
  * @param library the name and version of the library that runs the topology
  * @param timeMs when the counters were read. Only differences within an instance are meaningful
  * @param threads the threads that run operators
- * @param settings a few settings without secrets, such as the guarantee and the dead letter topic
+ * @param settings a few settings without secrets, such as the guarantee and the dead letter topic. Also contains the
+ *     {@link #differences}, because older nodes could not read a report with a further component
  * @param failure why the instance has stopped, or empty
  * @param operators by the names of their nodes
  */
@@ -33,6 +37,31 @@ public record InstanceReport(
         List<Task> tasks) {
     /** Stands for a number that is not reported. */
     public static final long UNKNOWN = -1;
+
+    private static final String DIFFERENCE = "results.differ.";
+    private static final int MAX_DIFFERENCES = 10;
+
+    /** Returns the entries of {@link #settings} that contain the first ten of some {@link #differences}. */
+    public static Map<String, String> entriesOf(List<String> differences) {
+        return IntStream.range(0, Math.min(differences.size(), MAX_DIFFERENCES))
+                .boxed()
+                .collect(Collectors.toMap(index -> DIFFERENCE + index, differences::get));
+    }
+
+    /** Returns texts that say why the results differ from those of a fresh run. */
+    public List<String> differences() {
+        return IntStream.range(0, MAX_DIFFERENCES)
+                .mapToObj(index -> settings.get(DIFFERENCE + index))
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    /** Returns the settings without the {@link #differences}. */
+    public Map<String, String> shownSettings() {
+        Map<String, String> shown = new TreeMap<>(settings);
+        shown.keySet().removeIf(key -> key.startsWith(DIFFERENCE));
+        return shown;
+    }
 
     /**
      * Returns true if this is not an instance, but only the counters of the sources and sinks in one thread of Kafka Streams. Each

@@ -99,6 +99,7 @@ public final class InstanceReporter {
         if (deadLetterTopic != null) {
             shown.put(DeadLetter.TOPIC_SETTING, deadLetterTopic);
         }
+        shown.putAll(InstanceReport.entriesOf(app.differences()));
         return shown;
     }
 

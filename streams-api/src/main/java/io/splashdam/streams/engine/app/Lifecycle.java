@@ -57,6 +57,7 @@ public final class Lifecycle {
     private final ThreadFailures threadFailures;
     private volatile boolean isPaused;
     private volatile boolean hasRun;
+    private volatile List<String> differences = List.of();
     private StateRestoreListener restoreListener = new StateRestoreListener() {};
     private @Nullable StandbyUpdateListener standbyListener;
     private volatile String server;
@@ -369,6 +370,15 @@ public final class Lifecycle {
     /** Declares that the caller reports the failure that stops the application, so that the log need not repeat it. */
     public synchronized void leaveFailureToCaller() {
         isFailureReportedByCaller = true;
+    }
+
+    /** Lets the console show why the results differ from those of a fresh run. Replaces the texts of earlier calls. */
+    public void showDifferences(List<String> texts) {
+        differences = List.copyOf(texts);
+    }
+
+    List<String> differences() {
+        return differences;
     }
 
     /** Records the failure that stops the application, unless there is one already. */
