@@ -157,14 +157,18 @@ class ChangedTopologyIT {
     }
 
     @Test
-    void storeThatGetsANameOrAnotherOneCanKeepItsData() throws Exception {
+    void storeThatGetsANameKeepsItsDataAndAnotherNameNeedsAConfirmation() throws Exception {
         run(3, builder -> filtered(builder, 0).groupByKey().count());
         Consumer<StreamsBuilder> named = builder -> count(filtered(builder, 0), "count", "counts");
 
-        assertThat(proposed("state.names", refusal(named))).isEqualTo("counts=" + FIRST);
-        run(1, named, "state.names", "counts=" + FIRST);
+        Consumer<StreamsBuilder> renamed = builder -> count(filtered(builder, 0), "count", "sums");
 
+        run(1, named);
         assertThat(results).containsEntry("count", 4L);
+
+        assertThat(proposed("state.names", refusal(renamed))).isEqualTo("sums=" + FIRST);
+        run(1, renamed, "state.names", "sums=" + FIRST);
+        assertThat(results).containsEntry("count", 5L);
     }
 
     @Test
@@ -202,26 +206,38 @@ class ChangedTopologyIT {
     }
 
     @Test
-    void exchangedStoresOfDifferentTopicsAreRefused() throws Exception {
-        run(
-                3,
-                builder -> List.of("in", "out")
-                        .forEach(topic -> builder.stream(topic).groupByKey().count()));
+    void exchangedStoresOfDifferentTopicsKeepTheirData() throws Exception {
+        Function<List<String>, Consumer<StreamsBuilder>> counting =
+                topics -> builder -> topics.forEach(topic -> builder.stream(topic)
+                        .groupByKey()
+                        .count()
+                        .toStream()
+                        .foreach((key, count) -> results.put(topic, count)));
+        run(3, counting.apply(List.of("in", "out")));
+        rig.lines.writeByKey("out", "k", "2");
 
-        assertThat(refusal(builder -> List.of("out", "in")
-                        .forEach(topic -> builder.stream(topic).groupByKey().count())))
-                .contains("changed its inputs from in to out", "state.names=");
+        run(1, counting.apply(List.of("out", "in")));
+
+        assertThat(results).isEqualTo(Map.of("in", 4L, "out", 1L));
     }
 
     @Test
-    void exchangedStoresWithACommonTopicAreRefused() throws Exception {
+    void exchangedStoresWithACommonTopicKeepTheirData() throws Exception {
         rig.create("other");
-        Function<List<String>, Consumer<StreamsBuilder>> merging = topics -> builder -> topics.forEach(topic ->
-                filtered(builder, 0).merge(builder.stream(topic)).groupByKey().count());
+        Function<List<String>, Consumer<StreamsBuilder>> merging =
+                topics -> builder -> topics.forEach(topic -> filtered(builder, 0)
+                        .merge(builder.stream(topic))
+                        .groupByKey()
+                        .count()
+                        .toStream()
+                        .foreach((key, count) -> results.put(topic, count)));
+        rig.lines.writeByKey("other", "k", "2");
         run(3, merging.apply(List.of("out", "other")));
         Consumer<StreamsBuilder> exchanged = merging.apply(List.of("other", "out"));
 
-        run(1, exchanged, "state.names", proposed("state.names", refusal(exchanged)));
+        run(1, exchanged);
+
+        assertThat(results).isEqualTo(Map.of("out", 4L, "other", 5L));
     }
 
     @Test
@@ -442,13 +458,7 @@ class ChangedTopologyIT {
         Consumer<StreamsBuilder> changed =
                 builder -> filtered(builder, 1).repartition().to("out");
 
-        run(
-                0,
-                changed,
-                "exchange",
-                "topic",
-                "state.names",
-                proposed("state.names", refusal(changed, "exchange", "topic")));
+        run(0, changed, "exchange", "topic");
 
         assertThat(rig.lines.values("out")).containsExactly("2", "unread");
     }
@@ -501,7 +511,7 @@ class ChangedTopologyIT {
         rig.lines.writeByKey("in", "k", "2", 100);
         run(0, original);
 
-        run(1, changed, "state.names", proposed("state.names", refusal(changed)));
+        run(1, changed);
 
         assertThat(results).containsOnlyKeys("from 100");
     }

@@ -183,9 +183,12 @@ class DeclaredTypesIT {
                 assertThat(query.toURL().openStream()).hasContent("{\"key\":7,\"value\":10}");
             }
 
-            // The missing class could have been a key that is now renamed.
-            assertThatThrownBy(() -> run(shop(Total.class, Buyer.class), config("second"), log))
-                    .hasMessageContaining("types from Buyer,Order,Total,Unused to Buyer,Total");
+            // No store holds the classes that are no longer declared.
+            write(log);
+            run(shop(Total.class, Buyer.class), config("second"), log);
+            assertSums(log, 3);
+            assertThatThrownBy(() -> run(shop(Total.class), config("second"), log))
+                    .hasMessageContaining("types from Buyer,Total to Total");
         }
     }
 

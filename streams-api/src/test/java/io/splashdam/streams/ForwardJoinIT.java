@@ -1,7 +1,6 @@
 package io.splashdam.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.embedded.Embedded;
@@ -23,8 +22,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serde;
@@ -285,12 +282,8 @@ class ForwardJoinIT {
         write(10);
         run(Mode.EMBEDDED, "inner", "processing.order", secondOrder);
         write(10);
-        String refusal = catchThrowable(() -> run(Mode.EMBEDDED, "shifted", "processing.order", secondOrder))
-                .getMessage();
-        Matcher names = Pattern.compile("state[.]names=(\\S+)").matcher(refusal);
-        assertThat(names.find()).as(refusal).isTrue();
 
-        run(Mode.EMBEDDED, "shifted", "processing.order", secondOrder, "state.names", names.group(1));
+        run(Mode.EMBEDDED, "shifted", "processing.order", secondOrder);
 
         assertThat(finalRows(rig.lines.values("out"))).isNotEmpty().isEqualTo(finalRows(expected("inner")));
     }

@@ -199,7 +199,7 @@ class ForwardResultsIT {
     }
 
     @Test
-    void copyFollowsTheProposedNameOfItsTable() throws Exception {
+    void copyFollowsTheStoredNameOfItsTable() throws Exception {
         IntStream.range(0, ACCOUNTS).forEach(i -> rig.lines.writeByKey("accounts", account(i), account(i), 0));
         run(Mode.EMBEDDED, ForwardResultsIT::joinBothAccounts);
         writeTransfers(0, 1);
@@ -207,10 +207,8 @@ class ForwardResultsIT {
             builder.stream("in");
             joinBothAccounts(builder);
         };
-        String names = "accounts-STATE-STORE-0000000001=accounts-STATE-STORE-0000000000";
 
-        assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, shifted)).hasMessageContaining("state.names=" + names + "\n");
-        Rig.catchUp(rig.start(Mode.EMBEDDED, shifted, "state.names", names));
+        Rig.catchUp(rig.start(Mode.EMBEDDED, shifted));
 
         assertThat(rig.lines.values("out")).containsExactly("a1 a0a1");
     }

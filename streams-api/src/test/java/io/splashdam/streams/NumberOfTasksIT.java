@@ -83,15 +83,7 @@ class NumberOfTasksIT {
     @Test
     void adviceWorksForUnnamedWindowsWithTheSettingsOfKafkaStreams() throws Exception {
         mode = Mode.MEMBER;
-        Function<String, Object[]> withNames = names -> new Object[] {
-            "exchange",
-            "topic",
-            "processing.order",
-            "arrival",
-            "processing.guarantee",
-            "at_least_once",
-            "state.names",
-            names
+        Object[] settings = {"exchange", "topic", "processing.order", "arrival", "processing.guarantee", "at_least_once"
         };
         Consumer<KStream<String, String>> windows = in -> in.groupByKey()
                 .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofHours(1)))
@@ -99,15 +91,14 @@ class NumberOfTasksIT {
                 .toStream((window, count) -> window.key())
                 .foreach(counts::put);
         Consumer<StreamsBuilder> direct = builder -> windows.accept(builder.stream("in"));
-        run(direct, withNames.apply(""));
+        run(direct, settings);
         rig.client.growTopic("in", 3);
         writeEachKey();
 
-        Repartitioned<String, String> advice = advice(refusal(direct, withNames.apply("")));
+        Repartitioned<String, String> advice = advice(refusal(direct, settings));
         Consumer<StreamsBuilder> changed =
                 builder -> windows.accept(builder.<String, String>stream("in").repartition(advice));
-        String names = refusal(changed, withNames.apply("")).replaceFirst("(?s).*set state.names=(\\S+).*", "$1");
-        run(changed, withNames.apply(names));
+        run(changed, settings);
 
         assertThat(counts.values()).hasSize(100).containsOnly(2L);
     }

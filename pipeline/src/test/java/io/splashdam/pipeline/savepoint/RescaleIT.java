@@ -15,6 +15,7 @@ import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.Grouped;
@@ -57,6 +58,45 @@ class RescaleIT extends SavedStateFixture {
                 .reduce(String::concat, Materialized.as("regrouped"))
                 .toStream()
                 .to("regrouped");
+    }
+
+    private PipelineBuilder withUnnamedStore(int peeks) {
+        return pipeline(builder -> {
+            KStream<String, String> values = in(builder);
+            for (int i = 0; i < peeks; i++) {
+                values = values.peek((key, value) -> {});
+            }
+            values.groupBy((key, value) -> key)
+                    .reduce(String::concat)
+                    .toStream()
+                    .to("out");
+        });
+    }
+
+    @Test
+    void movedStoreIsPlannedSavedRescaledAndReset() throws Exception {
+        run(withUnnamedStore(0), "a", 1);
+        try (Pipeline pipeline = withUnnamedStore(1).build(Embedded.on(broker))) {
+            assertThat(pipeline.plan().refusal()).isNull();
+        }
+        run(withUnnamedStore(1), "b", 2);
+        call(withUnnamedStore(1), pipeline -> pipeline.savepoint(temp.resolve("saved")));
+        run(withUnnamedStore(2), "c", 3);
+        expect("out", "abc");
+
+        call(withUnnamedStore(1), pipeline -> pipeline.returnToSavepoint(temp.resolve("saved")));
+        run(withUnnamedStore(1), "d", 4);
+        expect("out", "abcd");
+
+        assertThat(rescale(withUnnamedStore(3), 4)).contains("from 1 to 4");
+        run(withUnnamedStore(3), "e", 5);
+        expect("out", "abcde");
+
+        call(withUnnamedStore(3), Pipeline::reset);
+        assertThat(Embedded.on(broker).unwrap(LogClient.class).topics())
+                .noneMatch(topic -> topic.contains("STATE-STORE"));
+        run(withUnnamedStore(3), "f", 6);
+        expect("out", "abcdef");
     }
 
     @Test

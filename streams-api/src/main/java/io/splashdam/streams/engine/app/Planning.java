@@ -7,6 +7,7 @@ import io.splashdam.streams.engine.changes.Neighbors;
 import io.splashdam.streams.engine.changes.Rescaling;
 import io.splashdam.streams.engine.changes.SampledKeys;
 import io.splashdam.streams.engine.changes.SeparateApplications;
+import io.splashdam.streams.engine.changes.StateNames;
 import io.splashdam.streams.engine.changes.StoreDefinitions;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.Catalog;
@@ -26,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -51,7 +53,8 @@ final class Planning {
     /** The layout that the next plan begins with. Null before the start. */
     private volatile @Nullable Layout running;
 
-    private record Known(EarlierRuns runs, SampledKeys keys) {}
+    /** @param topology has the names under which its stores keep their data */
+    private record Known(EarlierRuns runs, StateNames names, ProcessorTopology topology, SampledKeys keys) {}
 
     /** Holds what a start would do. */
     record Start(ExecutionPlan plan, ChangeCheck changes, SeparateApplications separate) {}
@@ -83,18 +86,46 @@ final class Planning {
      */
     Start examine(Map<String, Integer> planned) {
         StartChecks.checkPatterns(declared, context, topics(logClient, planned));
-        EarlierRuns read = readEarlierRuns().runs;
-        SeparateApplications separate = new SeparateApplications(settings, logClient, read);
+        Known recorded = readEarlierRuns();
+        Start start = examine(recorded, planned);
+        Optional<StateNames> pairing = start.changes().onlyPairing();
+        if (pairing.isEmpty()) {
+            return start;
+        }
+        // The plan depends on the state, so the other names need another plan.
+        Start paired = examine(withNames(EarlierRuns.read(declared, settings, logClient), pairing.get()), planned);
+        if (paired.changes().fitsItsNames()) {
+            return paired;
+        }
+        known = recorded;
+        return start;
+    }
+
+    private Start examine(Known state, Map<String, Integer> planned) {
+        known = state;
+        SeparateApplications separate = new SeparateApplications(settings, logClient, state.runs);
         ExecutionPlan plan = input(separate, planned).plan();
         StartChecks.checkOutputs(plan.topology(), settings, logClient, planned.keySet());
-        return new Start(plan, new ChangeCheck(plan, read, settings, logClient), separate);
+        return new Start(plan, new ChangeCheck(plan, state.names, state.runs, settings, logClient), separate);
     }
 
     /** Plans the application with more tasks. Changes nothing. */
     Rescaling rescale(int tasks, Set<String> keyedStores) {
-        EarlierRuns read = readEarlierRuns().runs;
-        Input input = input(new SeparateApplications(settings, logClient, read), Map.of());
-        return new Rescaling(new MoreTasks(input.draft, input.others, tasks, keyedStores), read, settings, logClient);
+        Known state = pairStores();
+        Input input = input(new SeparateApplications(settings, logClient, state.runs), Map.of());
+        MoreTasks more = new MoreTasks(input.draft, input.others, tasks, keyedStores);
+        return new Rescaling(more, state.names, state.runs, settings, logClient);
+    }
+
+    /** Finds the names that a start would use, because the topology may have been edited since the last run. */
+    private Known pairStores() {
+        try {
+            var unused = examine(Map.of());
+            return Objects.requireNonNull(known);
+        } catch (StartFailure e) {
+            // More tasks may be the remedy. Otherwise, the check of the rescaled application fails too.
+            return readEarlierRuns();
+        }
     }
 
     /** Lays out the applications of the pipeline for the present topics. */
@@ -183,12 +214,12 @@ final class Planning {
         Map<String, Integer> counts = new HashMap<>(planned);
         Catalog catalog = new Catalog(
                 topic -> counts.computeIfAbsent(topic, openLog::partitionCount),
-                read.stores(declared),
+                read.stores(found.topology),
                 Objects.requireNonNullElseGet(running, read::layout),
-                read.exchange(declared),
+                read.exchange(found.topology),
                 found.keys);
         return Planner.layOut(
-                FoundSources.soFar(declared, settings, topics(openLog, planned)),
+                FoundSources.soFar(found.topology, settings, topics(openLog, planned)),
                 settings.semantics(logClient, chosen, declared),
                 catalog);
     }
@@ -197,11 +228,18 @@ final class Planning {
         logClient.retain();
         try (logClient) {
             EarlierRuns read = EarlierRuns.read(declared, settings, logClient);
-            Known found = new Known(
-                    read, new SampledKeys(declared, read, settings.serdes(), logClient, this::hasPartitioner));
+            StateNames given = StateNames.of(settings);
+            Known found = withNames(read, given.isGiven() ? given : StateNames.recorded(read, declared));
             known = found;
             return found;
         }
+    }
+
+    private Known withNames(EarlierRuns read, StateNames names) {
+        // The declared topology already has the names of the setting.
+        ProcessorTopology named = names.isGiven() ? declared : names.applyTo(declared);
+        return new Known(
+                read, names, named, new SampledKeys(named, read, settings.serdes(), logClient, this::hasPartitioner));
     }
 
     private boolean hasPartitioner(String topic) {

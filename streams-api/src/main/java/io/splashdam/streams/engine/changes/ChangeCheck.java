@@ -14,10 +14,12 @@ import io.splashdam.streams.engine.plan.TaskCountChange;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.topology.CallStore;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.Profile;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -46,16 +48,22 @@ public final class ChangeCheck {
     private FillCheck.Plan fillPlan;
     private Fills fills = Fills.NONE;
     private Layout recordedLayout;
+    private StateNames recordedNames;
     private boolean losesCalls;
 
-    /** Compares a plan with the log, and changes nothing. */
-    public ChangeCheck(ExecutionPlan execution, EarlierRuns earlier, AppSettings settings, LogClient logClient) {
+    /**
+     * Compares a plan with the log, and changes nothing.
+     *
+     * @param names those that have been applied to the topology of the plan
+     */
+    public ChangeCheck(
+            ExecutionPlan execution, StateNames names, EarlierRuns earlier, AppSettings settings, LogClient logClient) {
         this.execution = execution;
         this.topology = execution.topology();
         this.applicationId = settings.applicationId();
         this.settings = settings;
         this.logClient = logClient;
-        this.names = StateNames.of(settings);
+        this.names = names;
 
         compare(earlier);
         if (!plan.conflicts().isEmpty() || !fillPlan.added.isEmpty()) {
@@ -67,9 +75,12 @@ public final class ChangeCheck {
     private void compare(EarlierRuns earlier) {
         Set<String> topics = earlier.topics();
         Map<String, StoreDefinition> definitions = new TreeMap<>(earlier.entries());
-        definitions.keySet().removeAll(Set.of(StoreDefinitions.EXCHANGE, StoreDefinitions.SUMMARY));
+        definitions
+                .keySet()
+                .removeAll(Set.of(StoreDefinitions.EXCHANGE, StoreDefinitions.SUMMARY, StoreDefinitions.NAMES));
         definitions.keySet().removeIf(key -> key.startsWith(StoreDefinitions.LAYOUT));
         recordedLayout = earlier.layout();
+        recordedNames = StateNames.ofLastRun(earlier);
         Map<String, StoreDefinition> schemas = new TreeMap<>(definitions);
         schemas.keySet().removeIf(key -> !key.startsWith(StoreDefinitions.SCHEMA));
         definitions.keySet().removeAll(schemas.keySet());
@@ -78,7 +89,7 @@ public final class ChangeCheck {
                 .forEach(settings.serdes().registry()::keepKeyId);
         exchange = new ExchangeCheck(execution, earlier, logClient);
         Map<Integer, Integer> tasks = execution.tasks().partitions();
-        declared = DeclaredState.of(execution, settings);
+        declared = DeclaredState.of(execution, names, settings);
         var fillCheck = new FillCheck(
                 earlier.applicationId(), topology, logClient, id -> tasks.getOrDefault(id, 0), Map.copyOf(definitions));
         definitions.keySet().removeIf(key -> key.startsWith(StoreDefinitions.FILL));
@@ -93,6 +104,7 @@ public final class ChangeCheck {
                         any -> false,
                         any -> 0,
                         any -> Set.of(),
+                        (store, classes) -> false,
                         (store, before, now) -> false)
                 : new StateReader(logClient, applicationId)
                         .read(topics, definitions, schemas, Comparison.storedNames(declared, names));
@@ -122,6 +134,28 @@ public final class ChangeCheck {
     /** Returns what a start does with the state. */
     public StatePlan plan() {
         return plan;
+    }
+
+    /** Returns other names if the state has conflicts, and there is only one way to pair its stores with those of the topology. */
+    public Optional<StateNames> onlyPairing() {
+        if (plan.conflicts().isEmpty() || names.isGiven() || Profile.isKafkaStreams()) {
+            return Optional.empty();
+        }
+        return new OnlyPairing(declared, stored, recordedNames, settings.list(StatePlan.ACCEPT)).replacing(names);
+    }
+
+    /** Returns true if each store that continues with the data of another name can use that data. */
+    public boolean fitsItsNames() {
+        boolean hasNewNameInCode = names.stored().keySet().stream()
+                .anyMatch(name -> !GeneratedNames.isGenerated(name)
+                        && !recordedNames.stored().containsKey(name));
+        if (hasNewNameInCode) {
+            // Together with another change, a new name may be meant to let its store start empty.
+            return plan.changes().stream().allMatch(change -> change.problem().isEmpty());
+        }
+        return plan.conflicts().stream()
+                .filter(change -> change.outcome() == StateChange.Outcome.CHANGED)
+                .noneMatch(change -> names.stored().containsKey(change.name()));
     }
 
     /**
@@ -201,6 +235,7 @@ public final class ChangeCheck {
                 .removeIf(each -> each.getValue()
                         .fields()
                         .equals(stored.definition(each.getKey()).fields()));
+        addNames(changed);
         trackGenericSchemas(changed, nowMs);
         // A repartition topic that is used again loses its mark.
         declared.repartitions().stream()
@@ -228,6 +263,20 @@ public final class ChangeCheck {
                         + ", so its next start could not read its repartition topics."
                         + " Allow it to create, write and read this topic, or set exchange=topic");
             }
+        }
+    }
+
+    private void addNames(Map<String, StoreDefinition> changed) {
+        Map<String, String> kept = names.entry().fields();
+        if (kept.equals(recordedNames.stored())) {
+            return;
+        }
+        changed.put(StoreDefinitions.NAMES, names.entry());
+        if (!kept.isEmpty()) {
+            log.info(
+                    "Application {} keeps the state of renamed stores; the new and old names are {}",
+                    applicationId,
+                    names);
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -65,6 +66,21 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
                 .filter(field -> store.definition().differs(field, stored.definition(name)))
                 .filter(field -> field.equals(StoreDefinition.KEY_FIELDS)
                         || stored.keyFields().apply(name).contains(field));
+    }
+
+    /** Returns {@link StoreDefinition#TYPES} if the entries of a store may contain a class that is no longer declared. */
+    private Stream<String> lostTypes(DeclaredState.Store store) {
+        String name = names.storedName(store.name());
+        StoreDefinition before = stored.definition(name);
+        Set<String> lost = new TreeSet<>(before.types());
+        lost.removeAll(store.definition().types());
+        if (lost.isEmpty()) {
+            return Stream.empty();
+        }
+        boolean mayHoldOne = !stored.changelogs().contains(name)
+                || stored.usedRepartitions().stream().anyMatch(stored.hasUnread())
+                || stored.holdsClass().test(name, lost);
+        return mayHoldOne ? Stream.of(StoreDefinition.TYPES) : Stream.empty();
     }
 
     /** Returns the changes of all stores whose entries another number of tasks has written. */
@@ -130,7 +146,8 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
                         .changesSince(
                                 before,
                                 GeneratedNames.isGenerated(store.name()),
-                                Stream.concat(movedKeys(store).stream(), changedKeyFields(store))
+                                Stream.of(movedKeys(store).stream(), changedKeyFields(store), lostTypes(store))
+                                        .flatMap(Function.identity())
                                         .toList(),
                                 stored.definitions().values())
                 : List.of();
@@ -245,12 +262,12 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
     /** Returns a store with data that only its number distinguishes from this one, so that it may have the wrong data. */
     private DeclaredState.@Nullable Store keptTwin(String name, StoreDefinition definition) {
         return declared.stores().stream()
-                .filter(store ->
-                        GeneratedNames.isGenerated(name) && !names.stored().containsKey(store.name()))
+                .filter(store -> GeneratedNames.isGenerated(name) && !names.isConfirmed(store.name()))
                 .filter(store -> GeneratedNames.withoutNumber(store.name()).equals(GeneratedNames.withoutNumber(name)))
                 .filter(store -> !definition.isKnown()
                         || definition.signature().equals(store.definition().signature()))
-                .filter(store -> ofStore(store).outcome() == StateChange.Outcome.KEPT && stored.hasData(store.name()))
+                .filter(store -> ofStore(store).outcome() == StateChange.Outcome.KEPT)
+                .filter(store -> stored.hasData(names.storedName(store.name())))
                 .findFirst()
                 .orElse(null);
     }

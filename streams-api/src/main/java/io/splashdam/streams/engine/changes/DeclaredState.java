@@ -75,7 +75,7 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
         }
     }
 
-    static DeclaredState of(ExecutionPlan plan, AppSettings settings) {
+    static DeclaredState of(ExecutionPlan plan, StateNames names, AppSettings settings) {
         ProcessorTopology topology = plan.topology();
         List<Store> stores = new ArrayList<>();
         for (String name : topology.storeNames()) {
@@ -85,7 +85,6 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
                         .forEach(spec -> stores.add(store(plan, part, spec, stores.size(), settings)));
             }
         }
-        StateNames names = StateNames.of(settings);
         return new DeclaredState(
                 stores,
                 topology.repartitions().stream()

@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proposes which stores and repartition topics of a topology are the successors of those in the log. The proposal is
- * only shown, because a wrong guess would give wrong results. Used once, by one thread.
+ * Proposes which stores and repartition topics of a topology are the successors of those in the log. A wrong guess
+ * would give wrong results, so the proposal is only shown, unless it is the {@link OnlyPairing}. Used once, by one thread.
  */
 final class Pairing {
     private final StoredState stored;
@@ -47,7 +47,7 @@ final class Pairing {
         proposed.entrySet()
                 .removeIf(pair ->
                         pair.getKey().equals(pair.getValue()) || pair.getKey().contains(SubTopology.PLANNED));
-        return new StateNames(proposed);
+        return new StateNames(proposed, true);
     }
 
     /** Returns true for a generated name of a repartition topic that is not derived from that of a store. */

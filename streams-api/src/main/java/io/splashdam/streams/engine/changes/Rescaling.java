@@ -95,7 +95,8 @@ public final class Rescaling {
      *
      * @throws StartFailure if the application has unfinished work, or could not start afterwards
      */
-    public Rescaling(MoreTasks tasks, EarlierRuns earlier, AppSettings settings, LogClient logClient) {
+    public Rescaling(
+            MoreTasks tasks, StateNames names, EarlierRuns earlier, AppSettings settings, LogClient logClient) {
         this.tasks = tasks;
         this.plan = tasks.plan();
         this.topology = plan.topology();
@@ -126,18 +127,22 @@ public final class Rescaling {
             if (wasLocal || earlier.exchange(topology) == null) {
                 definitions.put(StoreDefinitions.EXCHANGE, ExchangeCheck.entry(plan));
             }
-            verify(settings);
+            verify(names, settings);
         }
     }
 
-    private void verify(AppSettings settings) {
+    private void verify(StateNames names, AppSettings settings) {
         if (committed.keySet().stream()
                 .map(this::metadata)
                 .anyMatch(each -> CallMarks.of(each) != null || PostponedSteps.areLeft(each))) {
             throw unfinished("calls of mapAsync, or deletions of expired rows");
         }
         var check = new ChangeCheck(
-                plan, new EarlierRuns(earlier.applicationId(), earlier.topics(), definitions), settings, logClient);
+                plan,
+                names,
+                new EarlierRuns(earlier.applicationId(), earlier.topics(), definitions),
+                settings,
+                logClient);
         check.verify();
         if (check.hasFills()) {
             throw unfinished("new stores that are filled from their tables");

@@ -6,6 +6,7 @@ import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Repartition;
 import io.splashdam.streams.engine.topology.SubTopology;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -16,11 +17,12 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigException;
 
 /**
- * Implements {@code state.names}. Immutable.
+ * Implements {@code state.names}, and the names that an application keeps by itself (ADR 188). Immutable.
  *
  * @param stored for stores and repartition topics of a topology, the names under which they keep their data
+ * @param isGiven true if the user has confirmed the names with the setting
  */
-public record StateNames(Map<String, String> stored) {
+public record StateNames(Map<String, String> stored, boolean isGiven) {
     static final String SETTING = "state.names";
 
     private static final Pattern SUFFIX =
@@ -40,7 +42,44 @@ public record StateNames(Map<String, String> stored) {
                         SETTING + " has the entry '" + entry + "': expected NEW=OLD, once for each NEW");
             }
         }
-        return new StateNames(stored);
+        return new StateNames(stored, !stored.isEmpty());
+    }
+
+    /** Returns the names that the last run has recorded for its topology. */
+    static StateNames ofLastRun(EarlierRuns earlier) {
+        return new StateNames(earlier.entry(StoreDefinitions.NAMES).fields(), false);
+    }
+
+    /** Returns the recorded names that a topology still has. A store gets another name if its own one is taken. */
+    public static StateNames recorded(EarlierRuns earlier, ProcessorTopology topology) {
+        List<String> declared = new ArrayList<>(topology.storeNames());
+        topology.repartitions().forEach(each -> declared.add(each.topic()));
+        Map<String, String> stored = new LinkedHashMap<>(ofLastRun(earlier).stored);
+        stored.keySet().retainAll(declared);
+        for (String name : declared) {
+            if (!stored.containsKey(name) && stored.containsValue(name)) {
+                stored.put(name, unusedName(name, stored.values()));
+            }
+        }
+        return new StateNames(stored, false);
+    }
+
+    private static String unusedName(String name, Collection<String> used) {
+        int number = 2;
+        while (used.contains(name + "-" + number)) {
+            number++;
+        }
+        return name + "-" + number;
+    }
+
+    /** Returns the entry of the {@link StoreDefinitions}. The names of the setting are not recorded. */
+    StoreDefinition entry() {
+        return isGiven ? StoreDefinition.UNKNOWN : new StoreDefinition(stored);
+    }
+
+    /** Returns true if the user has said which data a store has. */
+    boolean isConfirmed(String name) {
+        return isGiven && stored.containsKey(name);
     }
 
     /** Returns the stored name. The repartition topics and the copies that are named after a store follow it. */
@@ -53,7 +92,7 @@ public record StateNames(Map<String, String> stored) {
     String declaredName(String storedName) {
         Map<String, String> inverse = new HashMap<>();
         stored.forEach((name, other) -> inverse.put(other, name));
-        return new StateNames(inverse).storedName(storedName);
+        return new StateNames(inverse, isGiven).storedName(storedName);
     }
 
     /**

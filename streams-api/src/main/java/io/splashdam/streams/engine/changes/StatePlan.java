@@ -55,11 +55,13 @@ public record StatePlan(
             Comparison comparison, FillCheck fills, Optional<StateChange> exchange, List<String> accepted) {
         List<String> remedies = new ArrayList<>();
         StateNames proposed = Pairing.propose(comparison.declared(), comparison.stored(), comparison.names());
-        if (!proposed.equals(comparison.names())) {
-            remedies.add(renaming(comparison.declared(), proposed));
+        boolean hasOtherNames = !proposed.stored().equals(comparison.names().stored());
+        if (hasOtherNames) {
+            remedies.add(renaming(comparison, proposed));
         }
         // Only what is left after the proposal needs a confirmation.
-        Comparison afterwards = new Comparison(comparison.declared(), comparison.stored(), proposed);
+        Comparison afterwards =
+                hasOtherNames ? new Comparison(comparison.declared(), comparison.stored(), proposed) : comparison;
         List<StateChange> renamed = changes(afterwards, fills, exchange);
         List<StateChange> left = conflicts(renamed, accepted);
         afterwards.taskCountChanges().map(TaskCountChange::remedy).distinct().forEach(remedies::add);
@@ -87,12 +89,12 @@ public record StatePlan(
             remedies.add("If an unused store or topic has a successor, add NEW=OLD to " + StateNames.SETTING + ".");
         }
         if (left.stream().anyMatch(change -> !change.confirmation().isEmpty())) {
-            remedies.add("To go on with " + (proposed.equals(comparison.names()) ? "this" : "the rest")
-                    + " as described, set " + confirmation(renamed));
+            remedies.add("To go on with " + (hasOtherNames ? "the rest" : "this") + " as described, set "
+                    + confirmation(renamed));
         }
         // If the old names have conflicts too, the user may have followed the advice to choose new ones.
         List<StateChange> present = conflicts(changes(comparison, fills, exchange), List.of());
-        if (!proposed.equals(comparison.names())
+        if (hasOtherNames
                 && !conflicts(renamed, List.of()).isEmpty()
                 && proposed.stored().keySet().stream().anyMatch(name -> !GeneratedNames.isGenerated(name))
                 && present.stream().noneMatch(change -> change.confirmation().isEmpty())) {
@@ -134,9 +136,16 @@ public record StatePlan(
         return effects;
     }
 
-    private static String renaming(DeclaredState declared, StateNames proposed) {
-        if (proposed.stored().isEmpty()) {
+    private static String renaming(Comparison comparison, StateNames proposed) {
+        DeclaredState declared = comparison.declared();
+        if (proposed.stored().isEmpty() && comparison.names().isGiven()) {
             return "To keep the state, remove " + StateNames.SETTING + ".";
+        }
+        if (proposed.stored().isEmpty()) {
+            // Any value of the setting replaces the recorded names.
+            String name = comparison.names().stored().keySet().iterator().next();
+            return "To let each store use the data under its own name, set " + StateNames.SETTING + "=" + name + "="
+                    + name;
         }
         List<DeclaredState.Store> renamed = declared.stores().stream()
                 .filter(store -> proposed.stored().containsKey(store.name()))

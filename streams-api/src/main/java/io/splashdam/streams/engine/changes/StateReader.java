@@ -75,6 +75,7 @@ final class StateReader {
                 this::isProcessed,
                 tasks,
                 store -> samples.keyFields(EngineConfig.changelogTopic(applicationId, store)),
+                new HeldClasses(logClient, applicationId)::holdsAny,
                 (store, before, now) -> {
                     String changelog = EngineConfig.changelogTopic(applicationId, store);
                     StoreDefinition stored = definitions.getOrDefault(store, StoreDefinition.UNKNOWN);

@@ -137,6 +137,10 @@ public record StoreDefinition(Map<String, String> fields) {
         return List.of(get(INPUTS).split(","));
     }
 
+    List<String> types() {
+        return get(TYPES).isEmpty() ? List.of() : List.of(get(TYPES).split(","));
+    }
+
     /** Returns {@link #TASKS}, or 0 if it is absent. */
     int tasks() {
         return Integer.parseInt(fields.getOrDefault(TASKS, "0"));
@@ -180,11 +184,11 @@ public record StoreDefinition(Map<String, String> fields) {
      * Returns the changes since {@code stored} that can make results wrong, in words.
      *
      * @param isGenerated true if the name of the store may have belonged to another operator
-     * @param movedKeys the fields by which keys no longer find their entries
+     * @param lostEntries the fields by which entries are no longer found, or cannot be read
      * @param all the recorded definitions of all stores
      */
     List<String> changesSince(
-            StoreDefinition stored, boolean isGenerated, List<String> movedKeys, Collection<StoreDefinition> all) {
+            StoreDefinition stored, boolean isGenerated, List<String> lostEntries, Collection<StoreDefinition> all) {
         List<String> compared = new ArrayList<>(List.of(KIND, KEYS, VALUES, CHANGELOG, SUB_TOPOLOGY));
         compared.add(get(WINDOWS).isEmpty() || stored.get(WINDOWS).isEmpty() ? WINDOW_SIZE : WINDOWS);
         // A longer grace period opens closed windows again, whose entries may have expired.
@@ -193,12 +197,7 @@ public record StoreDefinition(Map<String, String> fields) {
                 && Long.parseLong(get(GRACE)) > Long.parseLong(stored.get(GRACE))) {
             compared.add(GRACE);
         }
-        compared.addAll(movedKeys);
-        if (stored.fields.containsKey(TYPES)
-                && !List.of(get(TYPES).split(","))
-                        .containsAll(List.of(stored.get(TYPES).split(",")))) {
-            compared.add(TYPES);
-        }
+        compared.addAll(lostEntries);
         if (differs(TABLE_JOINS, stored)) {
             compared.add(TABLE_JOINS);
         }

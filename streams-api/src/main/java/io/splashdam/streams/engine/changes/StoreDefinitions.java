@@ -15,6 +15,9 @@ public final class StoreDefinitions {
     /** The key of the entry that describes the exchange. No store can have this name. */
     public static final String EXCHANGE = "@exchange";
 
+    /** The key of the entry with the {@link StateNames} that the application has found by itself. */
+    static final String NAMES = "@names";
+
     /** Begins the keys of the entries with the decisions of the planner. */
     public static final String LAYOUT = "@layout/";
 

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
  * @param isProcessed tests whether the application has processed records of a topic, given by its name in the log
  * @param changelogTasks returns the number of tasks that have written the changelog of a store
  * @param keyFields returns {@link StoreDefinition#keyFields} for the tags in the keys of a store
+ * @param holdsClass tests whether the changelog of a store contains one of some declared classes
  * @param keyMoves compares two {@linkplain Placement placements} of a store
  */
 record StoredState(
@@ -35,6 +37,7 @@ record StoredState(
         Predicate<String> isProcessed,
         ToIntFunction<String> changelogTasks,
         Function<String, Set<String>> keyFields,
+        BiPredicate<String, Set<String>> holdsClass,
         KeyMoves keyMoves) {
     interface KeyMoves {
         boolean movesKeys(String store, String before, String now);

@@ -4,7 +4,7 @@
  * <pre>
  *   topology ─► DeclaredState ─┐
  *                              ├─► Comparison ─► StatePlan ─► refusal, warning, or the table of run --plan
- *   log ──────► StoredState ───┘   Pairing proposes state.names
+ *   log ──────► StoredState ───┘   Pairing proposes state.names; OnlyPairing needs no confirmation
  * </pre>
  *
  * <p>{@link io.splashdam.streams.engine.changes.ChangeCheck} does this on the thread that starts the application.

@@ -18,7 +18,6 @@ import io.splashdam.streams.engine.stores.ProvidedStores;
 import io.splashdam.streams.engine.stores.ProvidedWindows;
 import io.splashdam.streams.engine.stores.QuerySettings;
 import io.splashdam.streams.engine.stores.SharedStore;
-import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.kstream.internals.WindowSize;
 import io.splashdam.streams.state.ReadOnlyKeyValueStore;
@@ -26,15 +25,13 @@ import io.splashdam.streams.state.ReadOnlySessionStore;
 import io.splashdam.streams.state.ReadOnlyWindowStore;
 import java.util.function.Function;
 
-/** Finds the stores of an instance by their names, and gives them the codecs of the topology. Thread-safe. */
+/** Finds the stores of an instance by their names, and gives them the codecs of the app.topology(). Thread-safe. */
 public final class AppQueries {
     private final Lifecycle app;
-    private final ProcessorTopology topology;
     private final AppSettings config;
 
     public AppQueries(Lifecycle app) {
         this.app = app;
-        this.topology = app.topology();
         this.config = app.context().settings();
     }
 
@@ -55,7 +52,7 @@ public final class AppQueries {
 
     private ProvidedStores partitions(String name, StoreShape.Kind kind) {
         AskedStore store = asked(name);
-        StoreSpec spec = topology.storeSpec(name).orElseThrow();
+        StoreSpec spec = app.topology().storeSpec(name).orElseThrow();
         if (spec.shape().kind() != kind) {
             throw new IllegalArgumentException("Expected store " + name + " to have the kind " + kind + ", but it has "
                     + spec.shape().kind() + "; use store, windowStore or sessionStore according to its kind");
@@ -65,7 +62,7 @@ public final class AppQueries {
 
     /** Returns a store of any kind with its codecs, like {@link #store}. */
     public AskedStore asked(String name) {
-        WindowSize windowSize = topology.storeSerdes(name).windowSize();
+        WindowSize windowSize = app.topology().storeSerdes(name).windowSize();
         return new AskedStore(
                 name,
                 owner(name),
@@ -98,15 +95,15 @@ public final class AppQueries {
 
     private Codec<?> keyCodec(String store) {
         return Codecs.forStore(
-                config.serdes().key(store, topology.storeSerdes(store).key()),
-                topology.storeTopic(config.applicationId(), store));
+                config.serdes().key(store, app.topology().storeSerdes(store).key()),
+                app.topology().storeTopic(config.applicationId(), store));
     }
 
     private Codec<?> valueCodec(String store) {
         return Codecs.forStoreValues(
-                config.serdes().value(store, topology.storeSerdes(store).value()),
-                topology.storeTopic(config.applicationId(), store),
-                topology.hasHeaders(store));
+                config.serdes().value(store, app.topology().storeSerdes(store).value()),
+                app.topology().storeTopic(config.applicationId(), store),
+                app.topology().hasHeaders(store));
     }
 
     /** Returns the queries of Kafka Streams on a store. */

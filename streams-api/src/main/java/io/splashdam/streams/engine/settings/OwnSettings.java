@@ -94,7 +94,7 @@ final class OwnSettings extends SettingTable {
                         + " if the machine or container has no room for that.");
         define("state.names", Type.LIST, "")
                 .means("Entries `NEW=OLD`, which let a store or repartition topic continue with the data that has"
-                        + " another name. A refused start proposes them.");
+                        + " another name. A start proposes them if it cannot pair the stores by itself.");
         define("state.server.host.names", Type.LIST, "")
                 .means(
                         "Further [host names](../operating/authorization.md#http-endpoints) under which clients may reach the HTTP ports.");
