@@ -6,6 +6,7 @@ import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.definition.PipelineSettings;
+import io.splashdam.pipeline.fingerprint.CodeFingerprint;
 import io.splashdam.streams.Application;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.StreamsBuilder;
@@ -73,7 +74,9 @@ public final class PipelineBuilder {
     public PipelineBuilder application(String name, Consumer<StreamsBuilder> definition) {
         StreamsBuilder builder = new StreamsBuilder();
         definition.accept(builder);
-        return application(name, builder.build());
+        Topology topology = builder.build();
+        CodeFingerprint.addDefinition(topology, definition);
+        return application(name, topology);
     }
 
     /**

@@ -1,14 +1,135 @@
 package io.splashdam.pipeline.fingerprint;
 
+import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.Topology;
+import io.splashdam.streams.engine.dsl.Graph;
+import io.splashdam.streams.engine.topology.Callers;
+import io.splashdam.streams.engine.topology.Callers.Caller;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.TopologyGraph;
+import io.splashdam.streams.engine.topology.TopologyNode;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import org.objectweb.asm.Type;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Hashes the code that determines the results of an application or a sink. Thread-safe. */
+/**
+ * Hashes the code that determines the results of an application or a sink. An unchanged program has the same hash in
+ * each run. docs/reference/topology-changes.md lists what is noticed. Thread-safe.
+ */
 public final class CodeFingerprint {
+    private static final Logger log = LoggerFactory.getLogger(CodeFingerprint.class);
+
+    /** Each round finds the objects in the fields that the code of the previous round reads. Two are usual. */
+    private static final int MAX_ROUNDS = 10;
+
     private CodeFingerprint() {}
+
+    /** Notes the function that has defined a topology, so that the hash includes the values that it has captured. */
+    public static void addDefinition(Topology topology, Object definition) {
+        callers(topology).setDefinition(definition);
+    }
 
     /** Returns a hash of a topology and of the user's code in it, or nothing if that code cannot be read. */
     public static Optional<String> of(Topology topology) {
-        return Optional.of(String.valueOf(topology.describe().toString().hashCode()));
+        return ifReadable(() -> text(topology));
+    }
+
+    /**
+     * Returns a hash of a class, or nothing if it cannot be read. The hash covers its fields with their classes, its
+     * annotations, and the methods that a serde or a framework calls. It does not cover the name of a user's class.
+     */
+    public static Optional<String> of(Class<?> type) {
+        return ifReadable(() -> {
+            ReachedCode code = new ReachedCode(new UserClasses(List.of(type)), false);
+            String name = code.descriptor(Type.getDescriptor(type));
+            code.complete();
+            return name + code.text();
+        });
+    }
+
+    private static Callers callers(Topology topology) {
+        return topology.unwrap(Graph.class).builder().callers();
+    }
+
+    private static String text(Topology topology) {
+        List<Caller> callers = callers(topology).all().stream()
+                .filter(caller -> UserClasses.mayBeOfUser(caller.type()))
+                .toList();
+        UserClasses classes =
+                new UserClasses(callers.stream().<Class<?>>map(Caller::type).toList());
+        FoundCode found = new FoundCode();
+        for (int round = 1; ; round++) {
+            ReachedCode code = new ReachedCode(classes, true);
+            callers.forEach(code::addCaller);
+            found.addTo(code, classes);
+            CapturedValues values = new CapturedValues(classes, code.effects());
+            String ofValues = nodes(topology, values)
+                    + values.ofStatics(code.staticFields())
+                    + values.ofDefinition(callers(topology).definition());
+            if (values.found().hasSameCode(found) || round == MAX_ROUNDS) {
+                return code.text() + ofValues;
+            }
+            found = values.found();
+        }
+    }
+
+    /** Describes the graph with the values in it. Nodes and stores are numbered, because their names change no result. */
+    private static String nodes(Topology topology, CapturedValues values) {
+        ProcessorTopology processors = topology.unwrap(ProcessorTopology.class).snapshot();
+        TopologyGraph graph = topology.unwrap(Graph.class).builder().graph();
+        List<String> names = List.copyOf(graph.nodes().keySet());
+        StringBuilder text = new StringBuilder();
+        for (TopologyNode node : graph.nodes().values()) {
+            text.append("\nnode ");
+            processors.nodeCallSite(node.name()).ifPresent(call -> text.append(call.method()));
+            node.parents().forEach(parent -> text.append(' ').append(names.indexOf(parent)));
+            text.append(topics(node, processors)).append(values.ofEngine(node));
+        }
+        for (StoreSpec store : graph.stores().values()) {
+            text.append("\nstore ").append(values.ofEngine(store.shape()));
+            text.append(values.ofEngine(graph.storeSerdes().get(store.name())));
+        }
+        return text.toString();
+    }
+
+    private static Set<String> topics(TopologyNode node, ProcessorTopology topology) {
+        Set<String> topics = new TreeSet<>();
+        if (node instanceof SourceNode source) {
+            topics.addAll(source.topics());
+        } else if (node instanceof SinkNode sink) {
+            topics.add(sink.topic());
+        }
+        topics.removeIf(topology::isRepartition);
+        return topics;
+    }
+
+    private static Optional<String> ifReadable(Supplier<String> text) {
+        try {
+            return Optional.of(hash(text.get()));
+        } catch (RuntimeException | LinkageError | StackOverflowError e) {
+            log.debug("The code cannot be read, so its edits are not noticed", e);
+            return Optional.empty();
+        }
+    }
+
+    /** Returns 32 hexadecimal digits. */
+    static String hash(String text) {
+        try {
+            byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
+            return HexFormat.of().formatHex(hash, 0, 16);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("Expected SHA-256 in each JDK, but it is missing", e);
+        }
     }
 }

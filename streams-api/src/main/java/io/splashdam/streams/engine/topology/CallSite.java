@@ -37,7 +37,7 @@ public record CallSite(String method, String place, int number) {
         return new CallSite(method, "unknown source", number);
     }
 
-    private static boolean buildsTopologies(String type) {
+    static boolean buildsTopologies(String type) {
         return type.startsWith(TOPOLOGY)
                 || type.startsWith(DSL)
                 || type.startsWith(API + "kstream.")

@@ -27,6 +27,7 @@ public final class TopologyBuilder {
     private final Set<String> globalStores = new LinkedHashSet<>();
     private final List<TableUse> tableUses = new ArrayList<>();
     private final CallSites callSites = new CallSites();
+    private final Callers callers = new Callers();
     private @Nullable CallSite earlierCall;
     private boolean isDeferring;
     private @Nullable TopologyException deferred;
@@ -96,10 +97,16 @@ public final class TopologyBuilder {
         return callSites.nodeLabel(node);
     }
 
+    /** Returns the code that has added the nodes and stores. */
+    public Callers callers() {
+        return callers;
+    }
+
     private CallSite callSite() {
         if (earlierCall != null) {
             return earlierCall;
         }
+        callers.addCurrent();
         CallSite call = CallSite.current(calls);
         // The methods of the Processor API add one node each. Comparing records would slow down the start.
         if (lastCall == null
