@@ -1,5 +1,7 @@
 package io.splashdam.pipeline.recalculate;
 
+import io.splashdam.streams.StreamsConfig;
+
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.SourceConnector;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
@@ -50,8 +52,16 @@ final class Fingerprints {
             if (code.isEmpty() && versions.stream().allMatch(String::isEmpty)) {
                 return Provenance.UNKNOWN;
             }
-            return hash(code.orElse(""), versions, select(application.config().originals(), OF_APPLICATIONS));
+            return hash(code.orElse(""), versions, select(givenSettings(application.config()), OF_APPLICATIONS));
         });
+    }
+
+    /** Returns the settings that the user has given, with classes in place of their names. */
+    private static Map<String, Object> givenSettings(StreamsConfig config) {
+        Map<String, Object> given = new HashMap<>(config.originals());
+        Map<String, ?> parsed = config.values();
+        given.replaceAll((key, value) -> value instanceof String && parsed.get(key) instanceof Class<?> type ? type : value);
+        return given;
     }
 
     String of(ConnectorDefinition connector) {
@@ -91,7 +101,7 @@ final class Fingerprints {
             return value.toString();
         }
         Class<?> type = value instanceof Class<?> given ? given : value.getClass();
-        return type.getNestHost().getName();
+        return of(type.isHidden() ? type.getNestHost() : type);
     }
 
     private static String hash(Object... values) {

@@ -1,5 +1,7 @@
 package io.splashdam.pipeline.runtime;
 
+import java.util.stream.Stream;
+
 import io.splashdam.pipeline.ConnectRunner;
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.ConnectorStatus;
@@ -86,14 +88,14 @@ public final class PipelineInstance implements AutoCloseable {
                 .toList();
     }
 
-    /** Returns the ids of the applications whose topologies do not match their state. Changes nothing. */
+    /** Returns the ids of the applications whose topologies do not match their state, or that seem renamed. Changes nothing. */
     public Set<String> conflicts() {
         Map<String, Integer> planned = partitionCounts(TopicPlan.creatableTopics(parts, logClient));
-        return apps.stream()
+        Stream<String> changed = apps.stream()
                 .map(app -> app.unwrap(Lifecycle.class).preview(planned).state())
                 .filter(state -> !state.conflicts().isEmpty())
-                .map(StatePlan::applicationId)
-                .collect(Collectors.toSet());
+                .map(StatePlan::applicationId);
+        return Stream.concat(changed, new RenameCheck(parts, logClient).renamed()).collect(Collectors.toSet());
     }
 
     /** Joined topics either all have a number of partitions, or all get the default of the brokers. */

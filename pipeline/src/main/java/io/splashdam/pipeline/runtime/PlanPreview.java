@@ -1,5 +1,7 @@
 package io.splashdam.pipeline.runtime;
 
+import io.splashdam.state.remedy.Remedy;
+
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.PipelinePlan;
@@ -60,7 +62,7 @@ final class PlanPreview {
                                                         .name() + "."))
                 .collect(Collectors.joining("\n"));
         if (!conflicts.isEmpty()) {
-            throw new PipelineException(Reason.CONFLICT, conflicts);
+            throw new PipelineException(Reason.CONFLICT, conflicts + "\nTo calculate the results again with the new topology, and to replace the pipeline's own tables and files, use " + Remedy.RECALCULATE + ".");
         }
     }
 

@@ -42,11 +42,19 @@ record RenameCheck(PipelineParts parts, LogClient logClient) {
                     String key = id.equals(parts.id()) ? "application.id" : each + ".application.id";
                     throw new StartFailure(each + " would start from the beginning as " + id + ", but application "
                             + earlier + " has read its input before; continue with " + Remedy.setting(key, earlier)
-                            + ", or calculate the results again after " + Remedy.RESET_PIPELINE
-                            + new Remedy(" with the pipeline's file", "", ""));
+                            + ", or calculate the results again with " + Remedy.RECALCULATE);
                 }
             }
         }
+    }
+
+    /** Returns the ids of the applications that {@link #verify} refuses because another id has read their input. */
+    Stream<String> renamed() {
+        return parts.applications().stream()
+                .filter(each -> logClient.latestCommittedOffsets(each.config().applicationId()).isEmpty())
+                .filter(each -> possibleIds(each).stream()
+                        .anyMatch(earlier -> hasRead(earlier, each.topology().sourceTopics())))
+                .map(each -> each.config().applicationId());
     }
 
     /** Returns the groups outside of the pipeline whose names the application may have had. */

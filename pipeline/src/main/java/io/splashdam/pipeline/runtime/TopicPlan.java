@@ -175,8 +175,7 @@ final class TopicPlan {
                             "",
                             " These commands of the archive need a running broker, as with `serve --listen 9092` before the change.",
                             "")
-                    + " After " + Remedy.RESET_PIPELINE
-                    + ", the outputs of applications are created again with the declared partitions");
+                    + " To create the topics that the pipeline writes again with the declared partitions, use " + Remedy.RECALCULATE);
         }
     }
 

@@ -108,7 +108,7 @@ final class RowOrderCheck {
                 + ". Partitions and their writing tasks have no common order, so this row and others can be stale."
                 + " Write them to one topic whose key is the key of the row, with selectKey(…).repartition() before to(…)."
                 + " If the events are not sorted by time, keep the newest one with groupBy(…).reduce(…) instead."
-                + " To correct the rows, then use " + Remedy.RESET_PIPELINE;
+                + " To correct the rows, then use " + Remedy.RECALCULATE;
         rows = null;
         log.warn("Connector {}: {}", connector, finding);
     }

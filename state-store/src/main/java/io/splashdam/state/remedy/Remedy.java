@@ -26,6 +26,9 @@ public record Remedy(String tool, String program, String java) {
     public static final Remedy RECALCULATE =
             new Remedy("`splashdam recalculate FILE`", "this program's `recalculate`", "`pipeline.recalculate()`");
 
+    /** Does the same for an application, which may not be a part of a pipeline. */
+    public static final Remedy RECALCULATE_OR_RESET = RECALCULATE.orWithoutPipeline("reset");
+
     /** Names the command that keeps such results. */
     public static final Remedy ACCEPT =
             new Remedy("`splashdam accept FILE`", "this program's `accept`", "`pipeline.accept()`");

@@ -58,14 +58,13 @@ public final class Lateness {
                 + covering(total / 2.0).text + " after their window, and a grace period of "
                 + needed.text + " would have kept 99.9 % of them. "
                 + (needed.durationMs > DAY_MS
-                        ? "They arrived after much newer records. Input that exists at the start is counted in any order, so use "
-                                + Remedy.RESET_AND_LOSSES
+                        ? "They arrived after much newer records. Input that exists at the start is counted in any order, so use " + Remedy.RECALCULATE_OR_RESET
                         : "Set that grace period, or save such records with withLateRecords");
     }
 
     /** No grace period helps after the end of the input, because that closes the last windows whatever their grace period is. */
     public static String afterEarlierRun() {
-        return "To count them, use " + Remedy.RESET_AND_LOSSES
+        return "To count them, use " + Remedy.RECALCULATE_OR_RESET
                 + ". If a run to the end has closed the windows, end later runs " + Remedy.KEEP_WINDOWS;
     }
 

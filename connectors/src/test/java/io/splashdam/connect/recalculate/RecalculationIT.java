@@ -1,0 +1,400 @@
+package io.splashdam.connect.recalculate;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import java.util.concurrent.CompletableFuture;
+import io.splashdam.streams.kstream.Consumed;
+import java.time.Duration;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.connect.file.FileSink;
+import java.util.function.Function;
+import java.io.IOException;
+import java.util.function.IntFunction;
+import java.util.List;
+import io.splashdam.streams.LogCapture;
+import io.splashdam.streams.LogConnection;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.Map;
+import io.splashdam.streams.kstream.Materialized;
+import java.nio.file.Path;
+import io.splashdam.pipeline.Pipeline;
+import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.PipelineSummary;
+import io.splashdam.pipeline.RecalculateOptions;
+import io.splashdam.pipeline.Recalculation;
+import java.sql.SQLException;
+import org.apache.kafka.common.serialization.Serdes;
+import io.splashdam.broker.Splashdam;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import io.splashdam.streams.embedded.TopicWriter;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.Difference;
+import io.splashdam.pipeline.PipelineException.Reason;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import java.lang.reflect.Proxy;
+import java.sql.ResultSet;
+import java.sql.Connection;
+
+/** Edits a pipeline after its first run, as in the examples of ADR 184. */
+@Timeout(120)
+class RecalculationIT {
+    private static final Shop SPLIT = Shop.FIRST.withSplit(true).withLargeCents(600);
+
+    private final Splashdam splashdam = Splashdam.inMemory();
+    private ShopFiles input;
+
+    @BeforeEach
+    void write(@TempDir Path directory) throws IOException {
+        input = new ShopFiles(directory);
+        input.add("march", "s1", 0, 1200);
+        input.add("march", "s2", 2, 500);
+        input.add("march", "s3", 30, 800);
+        input.add("april", "s1", 800, 300);
+    }
+
+    @AfterEach
+    void close() {
+        splashdam.close();
+    }
+
+    @Test
+    void editedFileIsRefusedUntilItIsRecalculated() throws Exception {
+        run(program(SPLIT));
+        ShopFiles.Results before = input.found(SPLIT);
+        input.correct("march", 1, 650);
+
+        assertThat(failure(program(SPLIT)))
+                .hasMessageContainingAll("march.csv", "pipeline.recalculate()", "pipeline.accept()");
+        assertThat(input.found(SPLIT)).isEqualTo(before);
+
+        assertThat(recalculate(program(SPLIT), new RecalculateOptions()).differences()).isEmpty();
+        expectFresh(SPLIT);
+    }
+
+    @Test
+    void acceptedFileContinuesAtItsEnd() throws Exception {
+        run(program(SPLIT));
+        input.correct("march", 1, 650);
+
+        try (Pipeline pipeline = build(program(SPLIT))) {
+            assertThat(pipeline.accept()).extracting(Difference::part).containsExactly("source.orders");
+        }
+        input.add("march", "s2", 801, 700);
+
+        assertThat(run(program(SPLIT)).differences()).isEmpty();
+        input.files.get("march").set(1, input.files.get("march").get(1).withCents(500));
+        expectFresh(SPLIT);
+    }
+
+    @Test
+    void correctedBadRowIsReadOnce() throws Exception {
+        input.add("march", "s2", 3, "5x");
+        assertThat(failure(program(SPLIT).recalculateOnChange())).hasMessageContaining("5x");
+
+        input.correct("march", 3, 50);
+
+        run(program(SPLIT).recalculateOnChange());
+        expectFresh(SPLIT);
+    }
+
+    @Test
+    void changedFormulaWarnsOnceAndStaysMixedUntilItIsAccepted() throws Exception {
+        run(program(SPLIT));
+        ShopFiles.Results before = input.found(SPLIT);
+        PipelineBuilder doubled = program(SPLIT.withFactor(2));
+
+        try (LogCapture log = new LogCapture()) {
+            run(doubled);
+            assertThat(run(doubled).toString())
+                    .contains("app.sales is mixed: its code or settings have changed (affects app.daily, sink.");
+            assertThat(log.text()).containsOnlyOnce("is mixed");
+        }
+        try (Pipeline pipeline = build(doubled)) {
+            pipeline.accept();
+        }
+
+        assertThat(run(doubled.recalculateOnChange()).differences()).isEmpty();
+        assertThat(input.found(SPLIT)).isEqualTo(before);
+        recalculate(doubled, new RecalculateOptions().all());
+        expectFresh(SPLIT.withFactor(2));
+    }
+
+    @Test
+    void unchangedEarlierStagesDoNotRunAgain() throws Exception {
+        run(program(SPLIT.withLargeCents(0)).recalculateOnChange());
+
+        PipelineSummary summary = run(program(SPLIT).recalculateOnChange());
+
+        assertThat(summary.recalculation().parts()).doesNotContain("source.orders", "source.shops", "app.sales");
+        assertThat(summary.application("sales").read()).isZero();
+        expectFresh(SPLIT);
+        assertThat(run(program(SPLIT).recalculateOnChange()).recalculation()).isEqualTo(Recalculation.NONE);
+    }
+
+    @Test
+    void splitApplicationWritesNothingTwice() throws Exception {
+        run(program(SPLIT.withSplit(false).withName("sales")).recalculateOnChange());
+
+        run(program(SPLIT).recalculateOnChange());
+
+        expectFresh(SPLIT);
+    }
+
+    @Test
+    void incompleteRunFailsAgainUntilItIsRecalculated() throws Exception {
+        run(program(SPLIT));
+        input.add("late", "s1", 1, 900);
+
+        assertThat(failure(program(SPLIT)).reason()).isEqualTo(Reason.INCOMPLETE);
+        assertThat(failure(program(SPLIT))).hasMessageContainingAll("In an earlier run", "pipeline.recalculate()");
+
+        assertThat(recalculate(program(SPLIT), new RecalculateOptions()).differences()).isEmpty();
+        expectFresh(SPLIT);
+    }
+
+    @Test
+    void runToTheEndCountsLateRecordsAlsoAfterWindowsWereClosed() throws Exception {
+        try (Pipeline pipeline = build(program(SPLIT))) {
+            pipeline.runToEnd();
+        }
+        input.add("april", "s1", 800, 900);
+
+        assertThat(run(program(SPLIT).recalculateOnChange()).recalculation().parts()).contains("app.daily");
+
+        expectFresh(SPLIT);
+    }
+
+    @Test
+    void editedTableIsMixedWithoutAWarning() throws Exception {
+        run(program(SPLIT));
+        input.cities.put("s2", "Bodo");
+        input.writeShops();
+
+        try (LogCapture log = new LogCapture()) {
+            assertThat(run(program(SPLIT)).differences()).extracting(Difference::part).containsExactly("source.shops");
+            assertThat(log.text()).doesNotContain("mixed");
+        }
+
+        run(program(SPLIT).recalculateOnChange());
+        expectFresh(SPLIT);
+    }
+
+    @Test
+    void expiredTopicsAreFilledAgainFromTheirFiles() throws Exception {
+        run(program(SPLIT));
+        List.of("orders", "sales", "revenue").forEach(topic -> ShopFiles.expire(splashdam, topic));
+
+        run(program(SPLIT.withWindowHours(6)).recalculateOnChange());
+
+        expectFresh(SPLIT.withWindowHours(6));
+    }
+
+    @Test
+    void resetAfterAnExpiryIsNotSilent() throws Exception {
+        run(program(SPLIT));
+        ShopFiles.expire(splashdam, "orders");
+        try (Pipeline pipeline = build(program(SPLIT))) {
+            pipeline.reset();
+        }
+
+        Shop withoutFiles = SPLIT.withLargeCents(0);
+        assertThat(run(program(withoutFiles)).toString()).contains("after records of topic orders had expired");
+        run(program(SPLIT).recalculateOnChange());
+        expectFresh(SPLIT);
+    }
+
+    @Test
+    void onlyCopyOfADeletedFileIsNotLostUnasked() throws Exception {
+        run(program(SPLIT));
+        input.delete("april");
+        run(program(SPLIT.withFactor(2)).recalculateOnChange());
+        expectFresh(SPLIT.withFactor(2));
+        input.correct("march", 0, 1300);
+        PipelineBuilder program = program(SPLIT.withFactor(2)).recalculateOnChange();
+
+        try (Pipeline pipeline = build(program)) {
+            assertThat(pipeline.plan().recalculation().obstacles()).singleElement().asString().contains("april.csv");
+        }
+        assertThat(failure(program)).hasMessageContaining("new RecalculateOptions().allow(\"source.orders\")");
+
+        recalculate(program, new RecalculateOptions().allow("source.orders"));
+        input.deleted.clear();
+        expectFresh(SPLIT.withFactor(2));
+    }
+
+    @Test
+    void effectsAndOtherReadersNeedAChoice() throws Exception {
+        var calls = new LongAdder();
+        Function<Shop, PipelineBuilder> notifying = shop -> program(shop)
+                .application("mail", builder -> builder.stream("large", Consumed.of(String.class))
+                        .foreach((key, sale) -> calls.increment()));
+        run(notifying.apply(SPLIT));
+        run(Pipeline.builder("audit").sink("revenue", FileSink.into(input.directory.resolve("audit"))));
+
+        try (Pipeline pipeline = build(notifying.apply(SPLIT.withFactor(2)))) {
+            assertThat(pipeline.plan().recalculation().obstacles())
+                    .extracting(Recalculation.Obstacle::name)
+                    .containsExactly("app.mail", "topic.revenue");
+            assertThatThrownBy(pipeline::recalculate).hasMessageContaining("foreach");
+        }
+        assertThat(calls.sum()).isEqualTo(2);
+
+        run(notifying.apply(SPLIT.withFactor(2)).recalculateOnChange("app.mail", "topic.revenue"));
+        assertThat(calls.sum()).isEqualTo(2 + 4);
+    }
+
+    @Test
+    void tableOfSomeoneElseKeepsItsRows() throws Exception {
+        try (Connection database = input.connect()) {
+            database.createStatement().execute("CREATE TABLE revenue (start, city, cents, PRIMARY KEY (start, city))");
+            database.createStatement().execute("INSERT INTO revenue VALUES (0, 'Rome', 1)");
+        }
+        run(program(SPLIT));
+        PipelineBuilder doubled = program(SPLIT.withFactor(2));
+
+        assertThat(failure(doubled.recalculateOnChange())).hasMessageContaining("sink.revenue-sink");
+
+        assertThat(recalculate(doubled, new RecalculateOptions().allow("sink.revenue-sink")).differences())
+                .extracting(Difference::part)
+                .containsExactly("sink.revenue-sink");
+        assertThat(input.rows("revenue", "city, cents")).contains("Rome,1", "Bergen,1000");
+    }
+
+    @Test
+    void serviceContinuesAsMixedIfTheHistoryOfAProducerIsMissing() throws Exception {
+        IntFunction<PipelineBuilder> counting = least -> Pipeline.builder("clicks")
+                .topic("clicks", 1)
+                .application("count", builder -> builder.withTypes().stream("clicks", Consumed.of(String.class))
+                        .filter((page, user) -> user.length() >= least)
+                        .groupByKey()
+                        .count(Materialized.as("counts")))
+                .recalculateOnChange();
+        run(counting.apply(1));
+        try (var clicks = TopicWriter.of(splashdam, "clicks", Serdes.String(), Serdes.String())) {
+            var unused = clicks.write("home", "ada", 1_000);
+        }
+        run(counting.apply(1));
+        ShopFiles.expire(splashdam, "clicks");
+
+        assertThat(failure(counting.apply(2))).hasMessageContaining("topic.clicks: its records have expired");
+        try (Pipeline service = build(counting.apply(2))) {
+            service.start();
+
+            assertThat(service.summary().differences()).extracting(Difference::kind).containsExactly(Difference.Kind.MIXED);
+            assertThat(service.app().store("counts").get("home")).isEqualTo(1L);
+        }
+    }
+
+    @Test
+    void versionThatFailsLeavesTheOldResults() throws Exception {
+        run(program(SPLIT));
+        ShopFiles.Results before = input.found(SPLIT);
+        input.correct("april", 0, "3x");
+
+        assertThat(failure(program(SPLIT).recalculateOnChange())).hasMessageContaining("3x");
+
+        assertThat(input.found(SPLIT)).isEqualTo(before);
+    }
+
+    @Test
+    void recalculationCanBeKilledBeforeEachStep() throws Exception {
+        run(program(SPLIT));
+        boolean isKilled = true;
+        for (int changes = 0; isKilled; changes++) {
+            input.correct("march", 0, 1000 + changes);
+            try (Pipeline pipeline = program(SPLIT).build(DyingLog.after(changes, Embedded.on(splashdam)))) {
+                pipeline.recalculate();
+                isKilled = false;
+                assertThat(changes).isGreaterThan(10);
+            } catch (DyingLog.Killed e) {
+                assertThat(changes).isLessThan(100);
+            }
+
+            assertThat(run(program(SPLIT).recalculateOnChange()).differences()).isEmpty();
+            expectFresh(SPLIT);
+        }
+    }
+
+    @Test
+    void twoServicesOnAClusterRecalculateOnce() throws Exception {
+        String bootstrap = splashdam.listen(0);
+        Shop doubled = SPLIT.withFactor(2);
+        try (Pipeline first = program(SPLIT).build(LogConnection.to(bootstrap, Map.of()))) {
+            first.runToEndKeepingWindows();
+        }
+        IntFunction<Pipeline> instance = number -> program(doubled)
+                .recalculateOnChange()
+                .set("state.dir", input.directory.resolve("state" + number).toString())
+                .build(LogConnection.to(bootstrap, Map.of()));
+
+        try (Pipeline one = instance.apply(1);
+                Pipeline two = instance.apply(2)) {
+            CompletableFuture<Void> other = CompletableFuture.runAsync(two::start);
+            one.start();
+            other.join();
+
+            await().atMost(Duration.ofMinutes(1)).ignoreExceptions().untilAsserted(() -> expectFresh(doubled));
+            assertThat(Stream.of(one, two).filter(each -> !each.summary().recalculation().parts().isEmpty()))
+                    .hasSize(1);
+        }
+    }
+
+    @Test
+    void returnToASavepointForgetsTheWrongVersion() throws Exception {
+        run(program(SPLIT));
+        Path saved = input.directory.resolve("saved");
+        try (Pipeline pipeline = build(program(SPLIT))) {
+            pipeline.savepoint(saved);
+        }
+        input.add("april", "s2", 801, 700);
+        run(program(SPLIT.withFactor(2)));
+
+        try (Pipeline pipeline = build(program(SPLIT))) {
+            pipeline.returnToSavepoint(saved);
+        }
+
+        assertThat(run(program(SPLIT)).differences()).isEmpty();
+        expectFresh(SPLIT);
+        run(program(SPLIT.withWindowHours(6)).recalculateOnChange());
+        expectFresh(SPLIT.withWindowHours(6));
+    }
+
+    private PipelineBuilder program(Shop shop) {
+        return shop.pipeline(input.directory);
+    }
+
+    private Pipeline build(PipelineBuilder program) {
+        return program.build(Embedded.on(splashdam));
+    }
+
+    private PipelineSummary run(PipelineBuilder program) throws InterruptedException {
+        try (Pipeline pipeline = build(program)) {
+            return pipeline.runToEndKeepingWindows();
+        }
+    }
+
+    private PipelineSummary recalculate(PipelineBuilder program, RecalculateOptions options) throws InterruptedException {
+        try (Pipeline pipeline = build(program)) {
+            pipeline.recalculate(options);
+            return pipeline.runToEndKeepingWindows();
+        }
+    }
+
+    private PipelineException failure(PipelineBuilder program) {
+        return assertThrows(PipelineException.class, () -> run(program));
+    }
+
+    private void expectFresh(Shop shop) throws IOException, SQLException {
+        assertThat(input.found(shop)).isEqualTo(input.expected(shop));
+    }
+}
