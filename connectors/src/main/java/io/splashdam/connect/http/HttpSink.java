@@ -5,8 +5,10 @@ import io.splashdam.pipeline.Sink;
 import io.splashdam.pipeline.SinkConnector;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,6 +90,17 @@ public record HttpSink(
                 .allMatch(header -> !header.getKey().equalsIgnoreCase("Content-Type")
                         || header.getValue().contains("json"));
         return isJson ? Decoding.VALUES : Decoding.NOTHING;
+    }
+
+    /** The path is hashed, because that of a webhook is its secret. The query and the headers are left out. */
+    @Override
+    public String fingerprint() {
+        UUID path = UUID.nameUUIDFromBytes(target.url().getPath().getBytes(StandardCharsets.UTF_8));
+        String index = bulk == null
+                ? ""
+                : ", index=" + bulk.index() + ", key.ignore=" + bulk.isKeyIgnored() + ", behavior.on.null.values="
+                        + bulk.nullValues() + ", data.stream=" + bulk.isDataStream();
+        return system() + ", path " + path.toString().substring(0, 8) + ", format=" + format + index;
     }
 
     @Override

@@ -56,6 +56,16 @@ public record Database(String url, Map<String, String> properties, int timeoutMs
                 .replaceFirst("^(jdbc:oracle:\\w+:).*@", "$1@");
     }
 
+    /** Returns the kind of database with its name or its file, and without the host: {@code jdbc:postgresql:shop}. */
+    String name() {
+        return url.startsWith(SqliteFile.PREFIX) ? toString() : toString().replaceFirst("//[^/]*/?", "");
+    }
+
+    /** Returns true if a connection would create a file of SQLite. */
+    boolean isMissingFile() {
+        return url.startsWith(SqliteFile.PREFIX) && SqliteFile.file(url).filter(file -> !file.exists()).isPresent();
+    }
+
     /**
      * Returns the lock under which a sink changes rows. The sinks of a file take turns (ADR 155): SQLite's own lock
      * lets a busy sink starve the others, and H2 may save half of another transaction at a commit.

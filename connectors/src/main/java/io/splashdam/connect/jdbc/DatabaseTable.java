@@ -210,13 +210,17 @@ record DatabaseTable(String name, String sql, Dialect dialect, List<DatabaseColu
         return names;
     }
 
+    List<String> columnNames() {
+        return columns.stream().map(DatabaseColumn::name).toList();
+    }
+
     /**
      * Returns the column with exactly this name, or the only one whose name differs in case and underscores.
      *
      * @throws IOException with one line if there is none, or more than one
      */
     DatabaseColumn column(String wanted) throws IOException {
-        List<String> names = columns.stream().map(DatabaseColumn::name).toList();
+        List<String> names = columnNames();
         int index = new JsonRow(names).index(wanted);
         if (index >= 0 && Collections.frequency(names, names.get(index)) == 1) {
             return columns.get(index);

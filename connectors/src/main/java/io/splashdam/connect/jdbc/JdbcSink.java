@@ -1,5 +1,6 @@
 package io.splashdam.connect.jdbc;
 
+import io.splashdam.pipeline.Replacement;
 import io.splashdam.pipeline.Sink;
 import io.splashdam.pipeline.SinkConnector;
 import java.io.IOException;
@@ -32,6 +33,7 @@ import java.util.Optional;
  * @param offsetTable is created if it does not exist
  * @param createsTable {@code auto.create}: the first records create a missing table, with {@code keyColumns} as its key
  * @param addsColumns {@code auto.evolve}: a field without a column gets one. Has no effect with {@code columns}
+ * @param ownsTable {@code table.owned}: all rows are results of this sink, so a recalculation may delete them
  */
 public record JdbcSink(
         Database database,
@@ -41,7 +43,8 @@ public record JdbcSink(
         boolean usesRecordKey,
         String offsetTable,
         boolean createsTable,
-        boolean addsColumns)
+        boolean addsColumns,
+        boolean ownsTable)
         implements SinkConnector {
     /** Validates the settings and copies the lists of columns. */
     public JdbcSink {
@@ -62,7 +65,7 @@ public record JdbcSink(
 
     /** Returns a sink that writes the given columns, and inserts a new row for each record. */
     public static JdbcSink into(Database database, String table, List<String> columns) {
-        return new JdbcSink(database, table, columns, List.of(), false, "splashdam_offsets", false, false);
+        return new JdbcSink(database, table, columns, List.of(), false, "splashdam_offsets", false, false, false);
     }
 
     /**
@@ -72,7 +75,7 @@ public record JdbcSink(
      * @param keys the columns of a primary key or unique constraint
      */
     public JdbcSink replacing(String... keys) {
-        return new JdbcSink(database, table, columns, List.of(keys), false, offsetTable, createsTable, addsColumns);
+        return new JdbcSink(database, table, columns, List.of(keys), false, offsetTable, createsTable, addsColumns, ownsTable);
     }
 
     /**
@@ -81,17 +84,40 @@ public record JdbcSink(
      * @param keys one column for a key that is a text, or a column for each field of a key that is a JSON object
      */
     public JdbcSink replacingByRecordKey(String... keys) {
-        return new JdbcSink(database, table, columns, List.of(keys), true, offsetTable, createsTable, addsColumns);
+        return new JdbcSink(database, table, columns, List.of(keys), true, offsetTable, createsTable, addsColumns, ownsTable);
     }
 
     /** Returns a copy of this sink that creates a missing table, and adds a column for each new field. */
     public JdbcSink creatingTable() {
-        return new JdbcSink(database, table, columns, keyColumns, usesRecordKey, offsetTable, true, true);
+        return new JdbcSink(database, table, columns, keyColumns, usesRecordKey, offsetTable, true, true, ownsTable);
     }
 
     /** Returns a copy of this sink that adds a column for each new field, but requires that the table exists. */
     public JdbcSink addingColumns() {
-        return new JdbcSink(database, table, columns, keyColumns, usesRecordKey, offsetTable, false, true);
+        return new JdbcSink(database, table, columns, keyColumns, usesRecordKey, offsetTable, false, true, ownsTable);
+    }
+
+    /**
+     * Returns a copy of this sink that declares that all rows of the table are its results, so that a recalculation may delete
+     * them. A table that the sink has created needs no declaration. The declaration does not allow the sink to drop the table.
+     */
+    public JdbcSink owningTable() {
+        return new JdbcSink(database, table, columns, keyColumns, usesRecordKey, offsetTable, createsTable, addsColumns, true);
+    }
+
+    JdbcSink withTable(String other) {
+        return new JdbcSink(database, other, columns, keyColumns, usesRecordKey, offsetTable, createsTable, addsColumns, ownsTable);
+    }
+
+    @Override
+    public String fingerprint() {
+        return system() + " of " + database.name() + ", columns=" + columns + ", key.columns=" + keyColumns + ", pk.mode="
+                + (usesRecordKey ? "record_key" : "record_value");
+    }
+
+    @Override
+    public Replacement replacement(Replacement.Request request) throws IOException {
+        return TableOwnership.check(this, request);
     }
 
     @Override
@@ -103,7 +129,8 @@ public record JdbcSink(
 
     @Override
     public Sink open(Context context) throws IOException {
-        return JdbcSinkWriter.open(this, context);
+        Replacement.Request request = context.replacement();
+        return request == null ? JdbcSinkWriter.open(this, context) : TableReplacement.open(this, request, context);
     }
 
     @Override

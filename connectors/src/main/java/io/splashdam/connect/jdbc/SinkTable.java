@@ -1,6 +1,7 @@
 package io.splashdam.connect.jdbc;
 
 import io.splashdam.pipeline.FieldType;
+import io.splashdam.pipeline.RejectedRecords;
 import io.splashdam.pipeline.Sink;
 import io.splashdam.pipeline.SinkRecord;
 import io.splashdam.pipeline.row.BadRowException;
@@ -11,9 +12,14 @@ import io.splashdam.state.remedy.Remedy;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +31,7 @@ final class SinkTable {
     private static final Logger log = LoggerFactory.getLogger(SinkTable.class);
 
     private final JdbcSink sink;
+    private final DatabaseTable found;
     private final SinkLayout layout;
     private final JsonRow fields;
     private final RecordKey key;
@@ -36,12 +43,13 @@ final class SinkTable {
     /** The columns about which a warning has been logged. */
     private final Set<SinkColumn> roundingColumns = new HashSet<>();
 
-    private SinkTable(JdbcSink sink, DatabaseTable table, Connection connection) throws IOException, SQLException {
+    SinkTable(JdbcSink sink, DatabaseTable table, Connection connection) throws IOException, SQLException {
         this.sink = sink;
+        this.found = table;
         this.layout = SinkLayout.of(sink, table, connection);
         this.fields = new JsonRow(layout.fields());
         this.key = new RecordKey(
-                keyFields(), table.columns().stream().map(DatabaseColumn::name).toList(), layout.isKeyGiven());
+                keyFields(), table.columnNames(), layout.isKeyGiven());
         this.columnCount = table.columns().size();
         this.statements = new SinkStatements(table, layout, connection);
         this.writer = new TableWriter(
@@ -52,8 +60,12 @@ final class SinkTable {
     /** Returns null if the sink has yet to create the table. Commits the open transaction. */
     static @Nullable SinkTable find(JdbcSink sink, Connection connection) throws IOException, SQLException {
         DatabaseTable table = DatabaseTable.find(sink.database(), connection, sink.table(), sink.createsTable());
-        SinkTable found = table == null ? null : new SinkTable(sink, table, connection);
+        SinkTable sinkTable = table == null ? null : new SinkTable(sink, table, connection);
         connection.commit();
+        return sinkTable;
+    }
+
+    DatabaseTable found() {
         return found;
     }
 
@@ -76,7 +88,40 @@ final class SinkTable {
                 : Optional.of(new Sink.RowFields(keyFields(), layout.fields()));
     }
 
-    RowChange change(SinkRecord record) throws BadRowException {
+    List<RowChange> changes(List<SinkRecord> records) throws RejectedRecords {
+        Map<SinkRecord, String> reasons = new IdentityHashMap<>();
+        List<RowChange> changes = new ArrayList<>(records.size());
+        for (SinkRecord record : records) {
+            try {
+                changes.add(change(record));
+            } catch (BadRowException e) {
+                reasons.put(record, String.valueOf(e.getMessage()));
+            }
+        }
+        if (!reasons.isEmpty()) {
+            throw new RejectedRecords(reasons);
+        }
+        return changes;
+    }
+
+    /** Leaves out each change whose columns the next change of its row writes again. */
+    List<RowChange> withoutOverwritten(List<RowChange> changes) {
+        Map<List<@Nullable Object>, RowStatement> next = new HashMap<>();
+        List<RowChange> kept = new ArrayList<>();
+        for (int i = changes.size() - 1; i >= 0; i--) {
+            RowChange change = changes.get(i);
+            List<@Nullable Object> row = new ArrayList<>();
+            layout.keys().forEach(index -> row.add(change.values()[index]));
+            boolean namesRow = !row.isEmpty() && !row.contains(null) && !row.contains(JsonRow.ABSENT);
+            if (!namesRow || !change.statement().equals(next.put(row, change.statement()))) {
+                kept.add(change);
+            }
+        }
+        Collections.reverse(kept);
+        return kept;
+    }
+
+    private RowChange change(SinkRecord record) throws BadRowException {
         byte[] value = record.value();
         if (value == null) {
             return deletion(record);

@@ -8,6 +8,7 @@ import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.SQLException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
 
@@ -40,10 +41,15 @@ final class SqliteFile {
         return driver.connect(url, properties);
     }
 
-    private static void createDirectory(String url) throws IOException {
+    /** Returns the file of a URL, unless the URL names a database in memory or has the form of a URI. */
+    static Optional<File> file(String url) {
         String name = url.substring(PREFIX.length()).split("\\?", -1)[0];
-        File directory = new File(name).getParentFile();
-        if (directory != null && !name.startsWith(":") && !name.startsWith("file:") && !directory.isDirectory()) {
+        return name.startsWith(":") || name.startsWith("file:") ? Optional.empty() : Optional.of(new File(name));
+    }
+
+    private static void createDirectory(String url) throws IOException {
+        File directory = file(url).map(File::getParentFile).orElse(null);
+        if (directory != null && !directory.isDirectory()) {
             Files.createDirectories(directory.toPath());
         }
     }

@@ -41,6 +41,7 @@ final class TableDefinition {
 
     private final JdbcSink sink;
     private final Connection connection;
+    private final Listener listener;
     private final RecordKey key;
     private final @Nullable DatabaseTable table;
 
@@ -55,13 +56,24 @@ final class TableDefinition {
 
     private JsonRow known = new JsonRow(List.of());
 
-    private TableDefinition(JdbcSink sink, Connection connection) throws IOException, SQLException {
+    /** Takes part in the definition of a table. */
+    interface Listener {
+        /** Returns the {@linkplain TableCatalog#marker marker} of the new table. Called in the transaction that creates it. */
+        String beforeCreate() throws SQLException;
+
+        /** Called with the SQL for each new column. */
+        default void onColumn(String name, String definition) {}
+
+        /** Receives advice on the settings. A replacement ignores it, because the first run has logged it. */
+        default void advise(String advice) {}
+    }
+
+    private TableDefinition(JdbcSink sink, Connection connection, @Nullable DatabaseTable table, Listener listener) {
         this.sink = sink;
         this.connection = connection;
+        this.listener = listener;
         this.key = new RecordKey(sink.keyColumns(), sink.keyColumns(), true);
-        this.table = DatabaseTable.find(sink.database(), connection, sink.table(), sink.createsTable());
-        // SQLite waits for another writer only if the transaction has not read anything yet.
-        connection.commit();
+        this.table = table;
         if (table != null) {
             table.columns().forEach(column -> add(column.name()));
         } else {
@@ -74,17 +86,13 @@ final class TableDefinition {
      *
      * @throws RejectedRecords if there is no table yet, and some records could not be written to any table
      */
-    static void apply(JdbcSink sink, Connection connection, List<SinkRecord> records)
+    static void apply(JdbcSink sink, Connection connection, List<SinkRecord> records, Listener listener)
             throws IOException, SQLException, RejectedRecords {
-        TableDefinition definition = new TableDefinition(sink, connection);
-        Map<SinkRecord, String> reasons = new IdentityHashMap<>();
-        for (SinkRecord record : records) {
-            try {
-                definition.addFields(record);
-            } catch (BadRowException e) {
-                reasons.put(record, String.valueOf(e.getMessage()));
-            }
-        }
+        DatabaseTable table = DatabaseTable.find(sink.database(), connection, sink.table(), sink.createsTable());
+        // SQLite waits for another writer only if the transaction has not read anything yet.
+        connection.commit();
+        TableDefinition definition = new TableDefinition(sink, connection, table, listener);
+        Map<SinkRecord, String> reasons = definition.addAll(records);
         if (definition.table != null) {
             definition.alter(definition.table);
         } else if (!reasons.isEmpty()) {
@@ -92,6 +100,26 @@ final class TableDefinition {
         } else if (records.stream().anyMatch(record -> record.value() != null)) {
             definition.create();
         }
+    }
+
+    /** Returns true if {@link #apply} would add a column. Executes no statement. */
+    static boolean needsColumns(JdbcSink sink, Connection connection, DatabaseTable table, List<SinkRecord> records) {
+        TableDefinition definition = new TableDefinition(sink, connection, table, TableCatalog::newMarker);
+        definition.addAll(records);
+        return definition.names.size() > table.columns().size();
+    }
+
+    /** Returns the records that could not be written to any table. */
+    private Map<SinkRecord, String> addAll(List<SinkRecord> records) {
+        Map<SinkRecord, String> reasons = new IdentityHashMap<>();
+        for (SinkRecord record : records) {
+            try {
+                addFields(record);
+            } catch (BadRowException e) {
+                reasons.put(record, String.valueOf(e.getMessage()));
+            }
+        }
+        return reasons;
     }
 
     private void add(String name) {
@@ -167,28 +195,28 @@ final class TableDefinition {
         }
         List<String> keys = new ArrayList<>();
         for (String column : sink.keyColumns()) {
-            keys.add(identifier(names.get(known.index(column))));
+            keys.add(identifier(names.get(known.index(column)), connection));
         }
         if (!keys.isEmpty()) {
             parts.add("PRIMARY KEY (" + String.join(", ", keys) + ")");
         }
-        execute("CREATE TABLE " + tableName() + " (" + String.join(", ", parts) + ")");
+        parts.add("CONSTRAINT " + listener.beforeCreate() + " CHECK (1 = 1)");
+        execute("CREATE TABLE " + tableName(sink, connection) + " (" + String.join(", ", parts) + ")");
         warnOfGuesses(0);
         if (keys.isEmpty()) {
-            log.warn(
-                    "Each record becomes a new row of {}; to replace rows, set key.columns{} and drop the table",
-                    sink.table(),
-                    Remedy.inJava("JdbcSink.replacing").toString());
+            listener.advise("Each record becomes a new row of " + sink.table() + "; to replace rows, set key.columns"
+                    + Remedy.inJava("JdbcSink.replacing") + " and drop the table");
         }
     }
 
-    private String tableName() throws SQLException {
-        if (sink.table().contains(quote())) {
+    /** Returns the name in SQL with which the table of a sink is created. */
+    static String tableName(JdbcSink sink, Connection connection) throws SQLException {
+        if (sink.table().contains(quote(connection))) {
             return sink.table();
         }
         List<String> parts = new ArrayList<>();
         for (String part : sink.table().split("\\.", 2)) {
-            parts.add(identifier(part.toLowerCase(Locale.ROOT)));
+            parts.add(identifier(part.toLowerCase(Locale.ROOT), connection));
         }
         return String.join(".", parts);
     }
@@ -207,15 +235,11 @@ final class TableDefinition {
                 .toList();
         if (!columns.isEmpty()) {
             boolean needsKey = sink.usesRecordKey() && columns.stream().anyMatch(key::contains);
-            log.warn(
-                    "The types of the columns {} of table {} are guessed from the first values; name {}{}, or create the table yourself",
-                    columns,
-                    sink.table(),
-                    needsKey
-                            ? "the classes with key.class and value.class"
-                            : "the class of the values with value.class",
-                    Remedy.inJava("sink(topic, sink, " + (needsKey ? "Key.class, " : "") + "Row.class)")
-                            .toString());
+            listener.advise("The types of the columns " + columns + " of table " + sink.table()
+                    + " are guessed from the first values; name "
+                    + (needsKey ? "the classes with key.class and value.class" : "the class of the values with value.class")
+                    + Remedy.inJava("sink(topic, sink, " + (needsKey ? "Key.class, " : "") + "Row.class)")
+                    + ", or create the table yourself");
         }
     }
 
@@ -228,19 +252,21 @@ final class TableDefinition {
         }
         FieldType type = types.get(index);
         boolean isKey = key.contains(names.get(index));
-        return identifier(names.get(index)) + " "
+        String definition = identifier(names.get(index), connection) + " "
                 + ColumnTypes.sql(type == null ? FieldType.of(Kind.TEXT) : type, dialect, isKey)
                 + (isKey ? " NOT NULL" : "");
+        listener.onColumn(names.get(index), definition);
+        return definition;
     }
 
-    private String quote() throws SQLException {
+    private static String quote(Connection connection) throws SQLException {
         return connection.getMetaData().getIdentifierQuoteString().strip();
     }
 
     /** Returns a name in the case that the database gives to names without quotes. */
-    private String identifier(String name) throws SQLException {
+    static String identifier(String name, Connection connection) throws SQLException {
         boolean isUpper = connection.getMetaData().storesUpperCaseIdentifiers();
-        return DatabaseColumn.quoted(isUpper ? name.toUpperCase(Locale.ROOT) : name, quote());
+        return DatabaseColumn.quoted(isUpper ? name.toUpperCase(Locale.ROOT) : name, quote(connection));
     }
 
     private void execute(String sql) throws IOException, SQLException {

@@ -52,7 +52,8 @@ final class SinkTypes {
                 keyMode.equals("record_key"),
                 connectorProperties.text("offset.table", "splashdam_offsets"),
                 createsTable,
-                connectorProperties.flag("auto.evolve", createsTable));
+                connectorProperties.flag("auto.evolve", createsTable),
+                connectorProperties.flag("table.owned"));
     }
 
     private static FileSink file(ConnectorProperties properties) {

@@ -26,6 +26,10 @@ import org.slf4j.LoggerFactory;
 final class SinkProgress {
     private static final Logger log = LoggerFactory.getLogger(SinkProgress.class);
     private static final String LIMIT = "@limit";
+
+    /** The offset from which the target has been written. The entry is left out if that is 0. */
+    private static final String FIRST = "@first";
+
     private static final String REMEDY = "give the sink a new name and a new table or directory, which gets the records"
             + " that the topic still has, including those in the old target."
             + " Keep the old target: only it has the records that were lost or have expired";
@@ -38,6 +42,8 @@ final class SinkProgress {
 
     /** The offsets before which the target has all records. */
     private final Map<TopicPartition, Long> written = new HashMap<>();
+
+    private final Map<TopicPartition, Long> firstOffsets = new HashMap<>();
 
     /** Reads the offsets of the group. The transaction of the sink must be open. */
     SinkProgress(String group, List<String> topics, LogClient logClient) {
@@ -55,6 +61,27 @@ final class SinkProgress {
     }
 
     /**
+     * Returns the offset of the first record that the target lacks, or -1 if the sink has not read the partition before. A
+     * target that has lost its position, such as a dropped table, lacks all records that it had received.
+     */
+    long reached(TopicPartition partition, Sink sink) {
+        long byGroup = committed.getOrDefault(partition, -1L);
+        return byGroup >= 0 && hasNoRecords(partition, sink)
+                ? entry(partition, FIRST, 0)
+                : Math.max(sink.positions().getOrDefault(partition, -1L), byGroup);
+    }
+
+    private static boolean hasNoRecords(TopicPartition partition, Sink sink) {
+        return sink.storesPositions() && !sink.positions().containsKey(partition);
+    }
+
+    private long entry(TopicPartition partition, String name, long otherwise) {
+        return CommitMetadata.decode(committedMetadata.getOrDefault(partition, ""))
+                .emittedMs()
+                .getOrDefault(name, otherwise);
+    }
+
+    /**
      * Returns the offset from which a partition is read.
      *
      * @throws IOException if the target has records that the log has lost, and cannot replace them
@@ -63,9 +90,7 @@ final class SinkProgress {
         long beginning = logClient.beginningOffset(partition);
         long position = sink.positions().getOrDefault(partition, beginning);
         long end = logClient.endOffset(partition);
-        long limit = CommitMetadata.decode(committedMetadata.getOrDefault(partition, ""))
-                .emittedMs()
-                .getOrDefault(LIMIT, end);
+        long limit = entry(partition, LIMIT, end);
         boolean isAhead = position > Math.max(beginning, Math.min(end, limit));
         boolean isUnchecked = position > beginning && !committed.containsKey(partition);
         if (sink.isIdempotent() && (isAhead || isUnchecked)) {
@@ -86,6 +111,7 @@ final class SinkProgress {
                     REMEDY);
         }
         long start = Math.max(position, beginning);
+        firstOffsets.put(partition, hasNoRecords(partition, sink) ? start : entry(partition, FIRST, 0));
         written.put(partition, start);
         return start;
     }
@@ -130,6 +156,10 @@ final class SinkProgress {
             CommitMetadata stamp = CommitMetadata.decode(text);
             Map<String, Long> entries = new TreeMap<>(stamp.emittedMs());
             entries.put(LIMIT, limits.getOrDefault(partition, 0L));
+            long first = firstOffsets.getOrDefault(partition, 0L);
+            if (first > 0) {
+                entries.put(FIRST, first);
+            }
             metadata.put(partition, new CommitMetadata(stamp.partitionTimeMs(), entries).encode());
         });
         transaction.offsets(offsets);

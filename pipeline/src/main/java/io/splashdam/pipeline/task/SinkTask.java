@@ -232,11 +232,10 @@ public final class SinkTask extends ConnectorTask {
         Map<TopicPartition, Long> committed = checked.committed();
         Sink openedSink = connector.open(new SinkConnector.Context(group, partitions, committed, topicIds));
         sink = openedSink;
-        Map<TopicPartition, Long> positions = openedSink.positions();
         var knownPartitions = new KnownPartitions(logClient, group, SourceOffsets.topicOf(applicationId));
         for (TopicPartition partition : partitions) {
+            long reached = checked.reached(partition, openedSink);
             long start = checked.start(partition, openedSink);
-            long reached = Math.max(positions.getOrDefault(partition, -1L), committed.getOrDefault(partition, -1L));
             if (reached >= 0) {
                 missed(partition.toString(), reached, start);
             } else if (!openedSink.storesPositions()) {

@@ -1,0 +1,249 @@
+package io.splashdam.connect.jdbc;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.RejectedRecords;
+import io.splashdam.pipeline.RetriableFailure;
+import io.splashdam.pipeline.Sink;
+import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.pipeline.row.JsonRow;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Replaces a table whose columns the records determine. The records first create and fill a staging table, exactly as in a fresh
+ * run. Owned by the thread of the connector's task.
+ *
+ * <pre>
+ *   records ─► staging table ─┬─ it has only additional columns ─► add them; DELETE, INSERT … SELECT, offsets
+ *                             └─ it differs otherwise ───────────► DROP TABLE, RENAME, offsets
+ * </pre>
+ */
+final class StagedReplacement implements Sink {
+    private static final Logger log = LoggerFactory.getLogger(StagedReplacement.class);
+
+    /** Splits a name in SQL into the schema with its dot, which may be empty, and the name within the schema. */
+    private static final Pattern NAME = Pattern.compile("((?:\"[^\"]*\"|`[^`]*`|[^.\"`]+)\\.|)(.*)", Pattern.DOTALL);
+
+    private final TableReplacement replacement;
+    private final JdbcSink sink;
+    private final SinkSession session;
+    private final String nameInSchema;
+    private final String staging;
+    private final String stagingMarker = TableCatalog.newMarker();
+
+    /** The SQL for each column of the staging table, by its name in lower case. */
+    private final Map<String, String> definitions = new HashMap<>();
+
+    private final BatchWriter rows;
+
+    private StagedReplacement(TableReplacement replacement, String tableSql) throws IOException, SQLException {
+        this.replacement = replacement;
+        this.sink = replacement.sink;
+        this.session = replacement.session;
+        Matcher name = NAME.matcher(tableSql);
+        if (!name.matches()) {
+            throw new IllegalStateException("Expected the name of a table, but got " + tableSql);
+        }
+        this.nameInSchema = name.group(2);
+        String hash = UUID.nameUUIDFromBytes(replacement.request.id().getBytes(UTF_8))
+                .toString()
+                .substring(0, 8);
+        this.staging = name.group(1) + TableDefinition.identifier("splashdam_new_" + hash, session.connection());
+        // An earlier attempt may have left the staging table.
+        session.transact(this::dropStaging);
+        this.rows = new BatchWriter(sink.withTable(staging), session, new StagingListener());
+    }
+
+    static Sink open(TableReplacement replacement, TableOwnership ownership) throws IOException, SQLException {
+        DatabaseTable table = ownership.table();
+        return new StagedReplacement(
+                replacement,
+                table == null ? TableDefinition.tableName(replacement.sink, replacement.session.connection()) : table.sql());
+    }
+
+    private final class StagingListener implements BatchWriter.Listener {
+        @Override
+        public String beforeCreate() {
+            return stagingMarker;
+        }
+
+        @Override
+        public void onColumn(String name, String definition) {
+            definitions.put(name.toLowerCase(Locale.ROOT), definition);
+        }
+
+        @Override
+        public void beforeCommit(Map<TopicPartition, Long> nextOffsets) throws IOException, SQLException {
+            replacement.offsets.expectNotTakenOver();
+        }
+    }
+
+    @Override
+    public Map<TopicPartition, Long> positions() {
+        return Map.of();
+    }
+
+    @Override
+    public Optional<RowFields> rowFields() {
+        return rows.rowFields();
+    }
+
+    @Override
+    public void write(List<SinkRecord> records, Map<TopicPartition, Long> nextOffsets)
+            throws IOException, RejectedRecords {
+        try {
+            rows.write(records, nextOffsets);
+        } catch (SQLException e) {
+            throw replacement.failure(e);
+        }
+    }
+
+    @Override
+    public void publish(Map<TopicPartition, Long> nextOffsets) throws IOException {
+        try {
+            session.transact(() -> {
+                replacement.offsets.expectNotTakenOver();
+                session.commit();
+                publish(replacement.expectOwn(), nextOffsets);
+                dropStaging();
+            });
+        } catch (SQLException e) {
+            throw replacement.failure(e);
+        }
+    }
+
+    private void publish(TableOwnership ownership, Map<TopicPartition, Long> nextOffsets)
+            throws IOException, SQLException {
+        DatabaseTable old = ownership.table();
+        DatabaseTable fresh = rows.hasTable() ? DatabaseTable.find(sink.database(), session.connection(), staging) : null;
+        List<String> grants = List.of();
+        if (old != null) {
+            var comparison = new TableChanges(sink, session.connection(), old, replacement.request.fieldTypes());
+            List<String> changes = fresh == null ? comparison.expected() : comparison.comparedWith(fresh);
+            if (changes.isEmpty() || !ownership.isDefinedByRecords()) {
+                replaceRows(old, fresh);
+                replacement.commit(ownership, ownership.marker(), nextOffsets);
+                return;
+            }
+            grants = prepareDrop(old, changes);
+        }
+        session.commit();
+        if (old != null) {
+            execute("DROP TABLE " + old.sql());
+        }
+        if (fresh == null) {
+            // A fresh run has no table either. The first record creates it.
+            replacement.commit(ownership, TableCatalog.NO_MARKER, Map.of());
+        } else {
+            rename(fresh, grants);
+            replacement.commit(ownership, stagingMarker, nextOffsets);
+        }
+    }
+
+    /** Returns the grants of a table that has to be created again, and fails if anything else would be lost with it. */
+    private List<String> prepareDrop(DatabaseTable old, List<String> changes) throws IOException, SQLException {
+        TableCatalog catalog = new TableCatalog(session, old);
+        List<String> dependents = catalog.dependents();
+        if (!dependents.isEmpty()) {
+            throw new IOException(sink.database() + ": " + TableOwnership.cannotBeDropped(sink, changes, dependents)
+                    + ". Then start again");
+        }
+        return catalog.grants();
+    }
+
+    private void rename(DatabaseTable fresh, List<String> grants) throws SQLException {
+        // H2 and MySQL commit at each change of a table, so the entry must precede it.
+        replacement.claims.recordCreated(stagingMarker);
+        if (fresh.dialect() == Dialect.SQLITE) {
+            // Otherwise SQLite refuses while a view names a table that does not exist.
+            session.execute("PRAGMA legacy_alter_table = ON");
+        }
+        // MySQL would move a table to the default schema if its new name had none.
+        String schema = fresh.dialect() == Dialect.MYSQL ? NAME.matcher(staging).replaceFirst("$1") : "";
+        execute("ALTER TABLE " + staging + " RENAME TO " + schema + nameInSchema);
+        for (String grant : grants) {
+            execute(grant);
+        }
+    }
+
+    private void replaceRows(DatabaseTable old, @Nullable DatabaseTable fresh) throws IOException, SQLException {
+        session.commit();
+        List<String> columns = fresh == null ? List.of() : addColumns(old, fresh);
+        session.execute("DELETE FROM " + old.sql());
+        if (fresh == null) {
+            return;
+        }
+        String selected = fresh.columns().stream().map(DatabaseColumn::quoted).collect(Collectors.joining(", "));
+        try {
+            session.execute("INSERT INTO " + old.sql() + " (" + String.join(", ", columns) + ") SELECT " + selected
+                    + " FROM " + staging);
+        } catch (SQLException e) {
+            if (SqlFailure.isUnrelatedToRow(e)) {
+                throw e;
+            }
+            throw refusedCopy(e);
+        }
+    }
+
+    /**
+     * Adds each column in a transaction of its own, because PostgreSQL blocks readers until that transaction ends.
+     *
+     * @return for each column of the staging table, its name in the old table
+     */
+    private List<String> addColumns(DatabaseTable old, DatabaseTable fresh) throws SQLException {
+        JsonRow present = new JsonRow(old.columnNames());
+        List<String> names = new ArrayList<>();
+        for (DatabaseColumn column : fresh.columns()) {
+            int index = present.index(column.name());
+            if (index < 0) {
+                execute("ALTER TABLE " + old.sql() + " ADD COLUMN "
+                        + definitions.get(column.name().toLowerCase(Locale.ROOT)));
+                session.commit();
+            }
+            names.add((index < 0 ? column : old.columns().get(index)).quoted());
+        }
+        return names;
+    }
+
+    /** The staging table lacks the constraints and triggers that the user has added. Only a direct write finds their records. */
+    private IOException refusedCopy(SQLException cause) throws SQLException {
+        session.connection().rollback();
+        replacement.claims.recordRefusedCopy();
+        session.commit();
+        dropStaging();
+        return new RetriableFailure(
+                sink.database() + ": " + sink.system() + " refuses some of the new rows, so they are written again to"
+                        + " find their records: " + SqlFailure.line(cause),
+                cause);
+    }
+
+    private void dropStaging() throws SQLException {
+        session.execute("DROP TABLE IF EXISTS " + staging);
+        session.commit();
+    }
+
+    private void execute(String sql) throws SQLException {
+        session.execute(sql);
+        log.info("{}: {}", sink.database(), sql);
+    }
+
+    @Override
+    public void close() throws IOException {
+        session.close();
+    }
+}
