@@ -102,7 +102,7 @@ class KilledDatabaseIT {
     private static void expectNoLockedRow(String url) throws SQLException {
         try (Connection connection = DriverManager.getConnection(url, "", "");
                 Statement sql = connection.createStatement()) {
-            assertThat(sql.executeUpdate("UPDATE splashdam_offsets SET epoch = epoch + 1"))
+            assertThat(sql.executeUpdate("UPDATE splashdam_offsets SET epoch = epoch + 1 WHERE part >= 0"))
                     .isEqualTo(TABLES.size());
         }
     }
@@ -112,7 +112,7 @@ class KilledDatabaseIT {
                 Statement sql = connection.createStatement()) {
             for (String table : TABLES) {
                 ResultSet row = sql.executeQuery("SELECT next_offset, (SELECT COUNT(id) FROM " + table + ")"
-                        + " FROM splashdam_offsets WHERE connector = '" + table + "'");
+                        + " FROM splashdam_offsets WHERE part = 0 AND connector = '" + table + "'");
                 row.next();
                 assertThat(row.getLong(2)).as("rows of " + table).isPositive().isEqualTo(row.getLong(1));
             }

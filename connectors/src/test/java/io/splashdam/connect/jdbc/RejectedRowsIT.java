@@ -175,7 +175,7 @@ class RejectedRowsIT {
             assertThat(rejected.get(2L)).contains(refusal.message()).doesNotContain("\n");
             assertThat(String.join(",", Tables.rows(connection, "SELECT id, name FROM items ORDER BY id")))
                     .isEqualTo(WRITTEN);
-            assertThat(Tables.rows(connection, "SELECT next_offset FROM splashdam_offsets"))
+            assertThat(Tables.rows(connection, "SELECT next_offset FROM splashdam_offsets WHERE part = 0"))
                     .containsExactly("4");
         }
     }
