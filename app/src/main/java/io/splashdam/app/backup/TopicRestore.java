@@ -10,6 +10,7 @@ import io.splashdam.shell.KafkaFailures;
 import io.splashdam.shell.Words;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.plan.EventTimeTopics;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -128,19 +129,32 @@ final class TopicRestore implements AutoCloseable {
                 copy(number, present[number], producer);
             }
         }
-        configure(source.topic().configs());
-        // In a compacted topic, a source that starts again replaces the old rows, and adds the changes since the
-        // backup.
-        if (!source.topic().configs().getOrDefault("cleanup.policy", "").contains("compact")) {
-            keepOffsetsOfSources();
-        }
+        configure(finalSettings());
+        continueClients();
     }
 
-    private void keepOffsetsOfSources() {
+    /** With this setting, our brokers count the retention from now on, so that old records do not expire at once. */
+    private Map<String, String> finalSettings() {
+        Map<String, String> settings = EventTimeTopics.settings(source.topic().configs());
+        if (!EventTimeTopics.UNLIMITED.equals(settings.get(EventTimeTopics.AFTER_MAX_MS))) {
+            report.note("topic '" + name + "' has its own " + EventTimeTopics.AFTER_MAX_MS
+                    + ", so records whose timestamps are older than its retention expire at once");
+        }
+        return settings;
+    }
+
+    private void continueClients() throws IOException {
         Map<String, Object> config =
                 connect.clientConfig(Map.of("fetch.max.wait.ms", 10, "enable.metrics.push", false));
         try (LogClient log = KafkaCluster.at(connect.bootstrap(), config)) {
-            SourceOffsets.keepFor(log, name, System.currentTimeMillis());
+            // In a compacted topic, a source that starts again replaces the old rows, and adds the changes since the
+            // backup.
+            if (!source.topic().configs().getOrDefault("cleanup.policy", "").contains("compact")) {
+                SourceOffsets.keepFor(log, name, System.currentTimeMillis());
+            }
+            if (name.equals(source.topic().name())) {
+                new RestoredReaders(source, committing, report).run(log, admin, connect.bootstrap());
+            }
         }
     }
 

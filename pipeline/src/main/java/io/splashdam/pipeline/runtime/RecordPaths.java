@@ -51,6 +51,25 @@ final class RecordPaths {
             return node instanceof SourceNode source && part.isReadAsTable(source);
         }
 
+        /** Returns true for the source of a table or of a global store. */
+        boolean fillsTable() {
+            return isGlobal || readsTable();
+        }
+
+        /** Returns true if a source only fills tables that have neither versions nor event times. */
+        boolean needsOnlyLastRows() {
+            return isGlobal
+                    || (readsTable()
+                            && !hasEventTime()
+                            && part.childrenOf(node.name()).stream().allMatch(this::isTableWithoutVersions));
+        }
+
+        private boolean isTableWithoutVersions(TopologyNode child) {
+            return child instanceof ProcessorNode processor
+                    && processor.operator().isTableSource()
+                    && !new Step(app, part, child, false).closesByTime();
+        }
+
         boolean readsTableBesideStream() {
             return isGlobal || (readsTable() && !part.sources().stream().allMatch(part::isReadAsTable));
         }

@@ -27,11 +27,11 @@ import org.slf4j.LoggerFactory;
 /** Decides which topics a pipeline creates, and compares the existing ones with their declarations. It changes nothing. */
 final class TopicPlan {
     private static final Logger log = LoggerFactory.getLogger(TopicPlan.class);
-    private static final String CLEANUP = "cleanup.policy";
     private static final String CREATE = "create.missing.topics";
 
     private final PipelineParts parts;
     private final LogClient logClient;
+    private final TableTopics tables;
     private final Map<String, List<String>> readers;
     private final Map<String, List<String>> writers;
     private final Map<String, TopicDefinition> declared = new TreeMap<>();
@@ -44,6 +44,7 @@ final class TopicPlan {
     private TopicPlan(PipelineParts parts, LogClient logClient) {
         this.parts = parts;
         this.logClient = logClient;
+        this.tables = new TableTopics(parts);
         this.readers = parts.readers();
         this.writers = parts.writers();
         parts.topics().forEach(topic -> declared.put(topic.name(), topic));
@@ -254,13 +255,7 @@ final class TopicPlan {
         }
         TopicDefinition given = declared.get(topic);
         settings.putAll(given == null ? Map.of() : given.settings());
-        if (parts.applications().stream()
-                        .anyMatch(each -> each.topology().restoredTopics().contains(topic))
-                && !settings.containsKey(CLEANUP)) {
-            // Retention would lose entries of the store, and compaction the records that other readers have not read.
-            boolean isShared = readers.getOrDefault(topic, List.of()).size() > 1;
-            settings.putIfAbsent(isShared ? "retention.ms" : CLEANUP, isShared ? "-1" : "compact");
-        }
+        tables.defaults(topic, settings).forEach(settings::putIfAbsent);
         for (ConnectorDefinition connector : parts.connectors()) {
             if (connector.source() != null && connector.topic().equals(topic)) {
                 connector.source().topicDefaults().forEach(settings::putIfAbsent);

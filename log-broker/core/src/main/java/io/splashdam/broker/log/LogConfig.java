@@ -21,6 +21,8 @@ import io.splashdam.broker.log.segment.SegmentLimits;
  * @param compact whether {@code cleanup.policy} contains {@code compact}
  * @param delete whether {@code cleanup.policy} contains {@code delete}
  * @param compaction the settings of the log cleaner, used only if {@code compact} is set
+ * @param hasEventTimes whether the topic itself has an unlimited {@code message.timestamp.after.max.ms}. Its timestamps then
+ *     come from the data, and do not tell when a record was written (ADR 186)
  */
 public record LogConfig(
         Durability durability,
@@ -38,7 +40,8 @@ public record LogConfig(
         TimestampType timestampType,
         boolean compact,
         boolean delete,
-        CompactionConfig compaction)
+        CompactionConfig compaction,
+        boolean hasEventTimes)
         implements SegmentLimits {
     /** Validates the settings. */
     public LogConfig {

@@ -5,6 +5,7 @@ import io.splashdam.broker.log.segment.LogEnd;
 import io.splashdam.broker.log.segment.Segment;
 import io.splashdam.broker.log.segment.Segments;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -96,12 +97,27 @@ public final class LogRetention {
     /** A segment of unknown age does not expire. Earlier ones still do, and {@code retention.bytes} still applies. */
     private boolean isExpired(Segment segment, long nowMs) throws IOException {
         try {
-            return log.config().retentionMs() >= 0
-                    && nowMs - Retention.timeOf(segment) > log.config().retentionMs();
+            long retentionMs = log.config().retentionMs();
+            return retentionMs >= 0
+                    && nowMs - Retention.timeOf(segment) > retentionMs
+                    && (!countsFromWrite() || nowMs - writtenMs(segment) > retentionMs);
         } catch (CorruptLogException e) {
             log.damage().report(e);
             return false;
         }
+    }
+
+    /** The log cleaner writes the files of a compacted topic again and again, so that they would never expire. */
+    private boolean countsFromWrite() {
+        return log.config().hasEventTimes() && !log.config().compact();
+    }
+
+    /** Returns the time of the last append. For a segment in memory, only the time of its creation is known. */
+    private long writtenMs(Segment segment) {
+        Path root = log.disk().root();
+        return root == null
+                ? segment.createdMs()
+                : root.resolve(segment.file().path()).toFile().lastModified();
     }
 
     private List<Retention.Candidate> retained(long nowMs, boolean isLeader) throws IOException {

@@ -137,7 +137,8 @@ class TopicConfigTest {
                         TimestampType.LOG_APPEND_TIME,
                         true,
                         false,
-                        CompactionConfig.defaults()));
+                        CompactionConfig.defaults(),
+ false));
     }
 
     @Test

@@ -46,7 +46,8 @@ public final class LogConfigBuilder {
                 TimestampType.CREATE_TIME,
                 false,
                 true,
-                CompactionConfig.defaults());
+                CompactionConfig.defaults(),
+                false);
     }
 
     public static LogConfigBuilder from(LogConfig base) {
@@ -103,6 +104,7 @@ public final class LogConfigBuilder {
                 base.timestampType(),
                 compact,
                 delete,
-                compaction);
+                compaction,
+                base.hasEventTimes());
     }
 }

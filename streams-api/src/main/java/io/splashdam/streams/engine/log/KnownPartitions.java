@@ -1,11 +1,16 @@
 package io.splashdam.streams.engine.log;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.StartFailure;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +46,38 @@ public final class KnownPartitions {
         this.logClient = logClient;
         this.group = group;
         this.topic = topic;
+    }
+
+    /**
+     * Describes a group that has read a partition.
+     *
+     * @param topicId the id that the topic had
+     * @param entryTopic the compacted topic that has the record
+     */
+    public record Reader(String group, TopicPartition partition, String topicId, String entryTopic) {
+        /** Lets {@link #expectNew} fail for the present topic too, because it has the records that the group has read. */
+        public void requireOffset(LogClient logClient, long nowMs) {
+            new KnownPartitions(logClient, group, entryTopic).onCommitted(Set.of(partition), nowMs);
+        }
+    }
+
+    /** Returns the applications and sinks that have read a deleted topic with this name, and not yet the present one. */
+    public static List<Reader> readersOfEarlierTopic(LogClient logClient, String name) {
+        Pattern ofTopic = Pattern.compile(Pattern.quote(PREFIX) + "(.+) " + Pattern.quote(name) + "-(\\d+)");
+        String presentId = logClient.topicId(name);
+        List<Reader> readers = new ArrayList<>();
+        for (String topic : logClient.topics()) {
+            if (topic.endsWith(EngineConfig.definitionsTopic("")) || topic.endsWith(CONNECTOR_TOPIC_SUFFIX)) {
+                CompactedTopic.read(logClient, topic).forEach((key, topicId) -> {
+                    Matcher entry = ofTopic.matcher(key);
+                    if (entry.matches() && !topicId.equals(presentId)) {
+                        var partition = new TopicPartition(name, Integer.parseInt(entry.group(2)));
+                        readers.add(new Reader(entry.group(1), partition, topicId, topic));
+                    }
+                });
+            }
+        }
+        return readers;
     }
 
     /**

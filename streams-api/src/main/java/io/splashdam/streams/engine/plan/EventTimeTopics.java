@@ -7,6 +7,8 @@ import java.util.Map;
 /**
  * Lets new topics accept event times in the future (ADR 178). The brokers' default of one hour is meant for the clocks of
  * producers. An event time comes from the data, and a single wrong one would stop an application at each start.
+ *
+ * <p>Our brokers also count the retention of such a topic from the time of writing, so old events do not expire at once (ADR 186).
  */
 public final class EventTimeTopics {
     public static final String AFTER_MAX_MS = "message.timestamp.after.max.ms";

@@ -22,11 +22,13 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Describes one topic of a backup.
  *
  * @param startOffsets the log start offsets by partition; a missing one is 0
+ * @param offsetLogs the logs with the offsets of groups. They are not verified, because the records do not depend on them
  * @param verified the files that a restore of the topic needs
  */
 public record BackedUpTopic(
@@ -34,6 +36,7 @@ public record BackedUpTopic(
         Map<Integer, Long> startOffsets,
         List<Path> logs,
         List<Path> transactionLogs,
+        List<Path> offsetLogs,
         Summary verified) {
     /** Verifies the files of the topic, the transactions and the metadata. Damage in other topics does not matter. */
     public static BackedUpTopic read(Path backup, String name, Progress progress) throws IOException {
@@ -55,12 +58,14 @@ public record BackedUpTopic(
         Map<Integer, Long> starts = CheckpointFile.read(disk).entries().stream()
                 .filter(each -> each.topicId().equals(topic.id()))
                 .collect(Collectors.toMap(CheckpointEntry::partition, CheckpointEntry::startOffset));
-        TopicImage states = image.topic(ClusterImage.TRANSACTIONS_TOPIC);
         return new BackedUpTopic(
-                topic, starts, logs(backup, topic), states == null ? List.of() : logs(backup, states), verified);
+                topic, starts, logs(backup, topic), logs(backup, image.topic(ClusterImage.TRANSACTIONS_TOPIC)), logs(backup, image.topic(ClusterImage.OFFSETS_TOPIC)), verified);
     }
 
-    private static List<Path> logs(Path backup, TopicImage topic) {
+    private static List<Path> logs(Path backup, @Nullable TopicImage topic) {
+        if (topic == null) {
+            return List.of();
+        }
         return IntStream.range(0, topic.partitions())
                 .mapToObj(number -> backup.resolve(LogFiles.LOGS).resolve(topic.name() + "-" + number))
                 .toList();
