@@ -243,12 +243,10 @@ public final class SinkTask extends ConnectorTask {
             new SinkRewind(name, rewindable, checked, logClient).run(skipped, opened);
         }
         openedSink.skipping(skipped);
-        Map<TopicPartition, Long> committed = checked.committed();
-        Map<TopicPartition, Long> positions = openedSink.positions();
         var knownPartitions = new KnownPartitions(logClient, group, SourceOffsets.topicOf(applicationId));
         for (TopicPartition partition : partitions) {
+            long reached = checked.reached(partition, openedSink);
             long start = checked.start(partition, openedSink);
-            long reached = Math.max(positions.getOrDefault(partition, -1L), committed.getOrDefault(partition, -1L));
             if (reached >= 0) {
                 missedUnlessSkipped(partition, reached, start);
             } else if (!openedSink.storesPositions()) {
