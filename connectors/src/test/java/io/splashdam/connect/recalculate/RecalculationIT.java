@@ -363,7 +363,9 @@ class RecalculationIT {
             pipeline.returnToSavepoint(saved);
         }
 
-        assertThat(run(program(SPLIT)).differences()).isEmpty();
+        // Only a table without a key cannot be corrected row by row.
+        assertThat(run(program(SPLIT)).differences()).extracting(Difference::part).containsExactly("sink.rows");
+        assertThat(run(program(SPLIT).recalculateOnChange()).recalculation().parts()).containsExactly("sink.rows");
         expectFresh(SPLIT);
         run(program(SPLIT.withWindowHours(6)).recalculateOnChange());
         expectFresh(SPLIT.withWindowHours(6));

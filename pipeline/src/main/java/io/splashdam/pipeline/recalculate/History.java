@@ -16,12 +16,19 @@ import java.util.function.LongConsumer;
 
 /** Finds out which records a topic has lost. Reads the log, and changes nothing. */
 record History(Cluster cluster) {
+    /** Returns true if a topic exists, and retention has deleted some of its records. */
+    boolean hasExpired(String topic) {
+        return cluster.logClient().partitionCount(topic) > 0
+                && cluster.offsets(topic, Start.BEGINNING).values().stream().anyMatch(offset -> offset > 0)
+                && deletes(topic);
+    }
+
     /** Describes the records that retention has deleted, or returns nothing if there are none. */
     Optional<String> expired(String topic) {
-        Map<TopicPartition, Long> first = cluster.offsets(topic, Start.BEGINNING);
-        if (first.values().stream().allMatch(offset -> offset == 0) || !deletes(topic)) {
-            return Optional.empty();
-        }
+        if (!hasExpired(topic)) {
+ return Optional.empty();
+ }
+ Map<TopicPartition, Long> first = cluster.offsets(topic, Start.BEGINNING);
         OptionalLong sinceMs = first.entrySet().stream().filter(each -> each.getValue() > 0).flatMapToLong(each -> firstTimestampMs(each.getKey()).stream())
                 .max();
         return Optional.of(

@@ -104,7 +104,7 @@ final class Review {
     /** A fresh run has all records of the topics that the pipeline writes itself. */
     private void findExpiredInput(Part part) {
         for (String topic : part.stage().reads()) {
-            if (writersOf(topic).findAny().isPresent() && cluster.hasExpired(topic, List.of())) {
+            if (writersOf(topic).findAny().isPresent() && new History(cluster).hasExpired(topic)) {
                 add(part, "it has started after records of topic " + topic + " had expired");
             }
         }

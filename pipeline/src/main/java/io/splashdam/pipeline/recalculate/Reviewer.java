@@ -1,5 +1,8 @@
 package io.splashdam.pipeline.recalculate;
 
+import io.splashdam.streams.engine.log.LogAccessFailure;
+import io.splashdam.streams.engine.plan.StartFailure;
+
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.Recalculation.Obstacle;
@@ -96,20 +99,32 @@ final class Reviewer implements AutoCloseable {
     /**
      * Executes a plan unless it has obstacles, which the result then contains.
      *
-     * @param planner is called again after each wait, because another instance may have done the work meanwhile
+     * @param planner is called again after the election, because another instance may have done the work meanwhile
      */
     Recalculation recalculate(Function<Review, RecalculationPlan> planner, Set<String> allowed)
             throws InterruptedException {
-        Recalculation first = planner.apply(reviewWithConflicts()).describe(allowed);
-        if (first.steps().isEmpty() || !first.obstacles().isEmpty()) {
-            return first;
-        }
+        if (isUpToDate(planner)) {
+ return Recalculation.NONE;
+ }
         try (Election election = logClient.election(run.definition().id() + "-recalculation")) {
             while (election != null && election.role() != Election.Role.ACTIVE) {
                 run.pause();
                 Thread.sleep(ELECTION_CHECK_MS);
             }
             return executeIfStopped(planner.apply(reviewWithConflicts()), allowed);
+        }
+    }
+
+    /** Saves the usual start an election. */
+    private boolean isUpToDate(Function<Review, RecalculationPlan> planner) {
+        try {
+            return planner.apply(reviewWithConflicts()).parts().isEmpty();
+        } catch (LogAccessFailure | StartFailure e) {
+            if (LogAccessFailure.isTimeout(e)) {
+                throw e;
+            }
+            // Another instance may be deleting the topics. Otherwise the next review fails in the same way.
+            return false;
         }
     }
 

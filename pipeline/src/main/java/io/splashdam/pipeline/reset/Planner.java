@@ -1,5 +1,8 @@
 package io.splashdam.pipeline.reset;
 
+import io.splashdam.pipeline.definition.PipelineDefinition;
+import io.splashdam.pipeline.runtime.TableTopics;
+
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
@@ -125,6 +128,11 @@ final class Planner {
             return;
         }
         Journal.Topic wanted = before != null ? before : cluster.describe(topic);
+        PipelineDefinition definition = request.definition();
+        if (definition != null) {
+            Map<String, String> settings = new TableTopics(definition.parts()).renewed(topic, wanted.config());
+            wanted = new Journal.Topic(wanted.partitions(), wanted.replicationFactor(), settings);
+        }
         for (TopicDefinition declared : request.declared()) {
             wanted = declared.name().equals(topic) ? wanted.with(declared) : wanted;
         }

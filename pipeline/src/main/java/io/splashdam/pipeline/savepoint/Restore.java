@@ -67,7 +67,10 @@ final class Restore {
     /** The outputs that have changed since the savepoint. */
     private final Map<String, Manifest.Output> changed = new TreeMap<>();
 
-    Restore(Request request, ReturnOperation operation) {
+    /** The sinks whose targets can keep results of the undone version. */
+ private final Set<String> uncorrected = new TreeSet<>();
+
+ Restore(Request request, ReturnOperation operation) {
         Path directory = operation.directory();
         if (!Files.isDirectory(directory)) {
             throw new PipelineException(
@@ -276,6 +279,7 @@ final class Restore {
                 continue;
             } else {
                 report.step("write again", stage, topic);
+ uncorrected.add(stage.toString());
                 report.note(stage + KEEPS + "the records of " + topic
                         + (isSameTopic(topic)
                                 ? " from the offsets " + output.ends() + " to before " + cluster.ends(topic)
@@ -302,11 +306,13 @@ final class Restore {
     private void noteKeptRows(ResetStage stage, String topic, Manifest.Output output) {
         String kept = correct(topic, output, true, true);
         if (!kept.isEmpty()) {
+ uncorrected.add(stage.toString());
             report.note(stage + KEEPS + "the rows " + kept
                     + ". Their earlier records may have expired, or they are not plain JSON;"
                     + " delete those that are new before the next start");
         }
         if (!isSameTopic(topic) || cluster.hasExpired(topic, output.ends())) {
+ uncorrected.add(stage.toString());
             report.note(
                     stage + KEEPS + "the rows whose records have been deleted from " + topic + " since the savepoint");
         }
@@ -366,6 +372,9 @@ final class Restore {
     private void restoreProvenance() {
         var provenanceLog = new ProvenanceLog(cluster.logClient(), request.pipelineId());
         Optional.ofNullable(manifest.provenance()).ifPresent(provenanceLog::write);
+        var undone = new io.splashdam.pipeline.provenance.Reason(
+                Cause.RESET, "its target still has results that a return to a savepoint has undone, unless they were removed");
+        provenanceLog.update(uncorrected, (key, entry) -> entry.with(undone));
         for (String topic : changed.keySet()) {
             if (!isSameTopic(topic)) {
                 var reason = new io.splashdam.pipeline.provenance.Reason(

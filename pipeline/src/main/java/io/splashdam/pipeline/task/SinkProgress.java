@@ -124,9 +124,7 @@ final class SinkProgress {
     }
 
     private long limit(TopicPartition partition) {
-        return CommitMetadata.decode(committedMetadata.getOrDefault(partition, ""))
-                .emittedMs()
-                .getOrDefault(LIMIT, Long.MAX_VALUE);
+        return entry(partition, LIMIT, Long.MAX_VALUE);
     }
 
     /** Returns the offset up to which a target that is ahead is known to agree with the log. */
