@@ -55,7 +55,8 @@ final class TableChanges {
             int index = names.index(column.name());
             if (index < 0 && !isNamed(column)) {
                 addRemoved(column);
-            } else if (index >= 0 && !typeOf(column).equals(typeOf(fresh.columns().get(index)))) {
+            } else if (index >= 0
+                    && !typeOf(column).equals(typeOf(fresh.columns().get(index)))) {
                 addRetyped(column, typeOf(fresh.columns().get(index)));
             }
         }

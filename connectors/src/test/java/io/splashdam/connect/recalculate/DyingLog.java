@@ -1,31 +1,18 @@
 package io.splashdam.connect.recalculate;
 
+import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.engine.log.LogAdmin;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.LogConnection;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.util.Set;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
-
-import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.Difference;
-import io.splashdam.pipeline.PipelineException.Reason;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
-import java.lang.reflect.Proxy;
-import java.sql.ResultSet;
-import java.sql.Connection;
-import java.lang.reflect.Method;
-import java.lang.reflect.InvocationTargetException;
-
-/** Lets the thread that starts a pipeline die before one of its changes of the log. All its later changes fail too. */
+/** Lets a recalculation die before one of its changes of the log. All its later changes fail too. */
 final class DyingLog {
     private static final Set<String> CHANGES =
             Set.of("transaction", "createTopicIfAbsent", "deleteTopics", "createTopic", "setOffsets", "fence");
 
-    private final Thread victim = Thread.currentThread();
     private int changesLeft;
 
     /** Is an error, so that no handler of the product tidies up. */
@@ -45,13 +32,19 @@ final class DyingLog {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(),
                 new Class<?>[] {type},
-                (proxy, method, arguments) -> method.getName().equals("unwrap") && ((Class<?>) arguments[0]).isInstance(proxy)
-                        ? proxy
-                        : call(real, method, arguments)));
+                (proxy, method, arguments) ->
+                        method.getName().equals("unwrap") && ((Class<?>) arguments[0]).isInstance(proxy)
+                                ? proxy
+                                : call(real, method, arguments)));
+    }
+
+    private static boolean isRecalculating() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().endsWith(".Recalculator")));
     }
 
     private Object call(Object real, Method method, Object[] arguments) throws Throwable {
-        if (Thread.currentThread().equals(victim) && CHANGES.contains(method.getName()) && --changesLeft < 0) {
+        if (CHANGES.contains(method.getName()) && isRecalculating() && --changesLeft < 0) {
             throw new Killed();
         }
         try {

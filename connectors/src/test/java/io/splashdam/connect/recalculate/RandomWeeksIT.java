@@ -1,27 +1,17 @@
 package io.splashdam.connect.recalculate;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.process.Soak;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.nio.file.Path;
-import io.splashdam.broker.process.Soak;
-import io.splashdam.broker.Splashdam;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import java.util.TreeMap;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
-
-import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.Difference;
-import io.splashdam.pipeline.PipelineException.Reason;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
-import java.lang.reflect.Proxy;
-import java.sql.ResultSet;
-import java.sql.Connection;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the results after random edits with those of a plain loop. See docs/internals/testing.md. */
 class RandomWeeksIT {

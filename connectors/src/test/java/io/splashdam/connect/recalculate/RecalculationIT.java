@@ -1,49 +1,44 @@
 package io.splashdam.connect.recalculate;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.concurrent.CompletableFuture;
-import io.splashdam.streams.kstream.Consumed;
-import java.time.Duration;
-import io.splashdam.streams.embedded.Embedded;
-import io.splashdam.connect.file.FileSink;
-import java.util.function.Function;
-import java.io.IOException;
-import java.util.function.IntFunction;
-import java.util.List;
-import io.splashdam.streams.LogCapture;
-import io.splashdam.streams.LogConnection;
-import java.util.concurrent.atomic.LongAdder;
-import java.util.Map;
-import io.splashdam.streams.kstream.Materialized;
-import java.nio.file.Path;
-import io.splashdam.pipeline.Pipeline;
-import io.splashdam.pipeline.PipelineBuilder;
-import io.splashdam.pipeline.PipelineException;
-import io.splashdam.pipeline.PipelineSummary;
-import io.splashdam.pipeline.RecalculateOptions;
-import io.splashdam.pipeline.Recalculation;
-import java.sql.SQLException;
-import org.apache.kafka.common.serialization.Serdes;
-import io.splashdam.broker.Splashdam;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import io.splashdam.streams.embedded.TopicWriter;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.Splashdam;
+import io.splashdam.connect.file.FileSink;
 import io.splashdam.pipeline.Difference;
+import io.splashdam.pipeline.Pipeline;
+import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
-import java.lang.reflect.Proxy;
-import java.sql.ResultSet;
+import io.splashdam.pipeline.PipelineSummary;
+import io.splashdam.pipeline.RecalculateOptions;
+import io.splashdam.pipeline.Recalculation;
+import io.splashdam.streams.LogCapture;
+import io.splashdam.streams.LogConnection;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.embedded.TopicWriter;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Materialized;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Edits a pipeline after its first run, as in the examples of ADR 184. */
 @Timeout(120)
@@ -77,7 +72,8 @@ class RecalculationIT {
                 .hasMessageContainingAll("march.csv", "pipeline.recalculate()", "pipeline.accept()");
         assertThat(input.found(SPLIT)).isEqualTo(before);
 
-        assertThat(recalculate(program(SPLIT), new RecalculateOptions()).differences()).isEmpty();
+        assertThat(recalculate(program(SPLIT), new RecalculateOptions()).differences())
+                .isEmpty();
         expectFresh(SPLIT);
     }
 
@@ -158,7 +154,8 @@ class RecalculationIT {
         assertThat(failure(program(SPLIT)).reason()).isEqualTo(Reason.INCOMPLETE);
         assertThat(failure(program(SPLIT))).hasMessageContainingAll("In an earlier run", "pipeline.recalculate()");
 
-        assertThat(recalculate(program(SPLIT), new RecalculateOptions()).differences()).isEmpty();
+        assertThat(recalculate(program(SPLIT), new RecalculateOptions()).differences())
+                .isEmpty();
         expectFresh(SPLIT);
     }
 
@@ -169,7 +166,8 @@ class RecalculationIT {
         }
         input.add("april", "s1", 800, 900);
 
-        assertThat(run(program(SPLIT).recalculateOnChange()).recalculation().parts()).contains("app.daily");
+        assertThat(run(program(SPLIT).recalculateOnChange()).recalculation().parts())
+                .contains("app.daily");
 
         expectFresh(SPLIT);
     }
@@ -181,7 +179,9 @@ class RecalculationIT {
         input.writeShops();
 
         try (LogCapture log = new LogCapture()) {
-            assertThat(run(program(SPLIT)).differences()).extracting(Difference::part).containsExactly("source.shops");
+            assertThat(run(program(SPLIT)).differences())
+                    .extracting(Difference::part)
+                    .containsExactly("source.shops");
             assertThat(log.text()).doesNotContain("mixed");
         }
 
@@ -223,7 +223,10 @@ class RecalculationIT {
         PipelineBuilder program = program(SPLIT.withFactor(2)).recalculateOnChange();
 
         try (Pipeline pipeline = build(program)) {
-            assertThat(pipeline.plan().recalculation().obstacles()).singleElement().asString().contains("april.csv");
+            assertThat(pipeline.plan().recalculation().obstacles())
+                    .singleElement()
+                    .asString()
+                    .contains("april.csv");
         }
         assertThat(failure(program)).hasMessageContaining("new RecalculateOptions().allow(\"source.orders\")");
 
@@ -236,8 +239,10 @@ class RecalculationIT {
     void effectsAndOtherReadersNeedAChoice() throws Exception {
         var calls = new LongAdder();
         Function<Shop, PipelineBuilder> notifying = shop -> program(shop)
-                .application("mail", builder -> builder.stream("large", Consumed.of(String.class))
-                        .foreach((key, sale) -> calls.increment()));
+                .application(
+                        "mail",
+                        builder -> builder.stream("large", Consumed.of(String.class))
+                                .foreach((key, sale) -> calls.increment()));
         run(notifying.apply(SPLIT));
         run(Pipeline.builder("audit").sink("revenue", FileSink.into(input.directory.resolve("audit"))));
 
@@ -264,7 +269,8 @@ class RecalculationIT {
 
         assertThat(failure(doubled.recalculateOnChange())).hasMessageContaining("sink.revenue-sink");
 
-        assertThat(recalculate(doubled, new RecalculateOptions().allow("sink.revenue-sink")).differences())
+        assertThat(recalculate(doubled, new RecalculateOptions().allow("sink.revenue-sink"))
+                        .differences())
                 .extracting(Difference::part)
                 .containsExactly("sink.revenue-sink");
         assertThat(input.rows("revenue", "city, cents")).contains("Rome,1", "Bergen,1000");
@@ -274,10 +280,12 @@ class RecalculationIT {
     void serviceContinuesAsMixedIfTheHistoryOfAProducerIsMissing() throws Exception {
         IntFunction<PipelineBuilder> counting = least -> Pipeline.builder("clicks")
                 .topic("clicks", 1)
-                .application("count", builder -> builder.withTypes().stream("clicks", Consumed.of(String.class))
-                        .filter((page, user) -> user.length() >= least)
-                        .groupByKey()
-                        .count(Materialized.as("counts")))
+                .application(
+                        "count",
+                        builder -> builder.withTypes().stream("clicks", Consumed.of(String.class))
+                                .filter((page, user) -> user.length() >= least)
+                                .groupByKey()
+                                .count(Materialized.as("counts")))
                 .recalculateOnChange();
         run(counting.apply(1));
         try (var clicks = TopicWriter.of(splashdam, "clicks", Serdes.String(), Serdes.String())) {
@@ -290,7 +298,9 @@ class RecalculationIT {
         try (Pipeline service = build(counting.apply(2))) {
             service.start();
 
-            assertThat(service.summary().differences()).extracting(Difference::kind).containsExactly(Difference.Kind.MIXED);
+            assertThat(service.summary().differences())
+                    .extracting(Difference::kind)
+                    .containsExactly(Difference.Kind.MIXED);
             assertThat(service.app().store("counts").get("home")).isEqualTo(1L);
         }
     }
@@ -344,7 +354,9 @@ class RecalculationIT {
             other.join();
 
             await().atMost(Duration.ofMinutes(1)).ignoreExceptions().untilAsserted(() -> expectFresh(doubled));
-            assertThat(Stream.of(one, two).filter(each -> !each.summary().recalculation().parts().isEmpty()))
+            assertThat(Stream.of(one, two)
+                            .filter(each ->
+                                    !each.summary().recalculation().parts().isEmpty()))
                     .hasSize(1);
         }
     }
@@ -364,8 +376,11 @@ class RecalculationIT {
         }
 
         // Only a table without a key cannot be corrected row by row.
-        assertThat(run(program(SPLIT)).differences()).extracting(Difference::part).containsExactly("sink.rows");
-        assertThat(run(program(SPLIT).recalculateOnChange()).recalculation().parts()).containsExactly("sink.rows");
+        assertThat(run(program(SPLIT)).differences())
+                .extracting(Difference::part)
+                .containsExactly("sink.rows");
+        assertThat(run(program(SPLIT).recalculateOnChange()).recalculation().parts())
+                .containsExactly("sink.rows");
         expectFresh(SPLIT);
         run(program(SPLIT.withWindowHours(6)).recalculateOnChange());
         expectFresh(SPLIT.withWindowHours(6));
@@ -385,7 +400,8 @@ class RecalculationIT {
         }
     }
 
-    private PipelineSummary recalculate(PipelineBuilder program, RecalculateOptions options) throws InterruptedException {
+    private PipelineSummary recalculate(PipelineBuilder program, RecalculateOptions options)
+            throws InterruptedException {
         try (Pipeline pipeline = build(program)) {
             pipeline.recalculate(options);
             return pipeline.runToEndKeepingWindows();

@@ -1,32 +1,19 @@
 package io.splashdam.connect.recalculate;
 
-import io.splashdam.streams.kstream.Consumed;
-import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.file.DataFiles;
-import io.splashdam.connect.jdbc.Database;
-import java.time.Duration;
 import io.splashdam.connect.file.FileSink;
-import java.time.Instant;
+import io.splashdam.connect.format.CsvLines;
+import io.splashdam.connect.jdbc.Database;
 import io.splashdam.connect.jdbc.JdbcSink;
-import java.nio.file.Path;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.TimeWindows;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
-
-import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.Difference;
-import io.splashdam.pipeline.PipelineException.Reason;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
-import java.lang.reflect.Proxy;
-import java.sql.ResultSet;
-import java.sql.Connection;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 
 /**
  * Describes one version of a shop's program. Its components stand for the edits of a developer.
@@ -80,12 +67,23 @@ record Shop(int factor, int largeCents, int windowHours, boolean isSplit, String
         PipelineBuilder pipeline = Pipeline.builder("shop")
                 .set("state.dir", directory.resolve("state").toString())
                 .source("shops", DataFiles.of(directory.resolve("shops.csv")).as(CsvLines.of("id")))
-                .source("orders", DataFiles.of(directory.resolve("orders") + "/*.csv").as(CsvLines.of("shop")))
+                .source(
+                        "orders",
+                        DataFiles.of(directory.resolve("orders") + "/*.csv").as(CsvLines.of("shop")))
                 .topic("orders", partitions)
-                .sink("revenue", JdbcSink.into(database, "revenue").replacing("start", "city").creatingTable(), Row.class);
+                .sink(
+                        "revenue",
+                        JdbcSink.into(database, "revenue")
+                                .replacing("start", "city")
+                                .creatingTable(),
+                        Row.class);
         addApplications(pipeline, factor, largeCents, windowHours);
         if (largeCents > 0) {
-            pipeline.sink("files", "large", FileSink.into(directory.resolve("large")).as(FileSink.Format.CSV), Sale.class)
+            pipeline.sink(
+                            "files",
+                            "large",
+                            FileSink.into(directory.resolve("large")).as(FileSink.Format.CSV),
+                            Sale.class)
                     .sink("rows", "large", JdbcSink.into(database, "large").creatingTable(), Sale.class);
         }
         return pipeline;
@@ -95,7 +93,12 @@ record Shop(int factor, int largeCents, int windowHours, boolean isSplit, String
     private void addApplications(PipelineBuilder pipeline, int times, int least, int hours) {
         if (isSplit) {
             pipeline.application("sales", builder -> sales(builder, times).to("sales"))
-                    .application(name, builder -> sum(builder.withTypes(Shop.class).stream("sales", Consumed.of(Sale.class)), least, hours));
+                    .application(
+                            name,
+                            builder -> sum(
+                                    builder.withTypes(Shop.class).stream("sales", Consumed.of(Sale.class)),
+                                    least,
+                                    hours));
         } else {
             pipeline.application(name, builder -> sum(sales(builder, times), least, hours));
         }

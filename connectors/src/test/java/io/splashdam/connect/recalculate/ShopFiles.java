@@ -1,36 +1,28 @@
 package io.splashdam.connect.recalculate;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.nio.file.DirectoryStream;
-import java.sql.DriverManager;
-import java.time.Duration;
-import io.splashdam.streams.embedded.Embedded;
-import java.nio.file.Files;
-import java.util.HashMap;
-import java.io.IOException;
-import java.time.Instant;
-import java.util.List;
-import io.splashdam.streams.engine.log.LogClient;
-import java.util.Map;
-import java.nio.file.Path;
-import java.sql.SQLException;
-import io.splashdam.broker.Splashdam;
-import java.util.stream.Stream;
-import java.util.TreeMap;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.Difference;
-import io.splashdam.pipeline.PipelineException.Reason;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
-import java.lang.reflect.Proxy;
-import java.sql.ResultSet;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.log.LogClient;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Holds the input of a {@link Shop}, writes it to files, and compares the outputs with those of a plain loop. */
 final class ShopFiles {
@@ -67,7 +59,9 @@ final class ShopFiles {
 
     void writeShops() throws IOException {
         Stream<String> rows = cities.entrySet().stream().map(each -> each.getKey() + "," + each.getValue());
-        Files.write(directory.resolve("shops.csv"), Stream.concat(Stream.of("id,city"), rows).toList());
+        Files.write(
+                directory.resolve("shops.csv"),
+                Stream.concat(Stream.of("id,city"), rows).toList());
     }
 
     void add(String file, String shop, long hoursAfterOpening, Object cents) throws IOException {
@@ -83,7 +77,9 @@ final class ShopFiles {
 
     void write(String file) throws IOException {
         Stream<String> lines = files.get(file).stream().map(Line::toString);
-        Files.write(path(file), Stream.concat(Stream.of("id,shop,placed,cents"), lines).toList());
+        Files.write(
+                path(file),
+                Stream.concat(Stream.of("id,shop,placed,cents"), lines).toList());
     }
 
     void rename(String file, String other) throws IOException {
@@ -104,7 +100,8 @@ final class ShopFiles {
         Map<String, Long> sums = new TreeMap<>();
         List<String> large = new ArrayList<>();
         long windowMs = Duration.ofHours(shop.windowHours()).toMillis();
-        for (Line line : Stream.concat(files.values().stream().flatMap(List::stream), deleted.stream()).toList()) {
+        for (Line line : Stream.concat(files.values().stream().flatMap(List::stream), deleted.stream())
+                .toList()) {
             String city = cities.get(line.shop());
             long cents = shop.factor() * Long.parseLong(line.cents());
             if (city != null) {
@@ -116,7 +113,12 @@ final class ShopFiles {
         }
         Collections.sort(large);
         return new Results(
-                sums.entrySet().stream().map(each -> each.getKey() + "," + each.getValue()).sorted().toList(), large, large);
+                sums.entrySet().stream()
+                        .map(each -> each.getKey() + "," + each.getValue())
+                        .sorted()
+                        .toList(),
+                large,
+                large);
     }
 
     /** The targets of sinks that the program no longer has are left out. */
@@ -172,6 +174,7 @@ final class ShopFiles {
         }
         log.deleteBefore(ends);
         await().pollDelay(Duration.ZERO)
-                .until(() -> ends.entrySet().stream().allMatch(end -> log.beginningOffset(end.getKey()) == end.getValue()));
+                .until(() ->
+                        ends.entrySet().stream().allMatch(end -> log.beginningOffset(end.getKey()) == end.getValue()));
     }
 }

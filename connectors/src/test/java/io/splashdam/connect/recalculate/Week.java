@@ -1,37 +1,27 @@
 package io.splashdam.connect.recalculate;
 
-import java.util.ArrayList;
-import java.util.concurrent.CompletableFuture;
-import io.splashdam.streams.embedded.Embedded;
-import java.util.concurrent.Executor;
-import java.io.IOException;
-import java.util.List;
-import io.splashdam.streams.LogConnection;
-import java.util.Map;
-import java.nio.file.Path;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.broker.Splashdam;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.RecalculateOptions;
+import io.splashdam.streams.LogConnection;
+import io.splashdam.streams.embedded.Embedded;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import io.splashdam.broker.Splashdam;
-import java.util.concurrent.TimeUnit;
-import java.util.TreeSet;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
-
-import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.Difference;
-import io.splashdam.pipeline.PipelineException.Reason;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
-import java.lang.reflect.Proxy;
-import java.sql.ResultSet;
-import java.sql.Connection;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 
 /** Edits the code and the files of a {@link Shop} at random for seven days, and checks the run of each day. */
 final class Week {
@@ -53,7 +43,7 @@ final class Week {
 
     private final Set<String> renamedFiles = new TreeSet<>();
 
- /** @param outcomes counts how the runs have ended */
+    /** @param outcomes counts how the runs have ended */
     Week(long seed, Splashdam splashdam, Path directory, Map<String, Integer> outcomes) throws IOException {
         this.random = new SplittableRandom(seed);
         this.splashdam = splashdam;
@@ -72,12 +62,12 @@ final class Week {
             if (random.nextInt(5) == 0) {
                 expire();
             }
-            int edits = random.nextInt(3);
+            int edits = random.nextInt(4);
             boolean hasEdit = false;
             for (int i = 0; i < edits; i++) {
                 hasEdit |= edit();
             }
-            while (hasEdit && random.nextInt(3) == 0) {
+            while (hasEdit && random.nextInt(5) < 2) {
                 interruptRun();
             }
             checkRun(hasEdit);
@@ -115,7 +105,11 @@ final class Week {
         readFiles.remove(file);
         for (int i = 1 + random.nextInt(12); i > 0; i--) {
             hour += random.nextInt(4);
-            input.add(file, "s" + random.nextInt(1, 5), hour - random.nextInt(maxAgeHours + 1), random.nextInt(100, 1000));
+            input.add(
+                    file,
+                    "s" + random.nextInt(1, 5),
+                    hour - random.nextInt(maxAgeHours + 1),
+                    random.nextInt(100, 1000));
         }
     }
 
@@ -128,7 +122,7 @@ final class Week {
             diary.add("rename " + file + " to " + other);
             input.rename(file, other);
             readFiles.add(other);
- renamedFiles.add(other);
+            renamedFiles.add(other);
         } else {
             diary.add("delete " + file);
             input.delete(file);
@@ -197,7 +191,7 @@ final class Week {
     /** Kills a recalculation before one of its steps, or stops the run that follows it. */
     private void interruptRun() throws Exception {
         boolean isKilled = random.nextBoolean();
-        int steps = random.nextInt(isKilled ? 45 : 150);
+        int steps = random.nextInt(isKilled ? 25 : 200);
         diary.add((isKilled ? "kill after changes: " : "stop after ms: ") + steps);
         LogConnection log = isKilled ? DyingLog.after(steps, Embedded.on(splashdam)) : Embedded.on(splashdam);
         try (Pipeline pipeline = program().build(log)) {
@@ -211,6 +205,9 @@ final class Week {
             } finally {
                 stop.join();
             }
+        } catch (IllegalStateException e) {
+            // The stop has come before the start.
+            assertThat(e).hasMessageContaining("can start only once");
         } catch (DyingLog.Killed e) {
             count("killed");
         } catch (PipelineException e) {
@@ -236,7 +233,8 @@ final class Week {
         if (!hasEdit || !isOnChange) {
             assertThat(summary.recalculation().parts()).isEmpty();
         }
-        boolean differs = summary.differences().stream().anyMatch(each -> !each.reason().contains("was deleted,"));
+        boolean differs =
+                summary.differences().stream().anyMatch(each -> !each.reason().contains("was deleted,"));
         if (differs && (!isOnChange || !input.deleted.isEmpty())) {
             assertThat(hasEdit).as("a run without an edit reports a difference").isTrue();
             count("reported");
@@ -270,7 +268,7 @@ final class Week {
         assertThat(summary.differences()).allMatch(each -> each.reason().contains("was deleted,"));
         assertThat(summary.differences().isEmpty()).isEqualTo(input.deleted.isEmpty());
         readFiles.addAll(input.files.keySet());
- renamedFiles.clear();
+        renamedFiles.clear();
     }
 
     private void count(String outcome) {

@@ -46,12 +46,19 @@ public final class CheckedRun implements AutoCloseable {
     private volatile List<String> storedLosses = List.of();
     private volatile @Nullable LossRecorder losses;
     private boolean isClosed;
+    private boolean isSecondRun;
+
+    /** True after {@link #recalculate}, which also covers what only the run finds. */
+    private boolean isAsked;
+
+    private Set<String> allowed;
 
     /** @param runs returns a new run that has not started, each time for the same pipeline */
     public CheckedRun(Supplier<PipelineRun> runs) {
         this.runs = runs;
         this.run = runs.get();
         this.keys = run.definition().settings().recalculation();
+        this.allowed = keys.allowed();
         this.fingerprints = new Fingerprints(run.definition());
     }
 
@@ -65,12 +72,13 @@ public final class CheckedRun implements AutoCloseable {
         return reviewing(reviewer -> {
             Review review = reviewer.reviewWithConflicts();
             Recalculation onChange = keys.isOnChange()
-                    ? reviewer.planOnChange(review, Occasion.RUN_TO_END).describe(keys.allowed())
+                    ? reviewer.planOnChange(review, Occasion.RUN_TO_END, allowed)
+                            .describe(allowed)
                     : Recalculation.NONE;
             boolean isAutomatic = !onChange.steps().isEmpty();
             Recalculation possible = isAutomatic
                     ? onChange
-                    : new RecalculationPlan(review, Occasion.COMMAND.isCause, false).describe(keys.allowed());
+                    : new RecalculationPlan(review, Occasion.COMMAND.isCause, false).describe(allowed);
             var shown = new Recalculation(review.differences(any -> true), possible.steps(), possible.obstacles());
             if (isAutomatic) {
                 // The present state is about to be deleted, so it says nothing about the start.
@@ -89,14 +97,16 @@ public final class CheckedRun implements AutoCloseable {
     }
 
     /** Discards the results that differ from those of a fresh run, or throws a {@link PipelineException} with the obstacles. */
-    public Recalculation recalculate(Set<String> allowed, boolean includesAll) {
+    public Recalculation recalculate(Set<String> alsoAllowed, boolean includesAll) {
         Set<String> all = new TreeSet<>(keys.allowed());
-        all.addAll(allowed);
+        all.addAll(alsoAllowed);
         Recalculation result = reviewing(reviewer -> reviewer.recalculate(
                 review -> new RecalculationPlan(review, Occasion.COMMAND.isCause, includesAll), all));
         if (!result.obstacles().isEmpty()) {
             throw Refusals.impossible(result);
         }
+        isAsked = true;
+        allowed = all;
         recalculation = result;
         return result;
     }
@@ -127,7 +137,7 @@ public final class CheckedRun implements AutoCloseable {
             @Override
             public void beforeChecks() throws InterruptedException {
                 try (Reviewer reviewer = new Reviewer(run, fingerprints)) {
-                    boolean hasWarned = keys.isOnChange() && !recalculateOnChange(reviewer, occasion);
+                    boolean hasWarned = (keys.isOnChange() || isSecondRun) && !recalculateOnChange(reviewer, occasion);
                     Review review = reviewer.review();
                     if (isBlocked(review)) {
                         throw Refusals.blocked(review);
@@ -148,7 +158,8 @@ public final class CheckedRun implements AutoCloseable {
 
     /** Returns false if a service continues without the recalculation that it needs. */
     private boolean recalculateOnChange(Reviewer reviewer, Occasion occasion) throws InterruptedException {
-        Recalculation result = reviewer.recalculate(review -> reviewer.planOnChange(review, occasion), keys.allowed());
+        Recalculation result =
+                reviewer.recalculate(review -> reviewer.planOnChange(review, occasion, allowed), allowed);
         if (result.obstacles().isEmpty()) {
             recalculation = result.steps().isEmpty() ? recalculation : result;
             return true;
@@ -175,7 +186,9 @@ public final class CheckedRun implements AutoCloseable {
                         .replace(sink.stage().id(), replacement);
             }
         }
-        var recorder = new LossRecorder(review, run.instance(), occasion == Occasion.RUN_TO_END);
+        boolean isFirstRun = review.parts.stream().noneMatch(review::hasProgress);
+        var recorder = new LossRecorder(
+                review, run.instance(), occasion == Occasion.RUN_TO_END && (isFirstRun || isSecondRun));
         losses = recorder;
         show(review);
         List<Difference> notable = review.differences(cause -> cause != Cause.NEWER_ROWS);
@@ -229,11 +242,11 @@ public final class CheckedRun implements AutoCloseable {
         return reviewing(reviewer -> {
             Review review = reviewer.review();
             show(review);
-            if (!keys.isOnChange()) {
+            if (!keys.isOnChange() && !isAsked) {
                 return false;
             }
             Recalculation next =
-                    reviewer.planOnChange(review, Occasion.RUN_TO_END).describe(keys.allowed());
+                    reviewer.planOnChange(review, Occasion.RUN_TO_END, allowed).describe(allowed);
             return !next.steps().isEmpty() && next.obstacles().isEmpty();
         });
     }
@@ -250,6 +263,7 @@ public final class CheckedRun implements AutoCloseable {
             }
             run = runs.get();
         }
+        isSecondRun = true;
     }
 
     /** Returns what the pipeline has done so far, also after it has been closed. */

@@ -1,7 +1,5 @@
 package io.splashdam.pipeline.recalculate;
 
-import io.splashdam.streams.StreamsConfig;
-
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.SourceConnector;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
@@ -10,6 +8,7 @@ import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.fingerprint.CodeFingerprint;
 import io.splashdam.pipeline.plugin.PluginDefinition;
 import io.splashdam.pipeline.provenance.Provenance;
+import io.splashdam.streams.StreamsConfig;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -60,7 +59,8 @@ final class Fingerprints {
     private static Map<String, Object> givenSettings(StreamsConfig config) {
         Map<String, Object> given = new HashMap<>(config.originals());
         Map<String, ?> parsed = config.values();
-        given.replaceAll((key, value) -> value instanceof String && parsed.get(key) instanceof Class<?> type ? type : value);
+        given.replaceAll(
+                (key, value) -> value instanceof String && parsed.get(key) instanceof Class<?> type ? type : value);
         return given;
     }
 

@@ -26,10 +26,12 @@ record History(Cluster cluster) {
     /** Describes the records that retention has deleted, or returns nothing if there are none. */
     Optional<String> expired(String topic) {
         if (!hasExpired(topic)) {
- return Optional.empty();
- }
- Map<TopicPartition, Long> first = cluster.offsets(topic, Start.BEGINNING);
-        OptionalLong sinceMs = first.entrySet().stream().filter(each -> each.getValue() > 0).flatMapToLong(each -> firstTimestampMs(each.getKey()).stream())
+            return Optional.empty();
+        }
+        Map<TopicPartition, Long> first = cluster.offsets(topic, Start.BEGINNING);
+        OptionalLong sinceMs = first.entrySet().stream()
+                .filter(each -> each.getValue() > 0)
+                .flatMapToLong(each -> firstTimestampMs(each.getKey()).stream())
                 .max();
         return Optional.of(
                 sinceMs.isPresent()

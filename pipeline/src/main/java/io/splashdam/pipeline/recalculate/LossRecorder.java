@@ -34,14 +34,18 @@ final class LossRecorder {
 
     private final Set<List<Object>> recorded = new HashSet<>();
 
-    /** Must be created before any record flows. */
-    LossRecorder(Review review, PipelineInstance instance, boolean isEnding) {
+    /**
+     * Must be created before any record flows.
+     *
+     * @param hasAllInput true for a run to the end whose sources begin at their beginning, or have read everything
+     */
+    LossRecorder(Review review, PipelineInstance instance, boolean hasAllInput) {
         this.provenanceLog = new ProvenanceLog(instance.logClient(), review.request.pipelineId());
         this.instance = instance;
         this.connectors =
                 review.parts.stream().filter(part -> part.connector() != null).toList();
         this.fresh = review.parts.stream()
-                .filter(part -> isEnding && part.application() != null && !review.hasProgress(part))
+                .filter(part -> hasAllInput && part.application() != null && !review.hasProgress(part))
                 .collect(Collectors.toSet());
         for (Part part : review.parts) {
             if (part.application() != null) {

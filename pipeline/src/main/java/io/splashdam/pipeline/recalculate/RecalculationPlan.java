@@ -1,7 +1,5 @@
 package io.splashdam.pipeline.recalculate;
 
-import io.splashdam.streams.engine.log.LogClient;
-
 import io.splashdam.pipeline.InputReview;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.Recalculation.Obstacle;
@@ -16,6 +14,7 @@ import io.splashdam.pipeline.reset.StageApplication;
 import io.splashdam.pipeline.reset.StageKind;
 import io.splashdam.streams.engine.changes.StoreDefinition;
 import io.splashdam.streams.engine.changes.TopologySummary;
+import io.splashdam.streams.engine.log.LogClient;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,20 +1,18 @@
 package io.splashdam.pipeline.recalculate;
 
-import io.splashdam.streams.engine.log.LogAccessFailure;
-import io.splashdam.streams.engine.plan.StartFailure;
-
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.Recalculation.Obstacle;
 import io.splashdam.pipeline.definition.PipelineParts;
-import io.splashdam.pipeline.definition.RecalculationKeys;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.Request;
 import io.splashdam.pipeline.reset.ResetStages;
 import io.splashdam.pipeline.runtime.PipelineRun;
 import io.splashdam.streams.engine.log.Election;
+import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.plan.StartFailure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +36,6 @@ final class Reviewer implements AutoCloseable {
     private final PipelineRun run;
     private final Fingerprints fingerprints;
     private final LogClient logClient;
-    private final RecalculationKeys keys;
 
     /**
      * Says when a recalculation happens, and so for which causes.
@@ -61,7 +58,7 @@ final class Reviewer implements AutoCloseable {
     Reviewer(PipelineRun run, Fingerprints fingerprints) {
         this.run = run;
         this.fingerprints = fingerprints;
-        this.keys = run.definition().settings().recalculation();
+
         // A consumer waits for its last fetch when it is closed.
         this.logClient = run.instance().logClient().withSettings(Map.of("fetch.max.wait.ms", 10));
         logClient.retain();
@@ -89,9 +86,9 @@ final class Reviewer implements AutoCloseable {
     }
 
     /** Returns what {@code recalculate.on.change} does. An obstacle to counting late records does not block an edit. */
-    RecalculationPlan planOnChange(Review review, Occasion occasion) {
+    RecalculationPlan planOnChange(Review review, Occasion occasion, Set<String> allowed) {
         var plan = new RecalculationPlan(review, occasion.isCause, false);
-        return plan.describe(keys.allowed()).obstacles().isEmpty()
+        return plan.describe(allowed).obstacles().isEmpty()
                 ? plan
                 : new RecalculationPlan(review, Cause::isEdit, false);
     }
@@ -104,8 +101,8 @@ final class Reviewer implements AutoCloseable {
     Recalculation recalculate(Function<Review, RecalculationPlan> planner, Set<String> allowed)
             throws InterruptedException {
         if (isUpToDate(planner)) {
- return Recalculation.NONE;
- }
+            return Recalculation.NONE;
+        }
         try (Election election = logClient.election(run.definition().id() + "-recalculation")) {
             while (election != null && election.role() != Election.Role.ACTIVE) {
                 run.pause();

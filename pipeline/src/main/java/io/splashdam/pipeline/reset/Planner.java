@@ -1,14 +1,13 @@
 package io.splashdam.pipeline.reset;
 
-import io.splashdam.pipeline.definition.PipelineDefinition;
-import io.splashdam.pipeline.runtime.TableTopics;
-
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.ResetReport;
+import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.TopicDefinition;
 import io.splashdam.pipeline.plugin.PluginDefinition;
+import io.splashdam.pipeline.runtime.TableTopics;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.changes.StoreDefinitions;
 import io.splashdam.streams.engine.plan.Layout;

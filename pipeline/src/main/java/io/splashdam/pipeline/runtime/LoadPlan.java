@@ -63,7 +63,7 @@ public final class LoadPlan {
         this(parts, isEnding, List.of());
     }
 
-    /** @param interrupted the topics whose sources have an open load */
+    /** @param interrupted the topics that have only a part of the existing input, as within an open load */
     LoadPlan(PipelineParts parts, boolean isEnding, List<String> interrupted) {
         paths = new RecordPaths(parts.applications());
         timed = parts.readers().keySet().stream()

@@ -1,7 +1,5 @@
 package io.splashdam.pipeline.runtime;
 
-import java.util.stream.Stream;
-
 import io.splashdam.pipeline.ConnectRunner;
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.ConnectorStatus;
@@ -27,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -95,7 +94,8 @@ public final class PipelineInstance implements AutoCloseable {
                 .map(app -> app.unwrap(Lifecycle.class).preview(planned).state())
                 .filter(state -> !state.conflicts().isEmpty())
                 .map(StatePlan::applicationId);
-        return Stream.concat(changed, new RenameCheck(parts, logClient).renamed()).collect(Collectors.toSet());
+        return Stream.concat(changed, new RenameCheck(parts, logClient).renamed())
+                .collect(Collectors.toSet());
     }
 
     /** Joined topics either all have a number of partitions, or all get the default of the brokers. */

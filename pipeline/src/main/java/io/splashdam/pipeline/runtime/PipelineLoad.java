@@ -70,6 +70,10 @@ final class PipelineLoad {
         }
     }
 
+    /**
+     * Returns the topics that have only a part of the input that exists at this start. Their sources were stopped within a
+     * load, or their old records are read again by a new or recalculated application.
+     */
     private static List<String> interruptedTopics(PipelineParts parts, LogClient logClient) {
         List<ConnectorDefinition> sources = parts.connectors().stream()
                 .filter(ConnectorDefinition::isSource)
@@ -79,8 +83,13 @@ final class PipelineLoad {
         }
         LoadLog loads = new LoadLog(logClient, parts.id());
         loads.refresh();
+        boolean hasNewWindows = parts.applications().stream()
+                .filter(PipelineApplication::hasWindows)
+                .anyMatch(app -> logClient.latestCommittedOffsets(app.config().applicationId()).values().stream()
+                        .allMatch(offset -> offset <= 0));
         return sources.stream()
-                .filter(source -> loads.isOpen(source.name()))
+                .filter(source ->
+                        loads.isOpen(source.name()) || (hasNewWindows && logClient.hasRecords(source.topic())))
                 .map(ConnectorDefinition::topic)
                 .toList();
     }

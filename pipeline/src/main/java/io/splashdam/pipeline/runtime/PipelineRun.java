@@ -165,6 +165,7 @@ public final class PipelineRun implements AutoCloseable {
         try {
             servers.open(definition, instance, connection);
             steps.beforeChecks();
+            expectRunning();
             String worker = parts.plugins().isEmpty() ? "" : " connect=" + openPlugins();
             startHeld(isEnding);
             steps.beforeRecords();
@@ -174,9 +175,15 @@ public final class PipelineRun implements AutoCloseable {
             instance.release();
             startPlugins(PluginWorker.Load.NONE);
         } catch (RuntimeException e) {
+            // A start that another thread closes fails in whatever it does next.
+            boolean wasClosed = isClosed && !(e instanceof PipelineException);
             close();
-            throw failure(e);
+            throw wasClosed ? closed(e) : failure(e);
         }
+    }
+
+    private PipelineException closed(@Nullable Throwable cause) {
+        return new PipelineException(Reason.STOPPED, "Pipeline " + parts.id() + " has been closed", cause);
     }
 
     private String openPlugins() throws InterruptedException {
@@ -317,11 +324,15 @@ public final class PipelineRun implements AutoCloseable {
 
     /** Waits for a moment. Closes the pipeline and throws if a part has stopped. */
     public void pause() throws InterruptedException {
+        expectRunning();
+        Thread.sleep(STEP_CHECK_MS);
+    }
+
+    private void expectRunning() throws InterruptedException {
         if (!keepsRunning()) {
             awaitTermination();
-            throw new PipelineException(Reason.STOPPED, "Pipeline " + parts.id() + " has been closed");
+            throw closed(null);
         }
-        Thread.sleep(STEP_CHECK_MS);
     }
 
     private boolean keepsRunning() {

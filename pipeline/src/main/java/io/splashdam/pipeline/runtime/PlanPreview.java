@@ -1,7 +1,5 @@
 package io.splashdam.pipeline.runtime;
 
-import io.splashdam.state.remedy.Remedy;
-
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.PipelinePlan;
@@ -9,6 +7,7 @@ import io.splashdam.pipeline.PipelinePlan.State;
 import io.splashdam.pipeline.PipelinePlan.Tasks;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.definition.PipelineParts;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.app.StartPreview;
 import io.splashdam.streams.engine.changes.StateChange;
 import io.splashdam.streams.engine.changes.StatePlan;
@@ -62,7 +61,11 @@ final class PlanPreview {
                                                         .name() + "."))
                 .collect(Collectors.joining("\n"));
         if (!conflicts.isEmpty()) {
-            throw new PipelineException(Reason.CONFLICT, conflicts + "\nTo calculate the results again with the new topology, and to replace the pipeline's own tables and files, use " + Remedy.RECALCULATE + ".");
+            throw new PipelineException(
+                    Reason.CONFLICT,
+                    conflicts
+                            + "\nTo calculate the results again with the new topology, and to replace the pipeline's own tables and files, use "
+                            + Remedy.RECALCULATE + ".");
         }
     }
 

@@ -51,7 +51,9 @@ record RenameCheck(PipelineParts parts, LogClient logClient) {
     /** Returns the ids of the applications that {@link #verify} refuses because another id has read their input. */
     Stream<String> renamed() {
         return parts.applications().stream()
-                .filter(each -> logClient.latestCommittedOffsets(each.config().applicationId()).isEmpty())
+                .filter(each -> logClient
+                        .latestCommittedOffsets(each.config().applicationId())
+                        .isEmpty())
                 .filter(each -> possibleIds(each).stream()
                         .anyMatch(earlier -> hasRead(earlier, each.topology().sourceTopics())))
                 .map(each -> each.config().applicationId());

@@ -1,13 +1,12 @@
 package io.splashdam.pipeline.runtime;
 
-import java.util.Set;
-import java.util.TreeMap;
-
 import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.runtime.RecordPaths.Step;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 
 /** Chooses the settings with which a new topic keeps the rows of the tables that read it (ADR 186). Immutable. */
 public final class TableTopics {
@@ -44,7 +43,8 @@ public final class TableTopics {
         boolean restoresStore = parts.applications().stream()
                 .anyMatch(each -> each.topology().restoredTopics().contains(topic));
         boolean declaresRetention = declared.containsKey(RETENTION_MS) || declared.containsKey("retention.bytes");
-        boolean needsRows = restoresStore || (!declaresRetention && readers.stream().anyMatch(Step::fillsTable));
+        boolean needsRows =
+                restoresStore || (!declaresRetention && readers.stream().anyMatch(Step::fillsTable));
         if (!needsRows || declared.containsKey(CLEANUP)) {
             return Map.of();
         }
@@ -58,7 +58,8 @@ public final class TableTopics {
 
     /** Returns true if a sink or a pattern reads the topic. */
     private boolean hasOtherReader(String topic) {
-        long applications = paths.readers(topic).map(step -> step.app).distinct().count();
+        long applications =
+                paths.readers(topic).map(step -> step.app).distinct().count();
         return parts.readers().getOrDefault(topic, List.of()).size() > applications
                 || parts.applications().stream().anyMatch(each -> each.matches(topic));
     }

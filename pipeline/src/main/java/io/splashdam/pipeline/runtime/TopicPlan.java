@@ -176,7 +176,8 @@ final class TopicPlan {
                             "",
                             " These commands of the archive need a running broker, as with `serve --listen 9092` before the change.",
                             "")
-                    + " To create the topics that the pipeline writes again with the declared partitions, use " + Remedy.RECALCULATE);
+                    + " To create the topics that the pipeline writes again with the declared partitions, use "
+                    + Remedy.RECALCULATE);
         }
     }
 

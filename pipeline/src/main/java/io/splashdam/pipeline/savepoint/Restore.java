@@ -1,13 +1,12 @@
 package io.splashdam.pipeline.savepoint;
 
-import io.splashdam.pipeline.provenance.Cause;
-
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.ResetReport;
-import io.splashdam.pipeline.provenance.ProvenanceLog;
 import io.splashdam.pipeline.SinkConnector;
+import io.splashdam.pipeline.provenance.Cause;
+import io.splashdam.pipeline.provenance.ProvenanceLog;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.InternalTopics;
 import io.splashdam.pipeline.reset.Journal;
@@ -68,9 +67,9 @@ final class Restore {
     private final Map<String, Manifest.Output> changed = new TreeMap<>();
 
     /** The sinks whose targets can keep results of the undone version. */
- private final Set<String> uncorrected = new TreeSet<>();
+    private final Set<String> uncorrected = new TreeSet<>();
 
- Restore(Request request, ReturnOperation operation) {
+    Restore(Request request, ReturnOperation operation) {
         Path directory = operation.directory();
         if (!Files.isDirectory(directory)) {
             throw new PipelineException(
@@ -279,7 +278,7 @@ final class Restore {
                 continue;
             } else {
                 report.step("write again", stage, topic);
- uncorrected.add(stage.toString());
+                uncorrected.add(stage.toString());
                 report.note(stage + KEEPS + "the records of " + topic
                         + (isSameTopic(topic)
                                 ? " from the offsets " + output.ends() + " to before " + cluster.ends(topic)
@@ -306,13 +305,13 @@ final class Restore {
     private void noteKeptRows(ResetStage stage, String topic, Manifest.Output output) {
         String kept = correct(topic, output, true, true);
         if (!kept.isEmpty()) {
- uncorrected.add(stage.toString());
+            uncorrected.add(stage.toString());
             report.note(stage + KEEPS + "the rows " + kept
                     + ". Their earlier records may have expired, or they are not plain JSON;"
                     + " delete those that are new before the next start");
         }
         if (!isSameTopic(topic) || cluster.hasExpired(topic, output.ends())) {
- uncorrected.add(stage.toString());
+            uncorrected.add(stage.toString());
             report.note(
                     stage + KEEPS + "the rows whose records have been deleted from " + topic + " since the savepoint");
         }
@@ -373,12 +372,14 @@ final class Restore {
         var provenanceLog = new ProvenanceLog(cluster.logClient(), request.pipelineId());
         Optional.ofNullable(manifest.provenance()).ifPresent(provenanceLog::write);
         var undone = new io.splashdam.pipeline.provenance.Reason(
-                Cause.RESET, "its target still has results that a return to a savepoint has undone, unless they were removed");
+                Cause.RESET,
+                "its target still has results that a return to a savepoint has undone, unless they were removed");
         provenanceLog.update(uncorrected, (key, entry) -> entry.with(undone));
         for (String topic : changed.keySet()) {
             if (!isSameTopic(topic)) {
                 var reason = new io.splashdam.pipeline.provenance.Reason(
-                        Cause.CHANGED, "topic " + topic + " has been emptied since the savepoint to which it has returned");
+                        Cause.CHANGED,
+                        "topic " + topic + " has been emptied since the savepoint to which it has returned");
                 List<String> writers = scope.applications().stream()
                         .filter(stage -> stage.writes().contains(topic))
                         .map(Object::toString)

@@ -64,7 +64,7 @@ final class Savepoint {
             stopped.await();
             archive.prepare();
             savepoint.saveProvenance(request.pipelineId());
-            
+
             archive.complete(stopped.read(() -> savepoint.save(request.tables(), request.withdrawal())));
         }
         return savepoint.report.build(true);
@@ -78,7 +78,6 @@ final class Savepoint {
         Objects.requireNonNull(manifest.provenance()).putAll(entries);
     }
 
-    
     private Manifest save(Map<String, List<String>> tables, Withdrawal withdrawal) {
         var owners = new TopicOwners(cluster, scope, Journal.empty());
         scope.applications().forEach(stage -> save(stage, owners.internalTopics(stage)));

@@ -90,7 +90,7 @@ final class SinkProgress {
         long beginning = logClient.beginningOffset(partition);
         long position = sink.positions().getOrDefault(partition, beginning);
         boolean isAhead = isAhead(partition, position);
-        
+
         boolean isUnchecked = position > beginning && !committed.containsKey(partition);
         if (sink.isIdempotent() && (isAhead || isUnchecked)) {
             position = confirmed(partition);

@@ -428,8 +428,6 @@ public final class Lifecycle {
         }
     }
 
-    
-
     public boolean isPaused() {
         return isPaused;
     }

@@ -58,7 +58,8 @@ public final class Lateness {
                 + covering(total / 2.0).text + " after their window, and a grace period of "
                 + needed.text + " would have kept 99.9 % of them. "
                 + (needed.durationMs > DAY_MS
-                        ? "They arrived after much newer records. Input that exists at the start is counted in any order, so use " + Remedy.RECALCULATE_OR_RESET
+                        ? "They arrived after much newer records. Input that exists at the start is counted in any order, so use "
+                                + Remedy.RECALCULATE_OR_RESET
                         : "Set that grace period, or save such records with withLateRecords");
     }
 

@@ -71,7 +71,7 @@ class FirstPipelineIT {
         assertThat(failed.out() + failed.err())
                 .hasLineCount(1)
                 .containsOnlyOnce("3x")
-                .contains("Revenue.java:21", "--set " + remedy);
+                .contains("Revenue.java:20", "--set " + remedy);
 
         Run skipped = program.run("--set", remedy);
         assertThat(skipped.exitCode()).isZero();
@@ -80,16 +80,36 @@ class FirstPipelineIT {
     }
 
     @Test
-    void correctedValueIsReadAfterTheNamedReset() throws Exception {
+    void editsOfTheFileAndOfTheFormulaGiveTheResultsOfAFreshRun() throws Exception {
         program.appendOrder("s1,2026-03-03T08:00:00Z,3x");
-        assertThat(program.run().err()).contains("`reset --reread-sources`");
+        assertThat(program.run().exitCode()).isEqualTo(1);
         program.correctOrders("3x", "30");
-
-        assertThat(program.run("reset", "--reread-sources", "--execute").exitCode())
-                .isZero();
         assertThat(program.run().exitCode()).isZero();
-
         assertThat(program.rows()).containsExactly(ROWS.get(0), ROWS.get(1), "2026-03-03|Oslo|330");
+
+        program.correctOrders(",500", ",550");
+        assertThat(program.run().out()).contains("orders.csv was edited");
+        assertThat(program.rows()).containsExactly("2026-03-02|Bergen|550", ROWS.get(1), "2026-03-03|Oslo|330");
+
+        program.compile(source -> source.replace("order.cents()", "2 * order.cents()"));
+        assertThat(program.run().out()).startsWith("recalculated app.daily, sink.revenue-sink\n");
+        assertThat(program.rows())
+                .containsExactly("2026-03-02|Bergen|1100", "2026-03-02|Oslo|4000", "2026-03-03|Oslo|660");
+    }
+
+    @Test
+    void withoutTheOptionOneCommandRecalculates() throws Exception {
+        program.compile(source -> source.replace(".recalculateOnChange()", ""));
+        assertThat(program.run().exitCode()).isZero();
+        program.correctOrders(",500", ",550");
+
+        Run refused = program.run();
+        assertThat(refused.exitCode()).isEqualTo(5);
+        assertThat(refused.err()).contains("this program's `recalculate`", "this program's `accept`");
+        assertThat(program.run("plan").out()).contains("read again", "source.orders", "sink.revenue-sink");
+
+        assertThat(program.run("recalculate").exitCode()).isZero();
+        assertThat(program.rows()).containsExactly("2026-03-02|Bergen|550", ROWS.get(1), ROWS.get(2));
     }
 
     @Test
@@ -104,7 +124,7 @@ class FirstPipelineIT {
         assertThat(failed.err())
                 .hasLineCount(3)
                 .containsOnlyOnce("NumberFormatException")
-                .contains("at Revenue$Shop.zip(Revenue.java:12)");
+                .contains("at Revenue$Shop.zip(Revenue.java:11)");
     }
 
     @Test
@@ -152,7 +172,7 @@ class FirstPipelineIT {
                 .source("slow", new io.splashdam.pipeline.SourceConnector() {
                     public io.splashdam.pipeline.SourceConnector once() { return this; }
                     public io.splashdam.pipeline.Source open(java.util.Map<String, String> offsets) throws java.io.IOException {
-                        return FileTail.of(Path.of("shops.csv")).open(offsets);
+                        return DataFiles.of("shops.csv").open(offsets);
                     }
                 }).main("""));
         Process run = program.start("--listen", "0");
@@ -245,6 +265,6 @@ class FirstPipelineIT {
 
         assertThat(program.run().err())
                 .containsOnlyOnce("NoClassDefFoundError: a/B")
-                .contains("Revenue.java:26");
+                .contains("Revenue.java:25");
     }
 }

@@ -1,7 +1,5 @@
 package io.splashdam.streams.engine.operator.foreignkey;
 
-import io.splashdam.streams.engine.serde.CheckedJson;
-
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.operator.Drops;
@@ -12,6 +10,7 @@ import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.foreignkey.SubscriptionMessage.Instruction;
+import io.splashdam.streams.engine.serde.CheckedJson;
 import io.splashdam.streams.engine.serde.Codec;
 import java.util.Arrays;
 import java.util.function.BiFunction;
