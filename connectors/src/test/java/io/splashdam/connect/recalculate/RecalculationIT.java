@@ -236,6 +236,19 @@ class RecalculationIT {
     }
 
     @Test
+    void recordsOfADeletedFileCanBeRemoved() throws Exception {
+        run(program(SPLIT));
+        input.delete("april");
+
+        assertThatThrownBy(() -> recalculate(program(SPLIT), new RecalculateOptions()))
+                .hasMessageContaining("april.csv");
+        recalculate(program(SPLIT), new RecalculateOptions().allow("source.orders"));
+
+        input.deleted.clear();
+        expectFresh(SPLIT);
+    }
+
+    @Test
     void effectsAndOtherReadersNeedAChoice() throws Exception {
         var calls = new LongAdder();
         Function<Shop, PipelineBuilder> notifying = shop -> program(shop)

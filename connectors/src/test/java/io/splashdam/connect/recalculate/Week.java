@@ -224,7 +224,7 @@ final class Week {
         } catch (PipelineException e) {
             diary.add("  " + e.getMessage());
             assertThat(hasEdit).as("a run without an edit has failed: " + e).isTrue();
-            assertThat(e.getMessage()).contains(isOnChange ? "was deleted" : "pipeline.recalculate()");
+            assertThat(e.getMessage()).contains(isOnChange ? "would be lost" : "pipeline.recalculate()");
             count("refused");
             recalculate();
             return;
@@ -234,7 +234,7 @@ final class Week {
             assertThat(summary.recalculation().parts()).isEmpty();
         }
         boolean differs =
-                summary.differences().stream().anyMatch(each -> !each.reason().contains("was deleted,"));
+                summary.differences().stream().anyMatch(each -> !each.reason().contains("still count"));
         if (differs && (!isOnChange || !input.deleted.isEmpty())) {
             assertThat(hasEdit).as("a run without an edit reports a difference").isTrue();
             count("reported");
@@ -265,7 +265,7 @@ final class Week {
 
     private void expectFresh(PipelineSummary summary) throws Exception {
         assertThat(input.found(shop)).isEqualTo(input.expected(shop));
-        assertThat(summary.differences()).allMatch(each -> each.reason().contains("was deleted,"));
+        assertThat(summary.differences()).allMatch(each -> each.reason().contains("still count"));
         assertThat(summary.differences().isEmpty()).isEqualTo(input.deleted.isEmpty());
         readFiles.addAll(input.files.keySet());
         renamedFiles.clear();

@@ -2,6 +2,7 @@ package io.splashdam.pipeline.command;
 
 import io.splashdam.pipeline.PipelinePlan;
 import io.splashdam.pipeline.Recalculation;
+import io.splashdam.pipeline.recalculate.Refusals;
 import io.splashdam.shell.Json;
 import io.splashdam.shell.Table;
 import java.io.PrintStream;
@@ -68,5 +69,8 @@ public record PlanReport(PrintStream out, boolean isJson) {
         recalculation.steps().forEach(step -> table.row(step.action(), step.name(), step.detail()));
         table.print(out);
         recalculation.obstacles().forEach(each -> out.println("obstacle " + each));
+        if (!plan.isRecalculatedAtStart() && plan.refusal() == null) {
+            out.println(Refusals.answers(recalculation.obstacles()) + ".");
+        }
     }
 }

@@ -36,7 +36,7 @@ record ProgramReport(Terminal terminal, boolean isJson, boolean showsAddresses) 
         terminal.out().flush();
         if (result.summary().losses().isEmpty()
                 && !result.summary().differences().isEmpty()) {
-            terminal.err().println("`plan` shows what `recalculate` would do; `accept` keeps these results.");
+            terminal.err().println("`plan` shows how to get the results of a fresh run.");
         }
     }
 }

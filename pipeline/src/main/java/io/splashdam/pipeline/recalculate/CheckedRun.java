@@ -78,7 +78,7 @@ public final class CheckedRun implements AutoCloseable {
             boolean isAutomatic = !onChange.steps().isEmpty();
             Recalculation possible = isAutomatic
                     ? onChange
-                    : new RecalculationPlan(review, Occasion.COMMAND.isCause, false).describe(allowed);
+                    : RecalculationPlan.ofCommand(review, allowed, false).describe(allowed);
             var shown = new Recalculation(review.differences(any -> true), possible.steps(), possible.obstacles());
             if (isAutomatic) {
                 // The present state is about to be deleted, so it says nothing about the start.
@@ -100,8 +100,8 @@ public final class CheckedRun implements AutoCloseable {
     public Recalculation recalculate(Set<String> alsoAllowed, boolean includesAll) {
         Set<String> all = new TreeSet<>(keys.allowed());
         all.addAll(alsoAllowed);
-        Recalculation result = reviewing(reviewer -> reviewer.recalculate(
-                review -> new RecalculationPlan(review, Occasion.COMMAND.isCause, includesAll), all));
+        Recalculation result = reviewing(
+                reviewer -> reviewer.recalculate(review -> RecalculationPlan.ofCommand(review, all, includesAll), all));
         if (!result.obstacles().isEmpty()) {
             throw Refusals.impossible(result);
         }
@@ -191,7 +191,7 @@ public final class CheckedRun implements AutoCloseable {
                 review, run.instance(), occasion == Occasion.RUN_TO_END && (isFirstRun || isSecondRun));
         losses = recorder;
         show(review);
-        List<Difference> notable = review.differences(cause -> cause != Cause.NEWER_ROWS);
+        List<Difference> notable = review.differences(cause -> cause != Cause.NEWER_ROWS && cause != Cause.KEPT);
         recorder.applications()
                 .forEach((part, app) -> app.unwrap(Lifecycle.class)
                         .showDifferences(notable.stream()

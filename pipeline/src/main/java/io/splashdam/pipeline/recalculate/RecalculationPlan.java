@@ -46,23 +46,41 @@ final class RecalculationPlan {
 
     /**
      * @param isCause selects the reasons for which parts start again
-     * @param includesAll true to add all applications, and the sources that lose nothing by reading their input again
+     * @param isChosen selects further parts
      */
-    RecalculationPlan(Review review, Predicate<Cause> isCause, boolean includesAll) {
+    private RecalculationPlan(Review review, Predicate<Cause> isCause, Predicate<Part> isChosen) {
         this.review = review;
         this.cluster = review.request.cluster();
         this.history = new History(cluster);
         this.isCause = isCause;
         review.parts.stream()
-                .filter(part -> review.has(part, isCause) || (includesAll && isPartOfAll(part)))
+                .filter(part -> review.has(part, isCause) || isChosen.test(part))
                 .forEach(this::restart);
         parts().forEach(this::check);
         checkOthers();
     }
 
-    private boolean isPartOfAll(Part part) {
-        return part.application() != null
-                || review.input(part).filter(input -> input.losses().isEmpty()).isPresent();
+    /** Returns the plan for some causes. */
+    static RecalculationPlan of(Review review, Predicate<Cause> isCause) {
+        return new RecalculationPlan(review, isCause, part -> false);
+    }
+
+    /**
+     * Returns the plan of the command {@code recalculate}. It removes the records of deleted files only if the user allows
+     * that. If they are the only difference, their obstacle says so.
+     *
+     * @param includesAll true to add all applications, and the sources that lose nothing by reading their input again
+     */
+    static RecalculationPlan ofCommand(Review review, Set<String> allowed, boolean includesAll) {
+        Predicate<Cause> isCause = cause -> cause != Cause.KEPT;
+        boolean hasOtherWork = includesAll || review.has(isCause);
+        return new RecalculationPlan(
+                review,
+                isCause,
+                part -> review.input(part)
+                        .map(input ->
+                                input.losses().isEmpty() ? includesAll : allowed.contains(part.name()) || !hasOtherWork)
+                        .orElse(includesAll && part.application() != null));
     }
 
     private void restart(Part part) {
@@ -163,7 +181,7 @@ final class RecalculationPlan {
     private void checkSource(Part source) {
         Optional<InputReview> input = review.input(source);
         if (input.isPresent()) {
-            input.get().losses().forEach(text -> addObstacle(source.name(), text + ", so its records would be lost"));
+            input.get().losses().forEach(text -> addObstacle(source.name(), text + ", so those records would be lost"));
         } else if (review.hasProgress(source)) {
             addObstacle(
                     source.name(),

@@ -14,7 +14,7 @@ public final class Refusals {
     private Refusals() {}
 
     /** Returns a sentence without a final period. */
-    public static String answers() {
+    static String answers() {
         return "To get the results of a fresh run, use " + Remedy.RECALCULATE + ". To keep the present ones, use "
                 + Remedy.ACCEPT;
     }
@@ -34,18 +34,22 @@ public final class Refusals {
     }
 
     static String describeImpossible(Recalculation refused) {
-        List<String> names = refused.obstacles().stream()
-                .filter(Obstacle::canBeAllowed)
-                .map(Obstacle::name)
-                .distinct()
-                .toList();
-        boolean canBeAllowed = refused.obstacles().stream().allMatch(Obstacle::canBeAllowed);
         return (refused.differences().isEmpty()
                         ? ""
                         : "the results differ from those of a fresh run:\n" + reasons(refused.differences()))
                 + "Nothing has been recalculated, because of:\n"
                 + refused.obstacles().stream().map(each -> "  " + each + "\n").collect(Collectors.joining())
-                + (canBeAllowed ? "To recalculate anyway, use " + Remedy.recalculateAllowing(names) + ". " : "")
+                + answers(refused.obstacles());
+    }
+
+    /** Returns the answers for a recalculation that may have obstacles, without a final period. */
+    public static String answers(List<Obstacle> obstacles) {
+        if (obstacles.isEmpty()) {
+            return answers();
+        }
+        List<String> names = obstacles.stream().map(Obstacle::name).distinct().toList();
+        boolean canBeAllowed = obstacles.stream().allMatch(Obstacle::canBeAllowed);
+        return (canBeAllowed ? "To recalculate anyway, use " + Remedy.recalculateAllowing(names) + ". " : "")
                 + "To keep the present results, use " + Remedy.ACCEPT;
     }
 

@@ -169,7 +169,8 @@ final class Review {
         if (input.revisions().isEmpty() && committed(part).hasLaterRows()) {
             addFound(part, Cause.NEWER_ROWS, "it has read further rows after events had been joined");
         }
-        input.losses().forEach(text -> addFound(part, Cause.KEPT, text + ", and its records still count"));
+        input.losses()
+                .forEach(text -> addFound(part, Cause.KEPT, text + ", and the records that were read still count"));
     }
 
     /** Adds the applications whose state does not fit, and the writers of topics that lack their declared partitions. */

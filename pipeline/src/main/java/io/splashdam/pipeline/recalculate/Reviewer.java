@@ -44,8 +44,7 @@ final class Reviewer implements AutoCloseable {
      */
     enum Occasion {
         SERVICE(Cause::isEdit),
-        RUN_TO_END(cause -> cause.isEdit() || cause == Cause.DROPPED),
-        COMMAND(cause -> cause != Cause.KEPT);
+        RUN_TO_END(cause -> cause.isEdit() || cause == Cause.DROPPED);
 
         @SuppressWarnings("ImmutableEnumChecker") // The predicates have no state.
         final Predicate<Cause> isCause;
@@ -87,10 +86,8 @@ final class Reviewer implements AutoCloseable {
 
     /** Returns what {@code recalculate.on.change} does. An obstacle to counting late records does not block an edit. */
     RecalculationPlan planOnChange(Review review, Occasion occasion, Set<String> allowed) {
-        var plan = new RecalculationPlan(review, occasion.isCause, false);
-        return plan.describe(allowed).obstacles().isEmpty()
-                ? plan
-                : new RecalculationPlan(review, Cause::isEdit, false);
+        var plan = RecalculationPlan.of(review, occasion.isCause);
+        return plan.describe(allowed).obstacles().isEmpty() ? plan : RecalculationPlan.of(review, Cause::isEdit);
     }
 
     /**
