@@ -1,13 +1,12 @@
 package io.splashdam.app.backup;
 
-import io.splashdam.shell.KafkaFailures;
-import io.splashdam.broker.coordinator.SchemaReader;
-
 import io.splashdam.app.stopped.StoredLog;
 import io.splashdam.broker.backup.remote.BackedUpTopic;
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.coordinator.SchemaReader;
 import io.splashdam.broker.coordinator.group.offset.CommittedOffset;
 import io.splashdam.broker.coordinator.group.offset.OffsetCommitRecords;
+import io.splashdam.shell.KafkaFailures;
 import io.splashdam.streams.engine.log.KnownPartitions;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.time.CommitMetadata;
@@ -86,20 +85,25 @@ final class RestoredReaders {
             return;
         }
         boolean hasReadBackup = reader.topicId().equals(source.topic().id().toString());
-        CommittedOffset offset =
-                hasReadBackup ? backedUp.get(new OffsetCommitRecords.Key(reader.group(), topic, partition.partition())) : null;
+        CommittedOffset offset = hasReadBackup
+                ? backedUp.get(new OffsetCommitRecords.Key(reader.group(), topic, partition.partition()))
+                : null;
         Counts counts = count(partition.partition(), offset == null ? 0 : offset.offset());
         if (counts.unread > 0) {
-            report.note("group '" + reader.group() + "' had not read all of " + partition + " at the time of the backup,"
-                    + " and needs an offset: run `splashdam groups --reset-offsets --group " + reader.group() + " --topic "
-                    + topic + ":" + partition.partition() + " --to-offset " + counts.read + " --execute`, or use the offset "
-                    + (counts.read + counts.unread) + " if it has caught up since then");
+            report.note(
+                    "group '" + reader.group() + "' had not read all of " + partition + " at the time of the backup,"
+                            + " and needs an offset: run `splashdam groups --reset-offsets --group " + reader.group()
+                            + " --topic "
+                            + topic + ":" + partition.partition() + " --to-offset " + counts.read
+                            + " --execute`, or use the offset "
+                            + (counts.read + counts.unread) + " if it has caught up since then");
             return;
         }
         var end = new OffsetAndMetadata(counts.read, times(offset == null ? "" : offset.metadata()));
         var ofKafka = new org.apache.kafka.common.TopicPartition(topic, partition.partition());
         KafkaFailures.await(
-                admin.alterConsumerGroupOffsets(reader.group(), Map.of(ofKafka, end)).all(),
+                admin.alterConsumerGroupOffsets(reader.group(), Map.of(ofKafka, end))
+                        .all(),
                 "setting the offset of group '" + reader.group() + "'",
                 bootstrap);
         report.note("group '" + reader.group() + "' continues at the end of " + partition);

@@ -194,7 +194,8 @@ class RemoteBackupIT {
         }
 
         assertThat(read(source, "t")).containsExactly("b", "c", "d");
-        assertThat(Broker.of(source).image().topic("t").configs()).isEqualTo(Map.of("retention.ms", "123456789", "message.timestamp.after.max.ms", "" + Long.MAX_VALUE));
+        assertThat(Broker.of(source).image().topic("t").configs())
+                .isEqualTo(Map.of("retention.ms", "123456789", "message.timestamp.after.max.ms", "" + Long.MAX_VALUE));
     }
 
     @Test

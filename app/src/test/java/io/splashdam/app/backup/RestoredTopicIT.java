@@ -1,17 +1,16 @@
 package io.splashdam.app.backup;
 
-import io.splashdam.broker.Broker;
-import io.splashdam.app.CommandRun;
-import io.splashdam.streams.embedded.Embedded;
-import io.splashdam.broker.Splashdam;
-import io.splashdam.streams.embedded.TopicReader;
-import io.splashdam.streams.embedded.TopicWriter;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.app.CommandRun;
+import io.splashdam.broker.Broker;
+import io.splashdam.broker.Splashdam;
 import io.splashdam.pipeline.Pipeline;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.embedded.TopicReader;
+import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Produced;
 import java.nio.file.Files;
@@ -72,7 +71,8 @@ class RestoredTopicIT {
 
         Files.setLastModifiedTime(segment, FileTime.from(Instant.now().minus(Duration.ofDays(8))));
 
-        await().atMost(Duration.ofSeconds(20)).until(() -> Broker.of(broker).client().beginningOffset("copy", 0) >= 2);
+        await().atMost(Duration.ofSeconds(20))
+                .until(() -> Broker.of(broker).client().beginningOffset("copy", 0) >= 2);
     }
 
     @Test
@@ -129,7 +129,10 @@ class RestoredTopicIT {
         try (Pipeline pipeline = Pipeline.builder("p")
                 .set("state.dir", directory.resolve("state"))
                 .set("app.app.processing.guarantee", "at_least_once")
-                .application("app", builder -> builder.stream("in", Consumed.with(TEXT, TEXT)).to("copy", Produced.with(TEXT, TEXT)))
+                .application(
+                        "app",
+                        builder ->
+                                builder.stream("in", Consumed.with(TEXT, TEXT)).to("copy", Produced.with(TEXT, TEXT)))
                 .build(Embedded.on(broker))) {
             pipeline.runToEnd();
         }
@@ -155,7 +158,8 @@ class RestoredTopicIT {
         for (long end = 1; end <= 2; end++) {
             write(broker, "control", "old");
             long expected = end;
-            await().atMost(Duration.ofMinutes(1)).until(() -> Broker.of(broker).client().beginningOffset("control", 0) == expected);
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> Broker.of(broker).client().beginningOffset("control", 0) == expected);
         }
     }
 
@@ -173,7 +177,8 @@ class RestoredTopicIT {
 
     /** Returns the notes of a command, in which @ stands for the broker and ~ for the directory. */
     private String succeed(String line) {
-        CommandRun run = CommandRun.of(line.replace("@", bootstrap).replace("~", directory.toString()).split(" "));
+        CommandRun run = CommandRun.of(
+                line.replace("@", bootstrap).replace("~", directory.toString()).split(" "));
         assertThat(run.exitCode()).as(run.err()).isZero();
         return run.err();
     }

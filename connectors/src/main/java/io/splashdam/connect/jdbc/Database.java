@@ -63,7 +63,8 @@ public record Database(String url, Map<String, String> properties, int timeoutMs
 
     /** Returns true if a connection would create a file of SQLite. */
     boolean isMissingFile() {
-        return url.startsWith(SqliteFile.PREFIX) && SqliteFile.file(url).filter(file -> !file.exists()).isPresent();
+        return url.startsWith(SqliteFile.PREFIX)
+                && SqliteFile.file(url).filter(file -> !file.exists()).isPresent();
     }
 
     /**

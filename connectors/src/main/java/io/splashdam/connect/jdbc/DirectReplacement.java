@@ -73,7 +73,8 @@ final class DirectReplacement implements Sink {
         try {
             return table.changes(records);
         } catch (RejectedRecords e) {
-            if (!sink.addsColumns() || !TableDefinition.needsColumns(sink, session.connection(), table.found(), records)) {
+            if (!sink.addsColumns()
+                    || !TableDefinition.needsColumns(sink, session.connection(), table.found(), records)) {
                 throw e;
             }
             addColumns(records);

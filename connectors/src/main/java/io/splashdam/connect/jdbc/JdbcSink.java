@@ -75,7 +75,8 @@ public record JdbcSink(
      * @param keys the columns of a primary key or unique constraint
      */
     public JdbcSink replacing(String... keys) {
-        return new JdbcSink(database, table, columns, List.of(keys), false, offsetTable, createsTable, addsColumns, ownsTable);
+        return new JdbcSink(
+                database, table, columns, List.of(keys), false, offsetTable, createsTable, addsColumns, ownsTable);
     }
 
     /**
@@ -84,7 +85,8 @@ public record JdbcSink(
      * @param keys one column for a key that is a text, or a column for each field of a key that is a JSON object
      */
     public JdbcSink replacingByRecordKey(String... keys) {
-        return new JdbcSink(database, table, columns, List.of(keys), true, offsetTable, createsTable, addsColumns, ownsTable);
+        return new JdbcSink(
+                database, table, columns, List.of(keys), true, offsetTable, createsTable, addsColumns, ownsTable);
     }
 
     /** Returns a copy of this sink that creates a missing table, and adds a column for each new field. */
@@ -102,17 +104,19 @@ public record JdbcSink(
      * them. A table that the sink has created needs no declaration. The declaration does not allow the sink to drop the table.
      */
     public JdbcSink owningTable() {
-        return new JdbcSink(database, table, columns, keyColumns, usesRecordKey, offsetTable, createsTable, addsColumns, true);
+        return new JdbcSink(
+                database, table, columns, keyColumns, usesRecordKey, offsetTable, createsTable, addsColumns, true);
     }
 
     JdbcSink withTable(String other) {
-        return new JdbcSink(database, other, columns, keyColumns, usesRecordKey, offsetTable, createsTable, addsColumns, ownsTable);
+        return new JdbcSink(
+                database, other, columns, keyColumns, usesRecordKey, offsetTable, createsTable, addsColumns, ownsTable);
     }
 
     @Override
     public String fingerprint() {
-        return system() + " of " + database.name() + ", columns=" + columns + ", key.columns=" + keyColumns + ", pk.mode="
-                + (usesRecordKey ? "record_key" : "record_value");
+        return system() + " of " + database.name() + ", columns=" + columns + ", key.columns=" + keyColumns
+                + ", pk.mode=" + (usesRecordKey ? "record_key" : "record_value");
     }
 
     @Override

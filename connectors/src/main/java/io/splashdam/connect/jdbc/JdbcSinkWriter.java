@@ -81,7 +81,10 @@ final class JdbcSinkWriter implements Sink {
      */
     private boolean checkForOtherTable(String marker) throws IOException, SQLException {
         if (!rows.hasTable()) {
-            log.warn("Table {} does not exist; {} creates it, and writes its topics from their beginning", sink.table(), id);
+            log.warn(
+                    "Table {} does not exist; {} creates it, and writes its topics from their beginning",
+                    sink.table(),
+                    id);
             return true;
         }
         TableClaims.Identity written = claims.written().orElse(new TableClaims.Identity(claims.name(), marker));
@@ -106,9 +109,14 @@ final class JdbcSinkWriter implements Sink {
         if (!isIdempotent() && catalog().hasRows()) {
             throw new IOException("the offsets of " + id + " belong to table " + earlier + ", and table " + sink.table()
                     + " has rows that could be inserted twice; use " + Remedy.RECALCULATE + ", or empty the table."
-                    + " If it has the rows of " + earlier + ", keep the offsets with " + claims.statementToKeepOffsets());
+                    + " If it has the rows of " + earlier + ", keep the offsets with "
+                    + claims.statementToKeepOffsets());
         }
-        log.warn("{} has written table {} so far; it writes its topics from their beginning to table {}", id, earlier, sink.table());
+        log.warn(
+                "{} has written table {} so far; it writes its topics from their beginning to table {}",
+                id,
+                earlier,
+                sink.table());
     }
 
     /** Reports a topic that has another id than its offsets, and fails if the sink appends to a table that has rows. */
@@ -163,7 +171,9 @@ final class JdbcSinkWriter implements Sink {
 
     @Override
     public boolean isIdempotent() {
-        return rows.hasTable() ? rows.table().isIdempotent() : !sink.keyColumns().isEmpty();
+        return rows.hasTable()
+                ? rows.table().isIdempotent()
+                : !sink.keyColumns().isEmpty();
     }
 
     @Override

@@ -105,7 +105,8 @@ final class SinkOffsets {
             session.update(identify + OF_PARTITION, topicId, topicId, id, partition.topic(), partition.partition());
         }
         String select = "SELECT next_offset, epoch FROM " + sink.offsetTable() + OF_PARTITION;
-        List<String> found = session.rows(select, id, partition.topic(), partition.partition()).get(0);
+        List<String> found = session.rows(select, id, partition.topic(), partition.partition())
+                .get(0);
         long nextOffset = Long.parseLong(found.get(0));
         if (nextOffset >= 0) {
             positions.put(partition, nextOffset);
@@ -149,8 +150,10 @@ final class SinkOffsets {
 
     private void set(TopicPartition partition, String expression, long value) throws SQLException, IOException {
         Long epoch = epochs.get(partition);
-        String set = "UPDATE " + sink.offsetTable() + " SET next_offset = " + expression + OF_PARTITION + " AND epoch = ?";
-        int changed = epoch == null ? 0 : session.update(set, value, id, partition.topic(), partition.partition(), epoch);
+        String set =
+                "UPDATE " + sink.offsetTable() + " SET next_offset = " + expression + OF_PARTITION + " AND epoch = ?";
+        int changed =
+                epoch == null ? 0 : session.update(set, value, id, partition.topic(), partition.partition(), epoch);
         if (changed != 1) {
             throw new IOException(sink.database() + ": another instance of " + id + " has taken over " + partition
                     + "; stop one of them, or give this one another name, with which it writes all records again");

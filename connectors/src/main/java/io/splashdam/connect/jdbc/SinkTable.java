@@ -48,8 +48,7 @@ final class SinkTable {
         this.found = table;
         this.layout = SinkLayout.of(sink, table, connection);
         this.fields = new JsonRow(layout.fields());
-        this.key = new RecordKey(
-                keyFields(), table.columnNames(), layout.isKeyGiven());
+        this.key = new RecordKey(keyFields(), table.columnNames(), layout.isKeyGiven());
         this.columnCount = table.columns().size();
         this.statements = new SinkStatements(table, layout, connection);
         this.writer = new TableWriter(

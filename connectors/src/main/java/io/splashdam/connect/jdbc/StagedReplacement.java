@@ -73,7 +73,9 @@ final class StagedReplacement implements Sink {
         DatabaseTable table = ownership.table();
         return new StagedReplacement(
                 replacement,
-                table == null ? TableDefinition.tableName(replacement.sink, replacement.session.connection()) : table.sql());
+                table == null
+                        ? TableDefinition.tableName(replacement.sink, replacement.session.connection())
+                        : table.sql());
     }
 
     private final class StagingListener implements BatchWriter.Listener {
@@ -130,7 +132,8 @@ final class StagedReplacement implements Sink {
     private void publish(TableOwnership ownership, Map<TopicPartition, Long> nextOffsets)
             throws IOException, SQLException {
         DatabaseTable old = ownership.table();
-        DatabaseTable fresh = rows.hasTable() ? DatabaseTable.find(sink.database(), session.connection(), staging) : null;
+        DatabaseTable fresh =
+                rows.hasTable() ? DatabaseTable.find(sink.database(), session.connection(), staging) : null;
         List<String> grants = List.of();
         if (old != null) {
             var comparison = new TableChanges(sink, session.connection(), old, replacement.request.fieldTypes());

@@ -97,7 +97,10 @@ final class TableCatalog {
             case SQLITE -> dependentsInSqlite();
             case H2, MYSQL, OTHER -> dependentsInInformationSchema();
         };
-        return all.stream().filter(each -> !MARKER.matcher(each).find()).sorted().toList();
+        return all.stream()
+                .filter(each -> !MARKER.matcher(each).find())
+                .sorted()
+                .toList();
     }
 
     private List<String> dependentsInPostgres() throws SQLException {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Finds the reasons why a table has to be created again to equal that of a fresh run: another key, another type or a removed
@@ -41,7 +42,7 @@ final class TableChanges {
             if (knowsColumns && !isNamed(column)) {
                 addRemoved(column);
             } else if (index >= 0) {
-                compareType(column, fieldTypes.get(fields.get(index)));
+                compareType(column, Objects.requireNonNull(fieldTypes.get(fields.get(index))));
             }
         }
         return reasons;
@@ -55,7 +56,8 @@ final class TableChanges {
             int index = names.index(column.name());
             if (index < 0 && !isNamed(column)) {
                 addRemoved(column);
-            } else if (index >= 0 && !typeOf(column).equals(typeOf(fresh.columns().get(index)))) {
+            } else if (index >= 0
+                    && !typeOf(column).equals(typeOf(fresh.columns().get(index)))) {
                 addRetyped(column, typeOf(fresh.columns().get(index)));
             }
         }

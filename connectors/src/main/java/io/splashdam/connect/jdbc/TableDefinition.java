@@ -237,7 +237,9 @@ final class TableDefinition {
             boolean needsKey = sink.usesRecordKey() && columns.stream().anyMatch(key::contains);
             listener.advise("The types of the columns " + columns + " of table " + sink.table()
                     + " are guessed from the first values; name "
-                    + (needsKey ? "the classes with key.class and value.class" : "the class of the values with value.class")
+                    + (needsKey
+                            ? "the classes with key.class and value.class"
+                            : "the class of the values with value.class")
                     + Remedy.inJava("sink(topic, sink, " + (needsKey ? "Key.class, " : "") + "Row.class)")
                     + ", or create the table yourself");
         }

@@ -124,7 +124,8 @@ final class TableOwnership {
         List<String> referencing = catalog.referencingTables();
         if (!referencing.isEmpty()) {
             return Optional.of(new Obstacle(
-                    "a foreign key of " + String.join(" and ", referencing) + " references it", "drop the foreign key"));
+                    "a foreign key of " + String.join(" and ", referencing) + " references it",
+                    "drop the foreign key"));
         }
         Optional<String> other = writers.stream().filter(id -> !isThisSink(id)).findFirst();
         if (other.isPresent()) {
@@ -149,7 +150,8 @@ final class TableOwnership {
         }
         List<String> dependents = catalog.dependents();
         return dependents.isEmpty()
-                ? new Replacement(Kind.OWN, sink.system() + " is created again, because " + String.join(" and ", changes))
+                ? new Replacement(
+                        Kind.OWN, sink.system() + " is created again, because " + String.join(" and ", changes))
                 : new Replacement(Kind.IMPOSSIBLE, cannotBeDropped(sink, changes, dependents));
     }
 
@@ -170,8 +172,10 @@ final class TableOwnership {
         if (sink.columns().isEmpty() && !sink.addsColumns() && !isSealed) {
             required.addAll(request.fieldTypes().keySet());
         }
-        List<String> missing =
-                required.stream().filter(field -> columns.index(field) < 0).distinct().toList();
+        List<String> missing = required.stream()
+                .filter(field -> columns.index(field) < 0)
+                .distinct()
+                .toList();
         if (!missing.isEmpty()) {
             return Optional.of("it has no column for " + String.join(", ", missing));
         }
@@ -219,6 +223,7 @@ final class TableOwnership {
         }
         return new Replacement(
                 Kind.IMPOSSIBLE,
-                notOwn + ", and the sink would append its rows a second time; empty the table, or " + obstacle.remedy());
+                notOwn + ", and the sink would append its rows a second time; empty the table, or "
+                        + obstacle.remedy());
     }
 }

@@ -12,7 +12,9 @@ class HttpFingerprintTest {
 
         assertThat(sink.fingerprint())
                 .doesNotContain("secret")
-                .isEqualTo(HttpSink.single(URI.create("https://hooks/secret")).withTimeoutMs(1).fingerprint())
+                .isEqualTo(HttpSink.single(URI.create("https://hooks/secret"))
+                        .withTimeoutMs(1)
+                        .fingerprint())
                 .isNotEqualTo(HttpSink.single(URI.create("https://hooks/other")).fingerprint())
                 .isNotEqualTo(HttpSink.lines(URI.create("https://hooks/secret")).fingerprint());
     }

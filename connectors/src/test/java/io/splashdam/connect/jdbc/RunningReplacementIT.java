@@ -1,15 +1,5 @@
 package io.splashdam.connect.jdbc;
 
-import io.splashdam.pipeline.ConnectRunner;
-import io.splashdam.pipeline.ConnectSettings;
-import io.splashdam.pipeline.task.ConnectorHold;
-import io.splashdam.pipeline.ConnectorStatus;
-import io.splashdam.streams.embedded.Embedded;
-import io.splashdam.pipeline.task.PendingReplacement;
-import io.splashdam.pipeline.Replacement;
-import io.splashdam.broker.Splashdam;
-import io.splashdam.streams.embedded.TopicWriter;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -17,7 +7,16 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.ConnectRunner;
+import io.splashdam.pipeline.ConnectSettings;
+import io.splashdam.pipeline.ConnectorStatus;
+import io.splashdam.pipeline.Replacement;
+import io.splashdam.pipeline.task.ConnectorHold;
+import io.splashdam.pipeline.task.PendingReplacement;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.engine.log.LogClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,11 +91,12 @@ class RunningReplacementIT {
 
     /** One sink has created its table, and the other one has a declared table of the same database. */
     private void replaceTwoTables(String product, int count) throws Exception {
-        Database database = Database.at(switch (product) {
-            case "postgresql" -> Postgres.shared().url() + "?user=splashdam&currentSchema=replaced" + count;
-            case "sqlite" -> "jdbc:sqlite:" + temp.resolve("out.db");
-            default -> "jdbc:h2:" + temp.resolve("out");
-        });
+        Database database = Database.at(
+                switch (product) {
+                    case "postgresql" -> Postgres.shared().url() + "?user=splashdam&currentSchema=replaced" + count;
+                    case "sqlite" -> "jdbc:sqlite:" + temp.resolve("out.db");
+                    default -> "jdbc:h2:" + temp.resolve("out");
+                });
         Map<String, JdbcSink> sinks = Map.of(
                 "created", JdbcSink.into(database, "created").replacing("id").creatingTable(),
                 "declared", JdbcSink.into(database, "declared").owningTable());
@@ -160,7 +160,8 @@ class RunningReplacementIT {
     @Test
     void recordsThatOnlyADeletedFileHadAreMissed() throws Exception {
         Path file = temp.resolve("out.db");
-        JdbcSink sink = JdbcSink.into(Database.at("jdbc:sqlite:" + file), "totals").creatingTable();
+        JdbcSink sink =
+                JdbcSink.into(Database.at("jdbc:sqlite:" + file), "totals").creatingTable();
         assertThat(ReplacedTable.of(sink).check().kind()).isEqualTo(Replacement.Kind.OWN);
         assertThat(file).doesNotExist();
         write(0, 10);

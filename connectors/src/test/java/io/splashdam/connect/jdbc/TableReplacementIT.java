@@ -46,11 +46,12 @@ class TableReplacementIT {
     @BeforeEach
     void connect(@TempDir Path temp) throws Exception {
         String schema = "s" + UUID.randomUUID().toString().replace("-", "");
-        database = Database.at(switch (product) {
-            case "postgresql" -> Postgres.shared().url() + "?user=splashdam&currentSchema=" + schema;
-            case "sqlite" -> "jdbc:sqlite:" + temp.resolve("out.db");
-            default -> "jdbc:h2:mem:" + schema;
-        });
+        database = Database.at(
+                switch (product) {
+                    case "postgresql" -> Postgres.shared().url() + "?user=splashdam&currentSchema=" + schema;
+                    case "sqlite" -> "jdbc:sqlite:" + temp.resolve("out.db");
+                    default -> "jdbc:h2:mem:" + schema;
+                });
         connection = DriverManager.getConnection(database.url());
         if (product.equals("postgresql")) {
             sql("CREATE SCHEMA " + schema);
@@ -75,7 +76,8 @@ class TableReplacementIT {
         if (isDeclared) {
             sql(BY_HAND);
         }
-        ReplacedTable table = isDeclared ? ReplacedTable.of(sink().addingColumns().owningTable()) : creating();
+        ReplacedTable table =
+                isDeclared ? ReplacedTable.of(sink().addingColumns().owningTable()) : creating();
         table.write(OLD);
         return table;
     }
@@ -106,7 +108,10 @@ class TableReplacementIT {
         expect(creating(), Kind.EMPTY);
         sql("INSERT INTO totals VALUES (7, 7)");
         expect(creating(), Kind.FOREIGN, "0.2.0", "table.owned=true");
-        expect(ReplacedTable.of(JdbcSink.into(database, "totals", List.of("id", "n"))), Kind.IMPOSSIBLE, "empty the table");
+        expect(
+                ReplacedTable.of(JdbcSink.into(database, "totals", List.of("id", "n"))),
+                Kind.IMPOSSIBLE,
+                "empty the table");
         expect(ReplacedTable.of(sink().owningTable()), Kind.OWN);
         assertThatThrownBy(creating()::begin).hasMessageContaining("can no longer be replaced");
     }
@@ -159,7 +164,8 @@ class TableReplacementIT {
         assertThat(rows("totals")).containsExactly("2 22 b", "3 31 null");
         assertThat(after.positions()).isEqualTo(Map.of(ZERO, 3L));
         sql("DROP INDEX by_n");
-        try (var tables = connection.getMetaData().getTables(null, connection.getSchema(), "%", new String[] {"TABLE"})) {
+        try (var tables =
+                connection.getMetaData().getTables(null, connection.getSchema(), "%", new String[] {"TABLE"})) {
             while (tables.next()) {
                 assertThat(tables.getString("TABLE_NAME")).doesNotContainIgnoringCase("splashdam_new");
             }
@@ -305,9 +311,13 @@ class TableReplacementIT {
 
     @Test
     void offsetsDoNotCountForAnotherTable() throws Exception {
-        sql("CREATE TABLE totals (id INT, n INT)", "CREATE TABLE other (id INT, n INT)", "INSERT INTO other VALUES (7, 7)");
+        sql(
+                "CREATE TABLE totals (id INT, n INT)",
+                "CREATE TABLE other (id INT, n INT)",
+                "INSERT INTO other VALUES (7, 7)");
         ReplacedTable.of(JdbcSink.into(database, "totals")).write(OLD);
-        assertThat(ReplacedTable.of(JdbcSink.into(database, "TOTALS")).positions()).isEqualTo(Map.of(ZERO, 2L));
+        assertThat(ReplacedTable.of(JdbcSink.into(database, "TOTALS")).positions())
+                .isEqualTo(Map.of(ZERO, 2L));
         ReplacedTable other = ReplacedTable.of(JdbcSink.into(database, "other"));
         assertThatThrownBy(other::open).hasMessageContaining("belong to table totals");
 

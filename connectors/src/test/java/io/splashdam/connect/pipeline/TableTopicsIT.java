@@ -1,18 +1,17 @@
 package io.splashdam.connect.pipeline;
 
-import io.splashdam.broker.Broker;
-import io.splashdam.streams.embedded.Embedded;
-import io.splashdam.connect.file.FileSink;
-import io.splashdam.connect.file.FileTail;
-import io.splashdam.connect.format.JsonLines;
-import io.splashdam.pipeline.PipelineBuilder;
-import io.splashdam.broker.Splashdam;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.splashdam.broker.Broker;
+import io.splashdam.broker.Splashdam;
+import io.splashdam.connect.file.FileSink;
+import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.format.JsonLines;
 import io.splashdam.pipeline.Pipeline;
+import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.state.Stores;
@@ -42,7 +41,8 @@ class TableTopicsIT {
         var compacted = Map.of("cleanup.policy", "compact", "min.compaction.lag.ms", "604800000");
 
         assertThat(settings(reading(builder -> builder.table("shops", SHOPS)))).isEqualTo(compacted);
-        assertThat(settings(reading(builder -> builder.globalTable("shops", SHOPS)))).isEqualTo(compacted);
+        assertThat(settings(reading(builder -> builder.globalTable("shops", SHOPS))))
+                .isEqualTo(compacted);
     }
 
     @Test
@@ -76,7 +76,8 @@ class TableTopicsIT {
     void aRowWithoutAKeyStopsItsSource() throws Exception {
         PipelineBuilder pipeline = reading(null, builder -> builder.table("shops", SHOPS));
 
-        assertThatThrownBy(() -> settings(pipeline)).hasMessageContainingAll("shops.jsonl line 1", "give each record a key");
+        assertThatThrownBy(() -> settings(pipeline))
+                .hasMessageContainingAll("shops.jsonl line 1", "give each record a key");
     }
 
     private PipelineBuilder reading(Consumer<StreamsBuilder> topology) throws IOException {
@@ -95,7 +96,8 @@ class TableTopicsIT {
         try (Splashdam splashdam = Splashdam.inMemory();
                 Pipeline pipeline = builder.build(Embedded.on(splashdam))) {
             pipeline.runToEnd();
-            var settings = new HashMap<>(Broker.of(splashdam).image().topic("shops").configs());
+            var settings =
+                    new HashMap<>(Broker.of(splashdam).image().topic("shops").configs());
             settings.remove("message.timestamp.after.max.ms");
             return settings;
         }

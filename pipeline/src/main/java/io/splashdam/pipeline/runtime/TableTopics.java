@@ -28,7 +28,8 @@ final class TableTopics {
         boolean restoresStore = parts.applications().stream()
                 .anyMatch(each -> each.topology().restoredTopics().contains(topic));
         boolean declaresRetention = declared.containsKey(RETENTION_MS) || declared.containsKey("retention.bytes");
-        boolean needsRows = restoresStore || (!declaresRetention && readers.stream().anyMatch(Step::fillsTable));
+        boolean needsRows =
+                restoresStore || (!declaresRetention && readers.stream().anyMatch(Step::fillsTable));
         if (!needsRows || declared.containsKey(CLEANUP)) {
             return Map.of();
         }
@@ -42,7 +43,8 @@ final class TableTopics {
 
     /** Returns true if a sink or a pattern reads the topic. */
     private boolean hasOtherReader(String topic) {
-        long applications = paths.readers(topic).map(step -> step.app).distinct().count();
+        long applications =
+                paths.readers(topic).map(step -> step.app).distinct().count();
         return parts.readers().getOrDefault(topic, List.of()).size() > applications
                 || parts.applications().stream().anyMatch(each -> each.matches(topic));
     }

@@ -308,7 +308,8 @@ public final class TopicConfig {
                         settings.int64(TopicSettings.MIN_COMPACTION_LAG_MS),
                         settings.int64(TopicSettings.MAX_COMPACTION_LAG_MS),
                         settings.int64(TopicSettings.DELETE_RETENTION_MS)),
-                timestampAfterMaxMs == Long.MAX_VALUE && overrides.containsKey(TopicSettings.TIMESTAMP_AFTER_MAX_MS.name()));
+                timestampAfterMaxMs == Long.MAX_VALUE
+                        && overrides.containsKey(TopicSettings.TIMESTAMP_AFTER_MAX_MS.name()));
     }
 
     /**

@@ -138,7 +138,7 @@ class TopicConfigTest {
                         true,
                         false,
                         CompactionConfig.defaults(),
- false));
+                        false));
     }
 
     @Test

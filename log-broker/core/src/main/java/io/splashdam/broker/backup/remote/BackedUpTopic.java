@@ -59,7 +59,12 @@ public record BackedUpTopic(
                 .filter(each -> each.topicId().equals(topic.id()))
                 .collect(Collectors.toMap(CheckpointEntry::partition, CheckpointEntry::startOffset));
         return new BackedUpTopic(
-                topic, starts, logs(backup, topic), logs(backup, image.topic(ClusterImage.TRANSACTIONS_TOPIC)), logs(backup, image.topic(ClusterImage.OFFSETS_TOPIC)), verified);
+                topic,
+                starts,
+                logs(backup, topic),
+                logs(backup, image.topic(ClusterImage.TRANSACTIONS_TOPIC)),
+                logs(backup, image.topic(ClusterImage.OFFSETS_TOPIC)),
+                verified);
     }
 
     private static List<Path> logs(Path backup, @Nullable TopicImage topic) {
