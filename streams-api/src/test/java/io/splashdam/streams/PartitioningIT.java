@@ -496,6 +496,23 @@ class PartitioningIT {
         Rig.eventually(() -> assertResults("1", "2"));
     }
 
+    /** A rebalance starts the task of the lagging partition again in the same way. */
+    @ParameterizedTest
+    @CsvSource({"EMBEDDED", "TWO_THREADS"})
+    void partitionThatCatchesUpDuringARestartIsNotLate(Setup setup) throws Exception {
+        IntConsumer load = partition -> List.of(1, 100)
+                .forEach(time ->
+                        KEYS.forEach(key -> rig.lines.write(new TopicPartition("a", partition), key, "", time)));
+        load.accept(0);
+        run(setup, PartitioningIT::countWindows);
+        stop();
+
+        load.accept(1);
+        run(setup, PartitioningIT::countWindows);
+
+        assertResults("1", "1", "2", "2");
+    }
+
     /** Both partitioners put the first key in partition 0. Only Java's puts the second key there too. */
     @ParameterizedTest
     @EnumSource

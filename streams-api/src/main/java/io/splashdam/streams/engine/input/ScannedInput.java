@@ -122,6 +122,7 @@ final class ScannedInput {
 
     void onScanBegun() {
         coversLoads = loads.all().isEmpty();
+        hold.onScanBegun();
     }
 
     /** Returns true if the scan must wait for open transactions, because they can hide the last records of a load. */

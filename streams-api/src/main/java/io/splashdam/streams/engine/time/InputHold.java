@@ -22,6 +22,9 @@ public final class InputHold {
     /** The entry in the metadata for the hold of the arrivals. A scan is not committed, because the next run may extract other times. */
     private static final String ARRIVED = CommitMetadata.OF_INPUT + "arrived";
 
+    /** The entry in the metadata of a partition that {@link #holdsNewest}. */
+    private static final String AWAITED = CommitMetadata.OF_INPUT + "awaited";
+
     private final InputWait wait;
     private final Arrivals arrivals;
     private final UnreadTimes unread = new UnreadTimes(MAX_RANGES);
@@ -51,6 +54,14 @@ public final class InputHold {
     /** The {@link Arrivals#elapsedMs} until which the partition holds {@link #newestMs}. */
     private long activeUntilMs;
 
+    /**
+     * True if time was held before the start or the pause, until the records before {@link #firstArrivalOffset} are processed. The
+     * hold was meant for them, and other partitions may have run ahead meanwhile, so they need it even if they are sorted.
+     */
+    private boolean continuesHold;
+
+    private boolean isCommittedAsAwaited;
+
     /** Says which scan the partition needs. */
     public enum Scan {
         /** The task has started or resumed. Its records wait for this scan, so that sorted input needs no hold. */
@@ -77,11 +88,22 @@ public final class InputHold {
         scannedOffset = offset;
         newestMs = committed.partitionTimeMs();
         arrivals.resume(newestMs, committed.emittedMs().getOrDefault(ARRIVED, NOTHING));
+        isCommittedAsAwaited = committed.emittedMs().containsKey(AWAITED);
+        continuesHold = wait.hasProducers()
+                && (isCommittedAsAwaited || committed.emittedMs().containsKey(ARRIVED));
     }
 
     /** Adds what {@link #startAt} needs to the metadata of an offset. */
     public CommitMetadata addEntry(CommitMetadata metadata) {
-        return arrivals.oldestMs() == NOTHING ? metadata : metadata.with(ARRIVED, arrivals.oldestMs());
+        CommitMetadata all = isCommittedAsAwaited ? metadata.with(AWAITED, 1) : metadata;
+        return arrivals.oldestMs() == NOTHING ? all : all.with(ARRIVED, arrivals.oldestMs());
+    }
+
+    /** Notes for a commit whether the partition holds its newest time. Returns true if that has changed. */
+    boolean commitHold() {
+        boolean hasChanged = isCommittedAsAwaited != holdsNewest();
+        isCommittedAsAwaited = holdsNewest();
+        return hasChanged;
     }
 
     public InputWait rule() {
@@ -109,6 +131,13 @@ public final class InputHold {
         if (scan == Scan.NONE && offset >= scannedOffset && wait.hasProducers()) {
             scan = Scan.FURTHER;
             scanHeldMs = Math.min(heldMs(), newestMs);
+        }
+    }
+
+    /** Called before a scan reads its first record. The wait of the arrivals may pass before it ends. */
+    public void onScanBegun() {
+        if (scansExisting && wait.hasProducers()) {
+            continuesHold |= holdsNewest() || arrivals.oldestMs() != NOTHING;
         }
     }
 
@@ -150,13 +179,20 @@ public final class InputHold {
         if (scansExisting) {
             scansExisting = false;
             firstArrivalOffset = scannedOffset;
-            if (wait.isExchanged() && position >= scannedOffset) {
-                // The task may have started between the batches that a producer sends to different partitions.
-                activeUntilMs = arrivals.elapsedMs() + Math.min(wait.waitMs(), InputWait.LONG_MS);
+            if (position >= scannedOffset) {
+                awaitFirstArrival();
             }
         }
         scan = Scan.NONE;
         onPosition(position);
+    }
+
+    /** The task may have started between the batches that a producer sends to different partitions. */
+    private void awaitFirstArrival() {
+        if (wait.isExchanged()) {
+            long untilMs = arrivals.elapsedMs() + Math.min(wait.waitMs(), InputWait.LONG_MS);
+            activeUntilMs = Math.max(activeUntilMs, untilMs);
+        }
     }
 
     /**
@@ -193,12 +229,19 @@ public final class InputHold {
         if (scan == Scan.NONE && offset >= scannedOffset) {
             scannedMs.clear();
         }
+        if (continuesHold && !scansExisting && offset >= firstArrivalOffset) {
+            continuesHold = false;
+            awaitFirstArrival();
+        }
     }
 
     /** Returns the time that windows must not pass, or {@link HeldTimes#NOTHING}. */
     long heldMs() {
         long heldMs = Math.min(scanHeldMs, arrivals.heldMs());
-        boolean isActive = arrivals.elapsedMs() < activeUntilMs && !arrivals.hasEnded();
-        return isActive ? Math.min(heldMs, newestMs) : heldMs;
+        return holdsNewest() ? Math.min(heldMs, newestMs) : heldMs;
+    }
+
+    private boolean holdsNewest() {
+        return continuesHold || (arrivals.elapsedMs() < activeUntilMs && !arrivals.hasEnded());
     }
 }

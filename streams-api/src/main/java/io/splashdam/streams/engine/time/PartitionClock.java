@@ -243,12 +243,13 @@ public final class PartitionClock {
         return hasChanged;
     }
 
-    /** Notes the hold of the writers for a commit. Returns true if it has changed. */
+    /** Notes the holds of the writers and of the partition for a commit. Returns true if they have changed. */
     boolean commitHold() {
         long heldMs = writers.heldToCommitMs();
         boolean hasChanged = heldMs != committedHeldMs || writers.stoppedMs() != committedStoppedMs;
         committedHeldMs = heldMs;
         committedStoppedMs = writers.stoppedMs();
+        hasChanged |= inputHold != null && inputHold.commitHold();
         return hasChanged;
     }
 

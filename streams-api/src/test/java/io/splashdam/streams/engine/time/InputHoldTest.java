@@ -188,10 +188,72 @@ class InputHoldTest {
         assertThat(hold.heldMs()).isEqualTo(NOTHING);
     }
 
+    @Test
+    void emptyPartitionBeforeAnInsertedExchangeKeepsItsHoldForWhatArrivesDuringARestart() {
+        wait = new InputWait(2_000, 1_000, true, true, false, true, false);
+        start(CommitMetadata.NONE);
+
+        start(commit(), YESTERDAY_MS);
+
+        run(10_000, any -> assertThat(hold.heldMs()).isNegative());
+        process(YESTERDAY_MS);
+        run(1_900, any -> assertThat(hold.heldMs()).isEqualTo(YESTERDAY_MS));
+        run(100, any -> {});
+        assertThat(hold.heldMs()).isEqualTo(NOTHING);
+    }
+
+    @Test
+    void holdOutlastsTheWaitAndFurtherRestartsUntilTheBacklogIsProcessed() {
+        start(CommitMetadata.NONE);
+        process(YESTERDAY_MS);
+
+        start(commit(), YESTERDAY_MS + 1, YESTERDAY_MS + 2, YESTERDAY_MS + 3);
+        run(10_000, any -> {});
+        process(YESTERDAY_MS + 1);
+        assertThat(hold.heldMs()).isEqualTo(YESTERDAY_MS + 1);
+
+        start(commit(), YESTERDAY_MS + 2, YESTERDAY_MS + 3);
+        process(YESTERDAY_MS + 2);
+        assertThat(hold.heldMs()).isEqualTo(YESTERDAY_MS + 2);
+        process(YESTERDAY_MS + 3);
+        assertThat(hold.heldMs()).isEqualTo(NOTHING);
+    }
+
+    @Test
+    void holdOutlastsTheWaitUntilTheBacklogOfAPauseIsProcessed() {
+        start(CommitMetadata.NONE);
+        process(YESTERDAY_MS);
+
+        hold.onPaused();
+        scan(YESTERDAY_MS + 1);
+        run(10_000, any -> {});
+
+        assertThat(hold.heldMs()).isEqualTo(YESTERDAY_MS);
+        process(YESTERDAY_MS + 1);
+        assertThat(hold.heldMs()).isEqualTo(NOTHING);
+    }
+
+    @Test
+    void sortedBacklogHoldsNothingIfTheHoldHasEndedBeforeTheRestart() {
+        wait = new InputWait(2_000, 1_000, true, true, false, true, false);
+        start(CommitMetadata.NONE);
+        start(commit());
+        run(AFTER_WAIT_MS, any -> {});
+
+        start(commit(), YESTERDAY_MS);
+
+        assertThat(hold.heldMs()).isEqualTo(NOTHING);
+    }
+
     private void start(CommitMetadata committed, long... backlogMs) {
         arrivals = new Arrivals(wait, nowMs);
         hold = new InputHold(wait, arrivals);
         hold.startAt(offset, committed);
+        scan(backlogMs);
+    }
+
+    private void scan(long... backlogMs) {
+        hold.onScanBegun();
         for (long timestampMs : backlogMs) {
             hold.onScanned(PositionHeader.NO_WRITER, hold.scanOffset(), timestampMs);
             hold.onScannedTo(hold.scanOffset() + 1);
@@ -214,6 +276,7 @@ class InputHoldTest {
     }
 
     private CommitMetadata commit() {
+        hold.commitHold();
         CommitMetadata metadata = new CommitMetadata(newestMs, Map.of());
         return CommitMetadata.decode(hold.addEntry(metadata).encode());
     }
