@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Decides which parts a recalculation starts again, and what stands in its way. It changes nothing. Used by one thread.
@@ -56,6 +57,7 @@ final class RecalculationPlan {
         review.parts.stream()
                 .filter(part -> review.has(part, isCause) || isChosen.test(part))
                 .forEach(this::restart);
+        emptyDeadLetters();
         parts().forEach(this::check);
         checkOthers();
     }
@@ -88,19 +90,37 @@ final class RecalculationPlan {
             return;
         }
         part.stage().writes().forEach(this::empty);
-        String letters = part.stage().deadLetters();
-        if (letters != null
-                && review.parts.stream()
-                        .filter(each -> each.stage().isWriterOf(letters))
-                        .allMatch(restarted::contains)) {
-            empty(letters);
-        }
-        if (readsAllAgain(part)) {
-            part.stage().reads().stream()
-                    .filter(topic -> canBeWrittenAgain(topic)
-                            && missingHistory(part, topic).isPresent())
+        part.stage().reads().stream()
+                .filter(topic -> canBeWrittenAgain(topic) && lacksRecords(part, topic))
+                .forEach(this::empty);
+    }
+
+    /** Returns true if a part needs records of a topic that it gets only if the topic is written again. */
+    private boolean lacksRecords(Part reader, String topic) {
+        return readsAllAgain(reader) ? missingHistory(reader, topic).isPresent() : hasEmptiedTarget(reader);
+    }
+
+    /** Empties the topics of dead letters whose writers will all reject their records again. Their readers can add further ones. */
+    private void emptyDeadLetters() {
+        int before;
+        do {
+            before = emptied.size();
+            review.parts.stream()
+                    .flatMap(part -> Stream.ofNullable(part.stage().deadLetters()))
+                    .filter(letters -> review.parts.stream()
+                            .filter(part -> part.stage().isWriterOf(letters))
+                            .allMatch(this::repeatsRecords))
                     .forEach(this::empty);
-        }
+        } while (emptied.size() > before);
+    }
+
+    private boolean repeatsRecords(Part part) {
+        return restarted.contains(part)
+                && (part.kind() == StageKind.SOURCE || readsAllAgain(part) || readsEmptiedTopic(part));
+    }
+
+    private boolean readsEmptiedTopic(Part part) {
+        return part.stage().reads().stream().anyMatch(emptied::contains);
     }
 
     private void empty(String topic) {
@@ -192,7 +212,7 @@ final class RecalculationPlan {
 
     private void checkApplication(Part part) {
         PipelineApplication application = Objects.requireNonNull(part.application());
-        if (!review.hasProgress(part)) {
+        if (!hasRunBefore(part)) {
             return;
         }
         application.calls().forEach(call -> addObstacle(part.name(), call + " would be called again for all records"));
@@ -210,11 +230,12 @@ final class RecalculationPlan {
 
     private void checkSink(Part sink) {
         Replacement target = target(sink);
-        boolean isWrittenAgain = sink.stage().reads().stream().anyMatch(emptied::contains);
-        if (target.kind() == Replacement.Kind.IMPOSSIBLE && hasOldResults(sink)) {
+        if (target.kind() == Replacement.Kind.IMPOSSIBLE && hasRunBefore(sink)) {
             obstacles.add(new Obstacle(sink.name(), target.text(), false));
-        } else if (keepsOldResults(sink) && isWrittenAgain) {
+        } else if (keepsOldResults(sink) && readsEmptiedTopic(sink)) {
             addObstacle(sink.name(), "it would send the results again; " + target.text());
+        } else if (hasEmptiedTarget(sink) && !emptied.containsAll(sink.stage().reads())) {
+            addObstacle(sink.name(), target.text() + ", and may not get the records that the sink has already read");
         }
     }
 
@@ -266,18 +287,25 @@ final class RecalculationPlan {
         return part.kind() == StageKind.SINK && target(part).kind() == Replacement.Kind.OWN;
     }
 
-    /** A renamed sink has written nothing itself, but has a reason that names its predecessor. */
-    private boolean hasOldResults(Part sink) {
-        return review.hasResults(sink) || review.has(sink, cause -> cause == Cause.CHANGED);
+    /** The user may have emptied the target of a sink that cannot replace it, and the sink may still have its offsets. */
+    private boolean hasEmptiedTarget(Part part) {
+        return part.kind() == StageKind.SINK
+                && target(part).kind() == Replacement.Kind.EMPTY
+                && review.hasProgress(part);
+    }
+
+    /** A renamed part has done nothing itself, but has a reason that stems from its predecessor. */
+    private boolean hasRunBefore(Part part) {
+        return review.hasResults(part) || review.has(part, cause -> cause == Cause.CHANGED || cause == Cause.CONFLICT);
     }
 
     /** Returns true if a part still has results of its earlier version after the recalculation. */
     boolean keepsOldResults(Part part) {
         PipelineApplication application = part.application();
         if (application != null) {
-            return application.choosesTopics() && review.hasProgress(part);
+            return application.choosesTopics() && hasRunBefore(part);
         }
-        return part.kind() == StageKind.SINK && target(part).kind() == Replacement.Kind.FOREIGN && hasOldResults(part);
+        return part.kind() == StageKind.SINK && target(part).kind() == Replacement.Kind.FOREIGN && hasRunBefore(part);
     }
 
     // ---------------------------------------------------------------- the result
