@@ -137,7 +137,7 @@ final class Reset {
             plan.offsets().keySet().forEach(cluster::forgetReachedTimes);
         } else {
             plan.offsets().keySet().forEach(cluster::keepReachedTimes);
-            forgetProvenance();
+            forgetProvenance(plan);
         }
         scope.reset().stream()
                 .flatMap(stage -> Stream.ofNullable(stage.plugin()))
@@ -156,19 +156,28 @@ final class Reset {
     }
 
     /** The user has chosen where the applications start. Only the user knows whether the targets of sinks are emptied. */
-    private void forgetProvenance() {
+    private void forgetProvenance(Plan plan) {
         String fingerprint = operation.start().equals(Start.BEGINNING) ? Provenance.RESET : Provenance.UNKNOWN;
         Map<String, StageKind> kinds =
                 scope.reset().stream().collect(Collectors.toMap(Object::toString, ResetStage::kind));
         var kept = new io.splashdam.pipeline.provenance.Reason(
-                Cause.RESET, "its target still has the results from before a reset, unless it was emptied");
-        new ProvenanceLog(cluster.logClient(), request.pipelineId())
-                .update(
-                        kinds.keySet(),
-                        (key, entry) -> kinds.get(key) == StageKind.SINK
-                                ? Provenance.of(Provenance.UNKNOWN, entry.writes())
-                                        .with(kept)
-                                : Provenance.of(fingerprint, entry.writes()));
+                repeatsAllInput(plan) ? Cause.RESET : Cause.KEPT,
+                "its target still has the results from before a reset, unless it was emptied");
+        var provenanceLog = new ProvenanceLog(cluster.logClient(), request.pipelineId());
+        provenanceLog.cancelReplacements(kinds.keySet());
+        provenanceLog.update(
+                kinds.keySet(),
+                (key, entry) -> kinds.get(key) == StageKind.SINK
+                        ? Provenance.of(Provenance.UNKNOWN, entry.writes()).with(kept)
+                        : Provenance.of(fingerprint, entry.writes()));
+    }
+
+    /** Otherwise the targets of the sinks can be the only copy of some results, and the new results must not replace them. */
+    private boolean repeatsAllInput(Plan plan) {
+        return scope.reset().stream().noneMatch(stage -> stage.kind() == StageKind.SOURCE)
+                && plan.offsets().values().stream()
+                        .flatMap(offsets -> offsets.values().stream())
+                        .allMatch(offset -> offset == 0);
     }
 
     /** The keys of Kafka Connect's offsets are JSON arrays that begin with the name of the connector. */
