@@ -73,6 +73,14 @@ public interface SourceConnector {
     }
 
     /**
+     * Returns true if {@link #review} reports each change of a table as a {@linkplain InputReview#revisions revision}. Otherwise
+     * the pipeline notices a change when the source copies its rows.
+     */
+    default boolean reportsRevisions() {
+        return false;
+    }
+
+    /**
      * Returns the offsets with which {@link #review} finds no edits and no revisions. An edited file then continues at its
      * present end.
      *

@@ -143,6 +143,11 @@ public record DataFiles(
     }
 
     @Override
+    public boolean reportsRevisions() {
+        return isTable;
+    }
+
+    @Override
     public Map<String, String> accept(Map<String, String> committed) throws IOException {
         FileListing listing = new FileWatch(this).list();
         return isTable

@@ -18,7 +18,7 @@ final class Acceptance {
 
     /** Returns the differences that have been accepted. The events of a deleted file are found again at each start. */
     static List<Difference> execute(Review review) {
-        if (review.has(cause -> cause == Cause.UNFINISHED)) {
+        if (review.isRecalculating()) {
             throw new PipelineException(
                     PipelineException.Reason.CONFLICT,
                     "a recalculation has already deleted results; finish it with " + Remedy.RECALCULATE);

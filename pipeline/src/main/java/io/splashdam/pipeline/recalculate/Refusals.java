@@ -23,7 +23,7 @@ public final class Refusals {
     static PipelineException blocked(Review review) {
         List<Difference> blocking = review.differences(cause -> cause.kind() == Difference.Kind.BLOCKED);
         String remedy =
-                review.has(cause -> cause == Cause.UNFINISHED) ? "Finish it with " + Remedy.RECALCULATE : answers();
+                review.isRecalculating() ? "Finish it with " + Remedy.RECALCULATE : answers();
         return new PipelineException(
                 PipelineException.Reason.CONFLICT, "the pipeline cannot continue:\n" + reasons(blocking) + remedy);
     }

@@ -155,18 +155,18 @@ final class Review {
             return;
         }
         try {
-            source.review(committed(part).offsets()).ifPresent(input -> addFindings(part, input));
+            source.review(committed(part).offsets()).ifPresent(input -> addFindings(part, source, input));
         } catch (IOException e) {
             // The source reports this when it is opened. Until then, its topic counts as the only copy.
             log.debug("The input of {} cannot be reviewed", part, e);
         }
     }
 
-    private void addFindings(Part part, InputReview input) {
+    private void addFindings(Part part, SourceConnector source, InputReview input) {
         inputs.put(part, input);
         input.edits().forEach(text -> addFound(part, Cause.CONFLICT, text));
         input.revisions().forEach(text -> addFound(part, Cause.NEWER_ROWS, text));
-        if (input.revisions().isEmpty() && committed(part).hasLaterRows()) {
+        if (!source.reportsRevisions() && committed(part).hasLaterRows()) {
             addFound(part, Cause.NEWER_ROWS, "it has read further rows after events had been joined");
         }
         input.losses()
@@ -268,6 +268,11 @@ final class Review {
     /** Returns true if a recalculation has left it to this version of a sink to replace its target. */
     boolean isReplacing(Part sink) {
         return sink.fingerprint().equals(stored.replacing().get(sink.key()));
+    }
+
+    /** Returns true if a recalculation has deleted results, and the targets of the sinks do not have the new ones yet. */
+    boolean isRecalculating() {
+        return has(cause -> cause == Cause.UNFINISHED) || parts.stream().anyMatch(this::isReplacing);
     }
 
     /** Returns nothing if the source cannot read its input again. */
