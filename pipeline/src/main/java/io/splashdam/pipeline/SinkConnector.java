@@ -40,6 +40,19 @@ public interface SinkConnector {
         return new Replacement(Replacement.Kind.FOREIGN, system() + " keeps what it has received");
     }
 
+    /**
+     * Returns true if the target has been removed since the sink was last opened, and the sink would not write the earlier records
+     * again by itself. Called at each start of a sink that has written records, so it has to be fast.
+     *
+     * @param id the {@linkplain Context#id id} of the sink
+     */
+    default boolean isTargetRemoved(String id) {
+        return false;
+    }
+
+    /** Lets the sink continue without its earlier records, so that {@link #isTargetRemoved} returns false. */
+    default void acceptRemovedTarget(String id) throws IOException {}
+
     /** Returns what the user has to do before the target receives the results of a reset, without a full stop. */
     default String resetAdvice() {
         return "its target keeps what it has received; empty it, or it gets these results twice."

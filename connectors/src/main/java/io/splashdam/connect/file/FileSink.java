@@ -5,6 +5,7 @@ import io.splashdam.pipeline.Replacement;
 import io.splashdam.pipeline.Sink;
 import io.splashdam.pipeline.SinkConnector;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -183,6 +184,18 @@ public record FileSink(
     @Override
     public Replacement replacement(Replacement.Request request) throws IOException {
         return FileReplacement.check(directory, request);
+    }
+
+    /** Other programs may take the finished files away, but not the hidden ones. */
+    @Override
+    public boolean isTargetRemoved(String id) {
+        return Files.notExists(FileSinkLock.lockFile(directory, id));
+    }
+
+    @Override
+    public void acceptRemovedTarget(String id) throws IOException {
+        Files.createDirectories(directory);
+        FileSinkLock.take(directory, id).close();
     }
 
     @Override

@@ -33,10 +33,19 @@ final class Acceptance {
             stopped.fence();
             sources.forEach(source -> acceptInput(review, source));
         }
+        review.parts.stream().filter(review::isTargetRemoved).forEach(sink -> acceptRemovedTarget(review, sink));
         review.provenanceLog.write(review.changedEntries());
         review.provenanceLog.update(
                 review.parts.stream().map(Part::key).toList(), (key, entry) -> entry.without(any -> true));
         return review.differences(any -> true);
+    }
+
+    private static void acceptRemovedTarget(Review review, Part part) {
+        try {
+            Objects.requireNonNull(part.sink()).acceptRemovedTarget(part.group(review.request.pipelineId()));
+        } catch (IOException e) {
+            throw new PipelineException(PipelineException.Reason.FAILED, part + ": " + e.getMessage(), e);
+        }
     }
 
     private static void acceptInput(Review review, Part part) {

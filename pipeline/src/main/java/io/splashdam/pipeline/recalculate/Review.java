@@ -4,6 +4,7 @@ import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.FieldType;
 import io.splashdam.pipeline.InputReview;
 import io.splashdam.pipeline.Replacement;
+import io.splashdam.pipeline.SinkConnector;
 import io.splashdam.pipeline.SourceConnector;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PipelineDefinition;
@@ -98,7 +99,21 @@ final class Review {
             findExpiredInput(part);
         } else if (hasChanged && hasResults(part)) {
             add(part, part.application() != null ? "its code or settings have changed" : "its settings have changed");
+        } else if (isTargetRemoved(part)) {
+            add(part, Objects.requireNonNull(part.sink()).system() + " has been removed with its earlier results");
         }
+    }
+
+    /** Returns true if an unchanged sink would continue in the middle of its topics, although its target is gone. */
+    boolean isTargetRemoved(Part part) {
+        SinkConnector sink = part.sink();
+        Provenance before = stored.parts().get(part.key());
+        boolean isUnchanged = before != null && before.fingerprint().equals(part.fingerprint());
+        return sink != null
+                && isUnchanged
+                && !isReplacing(part)
+                && sink.isTargetRemoved(part.group(request.pipelineId()))
+                && hasProgress(part);
     }
 
     /** A fresh run has all records of the topics that the pipeline writes itself. */
