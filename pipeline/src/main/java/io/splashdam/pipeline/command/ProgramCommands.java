@@ -107,6 +107,14 @@ public final class ProgramCommands {
         }
     }
 
+    private void noteOpenWindows(PipelineDefinition definition, Runner.Goal goal) {
+        if (goal == Runner.Goal.END_KEEPING_WINDOWS
+                && definition.parts().applications().stream().anyMatch(PipelineApplication::hasWindows)) {
+            terminal.err()
+                    .println("The last windows stay open for the next run; --close-windows closes them permanently.");
+        }
+    }
+
     private abstract class Subcommand implements Runnable {
         @Mixin
         private FailureOptions failures = new FailureOptions();
@@ -174,12 +182,7 @@ public final class ProgramCommands {
             requireCluster(definition);
             hasRunToEnd = new Runner(definition).run(goal, new ProgramReport(terminal, output.isJson(), opensPort));
             expectEnd();
-            if (!closesWindows
-                    && definition.parts().applications().stream().anyMatch(PipelineApplication::hasWindows)) {
-                terminal.err()
-                        .println(
-                                "The last windows stay open for the next run; --close-windows closes them permanently.");
-            }
+            noteOpenWindows(definition, goal);
         }
     }
 
@@ -264,6 +267,7 @@ public final class ProgramCommands {
             hasRunToEnd =
                     new Runner(definition).recalculate(flags, new ProgramReport(terminal, output.isJson(), false));
             expectEnd();
+            noteOpenWindows(definition, flags.goal());
         }
     }
 
