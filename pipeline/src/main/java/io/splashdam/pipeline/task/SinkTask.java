@@ -19,24 +19,19 @@ import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.metrics.InputLags;
-import io.splashdam.streams.engine.operator.Column;
 import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.plan.EventTimeTopics;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.time.LineHeader;
-import io.splashdam.streams.engine.time.PositionHeader;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
-import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,8 +46,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class SinkTask extends ConnectorTask {
     private static final Logger log = LoggerFactory.getLogger(SinkTask.class);
-    private static final int RECORD_OVERHEAD_BYTES = 100;
-    private static final int MAX_RECORDS = 10_000;
 
     /** The time between two checks for new partitions. */
     private static final long CHECK_INTERVAL_MS = 2_000;
@@ -67,12 +60,7 @@ public final class SinkTask extends ConnectorTask {
     private final SinkDecoder decoder;
     private final RowOrderCheck rowOrder;
     private final InputLags lags = new InputLags();
-    private final List<SinkRecord> pendingRecords = new ArrayList<>();
-
-    /** All headers of the pending records. The sink does not see those that name their lines and writers. */
-    private final Map<SinkRecord, List<Header>> pendingHeaders = new IdentityHashMap<>();
-
-    private final Map<TopicPartition, Long> nextOffsets = new HashMap<>();
+    private final PendingRecords pending;
     private @Nullable OutputTransaction transaction;
     private @Nullable Sink sink;
     private volatile @Nullable RecordSource recordSource;
@@ -93,15 +81,12 @@ public final class SinkTask extends ConnectorTask {
     private @Nullable Withdrawal withdrawal;
 
     /** Null if the target need not be replaced. */
-    private volatile @Nullable PendingReplacement replacement;
+    private volatile @Nullable PendingReplacement pendingReplacement;
 
-    /** While the target is replaced: the offsets that have to be reached first, and those that have been. */
-    private final Map<TopicPartition, Long> replacementEnds = new HashMap<>();
-
-    private final Map<TopicPartition, Long> replacedOffsets = new HashMap<>();
+    /** Null unless the open sink is replacing its target. */
+    private @Nullable SinkReplacement replacement;
 
     private long nextCheckMs;
-    private long pendingBytes;
     private long firstPendingMs;
     private volatile boolean isComplete = true;
     private volatile boolean isCompletionRequested;
@@ -126,6 +111,7 @@ public final class SinkTask extends ConnectorTask {
         this.rowOrder = new RowOrderCheck(name, system, () -> new Withdrawal(logClient, applicationId));
         this.deadLetters = new DeadLetters("sink", name, settings, clock);
         this.decoder = decoder;
+        this.pending = new PendingRecords(settings.maxCommitBytes());
     }
 
     @Override
@@ -149,10 +135,10 @@ public final class SinkTask extends ConnectorTask {
      * it is requested. Called by any thread.
      */
     public boolean isWritten() {
-        PendingReplacement pending = replacement;
-        if (pending != null && !pending.isDone()) {
+        PendingReplacement due = dueReplacement();
+        if (due != null) {
             // The pipeline releases the replacement when it has nothing else to wait for.
-            return !pending.isReleased();
+            return !due.isReleased();
         }
         if (!new EndOffsetCheck(group, topics, logClient).isCommitted()) {
             return false;
@@ -163,8 +149,14 @@ public final class SinkTask extends ConnectorTask {
     }
 
     /** Must be called before the task starts. */
-    void setReplacement(PendingReplacement pending) {
-        replacement = pending;
+    void setReplacement(PendingReplacement due) {
+        pendingReplacement = due;
+    }
+
+    /** Returns null if the target need not be replaced, or has been replaced. */
+    private @Nullable PendingReplacement dueReplacement() {
+        PendingReplacement due = pendingReplacement;
+        return due == null || due.isDone() ? null : due;
     }
 
     /** Returns {@link InputLags#measure}, which is empty until the sink has been opened. Called by any thread. */
@@ -185,15 +177,13 @@ public final class SinkTask extends ConnectorTask {
 
     @Override
     void open() throws IOException {
-        clearPending();
+        pending.clear();
         withdrawal = null;
         correctionEnds.clear();
         afterCorrections.clear();
-        replacementEnds.clear();
-        replacedOffsets.clear();
-        PendingReplacement pending = replacement;
-        boolean isReplacing = pending != null && !pending.isDone();
-        if (isReplacing && !open(pending).isReleased()) {
+        replacement = null;
+        PendingReplacement due = dueReplacement();
+        if (due != null && !due.isReleased()) {
             return;
         }
         String deadLetterTopic = settings.deadLetterTopic();
@@ -213,25 +203,22 @@ public final class SinkTask extends ConnectorTask {
         RecordSource source = logClient.source(ProcessingGuarantee.EXACTLY_ONCE);
         recordSource = source;
         source.setOutOfRangePolicy(OutOfRangePolicy.skippingDeleted(logClient, this::missedUnlessSkipped));
-        if (isReplacing) {
-            beginReplacement(open(pending), source);
+        if (due != null) {
+            beginReplacement(due, source);
         } else {
             continueTarget(checked, source, opened);
         }
     }
 
-    private void beginReplacement(PendingReplacement pending, RecordSource source) throws IOException {
+    private void beginReplacement(PendingReplacement due, RecordSource source) throws IOException {
         Sink openedSink =
-                connector.open(new SinkConnector.Context(group, partitions, Map.of(), topicIds, pending.request()));
+                connector.open(new SinkConnector.Context(group, partitions, Map.of(), topicIds, due.request()));
         sink = openedSink;
         skipped = withdrawal().skipped(partitions, topicIds, openedSink.isIdempotent());
         openedSink.skipping(skipped);
-        for (TopicPartition partition : partitions) {
-            long start = logClient.beginningOffset(partition);
-            replacedOffsets.put(partition, start);
-            replacementEnds.put(partition, logClient.endOffset(partition));
-            assign(partition, start, source);
-        }
+        SinkReplacement begun = new SinkReplacement(due, partitions, logClient);
+        replacement = begun;
+        begun.nextOffsets().forEach((partition, start) -> assign(partition, start, source));
     }
 
     private void continueTarget(SinkProgress checked, RecordSource source, OutputTransaction opened)
@@ -314,7 +301,7 @@ public final class SinkTask extends ConnectorTask {
             return openIfReleased();
         }
         long nowMs = clock.millis();
-        boolean isEmpty = nextOffsets.isEmpty();
+        boolean isEmpty = pending.isEmpty();
         long waitMs =
                 isEmpty ? settings.pollIntervalMs() : Math.max(0, firstPendingMs + settings.commitIntervalMs() - nowMs);
         RecordSource source = open(recordSource);
@@ -331,11 +318,11 @@ public final class SinkTask extends ConnectorTask {
                 afterCorrections.forEach(source::seek);
             }
         }
-        if (!nextOffsets.isEmpty() && shouldRun() && isDue()) {
+        if (!pending.isEmpty() && shouldRun() && isDue()) {
             flush();
         }
-        if (isReplacing()) {
-            publishIfComplete();
+        if (replacement != null) {
+            publishIfComplete(replacement);
             return true;
         }
         isComplete = open(sink).complete(clock.millis(), isCompletionRequested);
@@ -345,7 +332,7 @@ public final class SinkTask extends ConnectorTask {
         if (open(renewal).isDue(clock.millis())) {
             open(progress).renew(open(renewal), open(transaction), clock.millis());
         }
-        if (nextOffsets.isEmpty() && clock.millis() >= nextCheckMs) {
+        if (pending.isEmpty() && clock.millis() >= nextCheckMs) {
             openAgainIfGrown();
         }
         // The poll has already waited, so the caller need not.
@@ -353,28 +340,19 @@ public final class SinkTask extends ConnectorTask {
     }
 
     private boolean openIfReleased() throws IOException {
-        if (!open(replacement).isReleased()) {
+        if (!open(pendingReplacement).isReleased()) {
             return false;
         }
         open();
         return true;
     }
 
-    private boolean isReplacing() {
-        return !replacementEnds.isEmpty();
-    }
-
-    private void publishIfComplete() throws IOException {
-        if (replacementEnds.entrySet().stream()
-                .anyMatch(end -> replacedOffsets.getOrDefault(end.getKey(), 0L) < end.getValue())) {
-            return;
+    private void publishIfComplete(SinkReplacement attempt) throws IOException {
+        if (attempt.isComplete()) {
+            attempt.publish(open(sink), open(progress), open(transaction));
+            release();
+            open();
         }
-        Map<TopicPartition, Long> offsets = Map.copyOf(replacedOffsets);
-        open(sink).publish(offsets);
-        open(progress).commit(offsets, open(transaction));
-        open(replacement).finish();
-        release();
-        open();
     }
 
     /** A sink gets its partitions when it is opened. Must be called while no records are pending. */
@@ -386,19 +364,13 @@ public final class SinkTask extends ConnectorTask {
         }
     }
 
-    private List<Header> allHeaders(SinkRecord pending) {
-        return pendingHeaders.getOrDefault(pending, pending.headers());
-    }
-
     private boolean isDue() {
-        return pendingBytes >= settings.maxCommitBytes()
-                || pendingRecords.size() >= MAX_RECORDS
-                || clock.millis() - firstPendingMs >= settings.commitIntervalMs();
+        return pending.isFull() || clock.millis() - firstPendingMs >= settings.commitIntervalMs();
     }
 
     private void addPending(SourceBatch batch, long end) throws IOException {
         RecordBatch rows = batch.records();
-        if (rows.count() > 0 && !nextOffsets.containsKey(batch.partition())) {
+        if (rows.count() > 0 && !pending.hasAdvanced(batch.partition())) {
             lags.advance(batch.partition(), batch.baseOffset() + rows.origin(0), rows.timestampMs(0));
         }
         String topicId = topicIds.getOrDefault(batch.partition().topic(), "");
@@ -407,53 +379,29 @@ public final class SinkTask extends ConnectorTask {
             if (withdrawn.contains(batch.offset(row))) {
                 continue;
             }
-            SinkRecord record = new SinkRecord(
-                    batch.partition(),
-                    batch.baseOffset() + rows.origin(row),
-                    rows.timestampMs(row),
-                    bytes(rows.keys(), row),
-                    bytes(rows.values(), row),
-                    PositionHeader.remove(rows.headers(row)),
-                    topicId);
-            pendingRecords.add(record);
-            if (record.headers().size() < rows.headers(row).size()) {
-                pendingHeaders.put(record, rows.headers(row));
-            }
-            pendingBytes += RECORD_OVERHEAD_BYTES + length(record.key()) + length(record.value());
-            if (pendingBytes >= settings.maxCommitBytes() || pendingRecords.size() >= MAX_RECORDS) {
+            pending.add(batch, row, topicId);
+            if (pending.isFull()) {
                 // Flushes within the batch, because a fetched batch may be much larger than the limit.
-                nextOffsets.put(batch.partition(), record.offset() + 1);
+                pending.advance(batch.partition(), batch.baseOffset() + rows.origin(row) + 1);
                 flush();
             }
         }
-        nextOffsets.put(batch.partition(), end);
-    }
-
-    private static byte @Nullable [] bytes(Column column, int row) {
-        if (column.isNull(row)) {
-            return null;
-        }
-        int at = column.at(row);
-        return Arrays.copyOfRange(column.bytes(), at, at + column.length(row));
-    }
-
-    private static int length(byte @Nullable [] bytes) {
-        return bytes == null ? 0 : bytes.length;
+        pending.advance(batch.partition(), end);
     }
 
     private void flush() throws IOException {
         Sink to = open(sink);
         OutputTransaction commit = open(transaction);
-        List<SinkRecord> left = new ArrayList<>(pendingRecords);
-        Map<TopicPartition, Long> next = Map.copyOf(nextOffsets);
-        if (to.storesPositions() && !isReplacing()) {
+        List<SinkRecord> left = pending.records();
+        Map<TopicPartition, Long> next = pending.nextOffsets();
+        if (to.storesPositions() && replacement == null) {
             open(progress).announce(next, commit);
         }
         isComplete = false;
         boolean isWritten = false;
         while (!isWritten) {
             try {
-                rowOrder.onWritten(to, left, decoder.write(to, left, next), this::allHeaders);
+                rowOrder.onWritten(to, left, decoder.write(to, left, next), pending::allHeaders);
                 isWritten = true;
             } catch (RejectedRecords e) {
                 reject(e, commit, left);
@@ -462,21 +410,21 @@ public final class SinkTask extends ConnectorTask {
                 throw e;
             }
         }
-        if (isReplacing()) {
-            replacedOffsets.putAll(next);
+        if (replacement != null) {
+            replacement.onWritten(next);
         } else {
             open(progress).commit(next, commit);
         }
         next.forEach((partition, offset) -> lags.advance(partition, offset, InputLags.UNKNOWN_TIME));
         records.add(left.size());
-        clearPending();
+        pending.clear();
         onCommitted();
     }
 
     private void commitWritten(Map<TopicPartition, Long> written, OutputTransaction commit) {
-        if (!written.isEmpty() && !isReplacing()) {
+        if (!written.isEmpty() && replacement == null) {
             open(progress).commit(written, commit);
-            records.add(pendingRecords.stream()
+            records.add(pending.records().stream()
                     .filter(record -> record.offset() < written.getOrDefault(record.partition(), 0L))
                     .count());
             onCommitted();
@@ -495,7 +443,7 @@ public final class SinkTask extends ConnectorTask {
         for (SinkRecord record : left) {
             String reason = failure.reasons().get(record);
             if (reason != null && !withdrawal().includes(record)) {
-                deadLetters.reject(commit, record, LineHeader.find(allHeaders(record)), reason);
+                deadLetters.reject(commit, record, LineHeader.find(pending.allHeaders(record)), reason);
                 count++;
             } else if (reason != null && Withdrawal.undoneValue(record.headers()) != null) {
                 log.warn(
@@ -510,13 +458,6 @@ public final class SinkTask extends ConnectorTask {
         }
         commit.commit();
         rejected.add(count);
-    }
-
-    private void clearPending() {
-        pendingRecords.clear();
-        pendingHeaders.clear();
-        nextOffsets.clear();
-        pendingBytes = 0;
     }
 
     @Override
