@@ -107,8 +107,8 @@ public final class ProgramCommands {
         }
     }
 
-    private void noteOpenWindows(PipelineDefinition definition, Runner.Goal goal) {
-        if (goal == Runner.Goal.END_KEEPING_WINDOWS
+    private void noteOpenWindows(PipelineDefinition definition, Goal goal) {
+        if (goal == Goal.END_KEEPING_WINDOWS
                 && definition.parts().applications().stream().anyMatch(PipelineApplication::hasWindows)) {
             terminal.err()
                     .println("The last windows stay open for the next run; --close-windows closes them permanently.");

@@ -4,7 +4,6 @@ import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.Recalculation.Obstacle;
-import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.state.remedy.Remedy;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -22,8 +21,7 @@ public final class Refusals {
     /** Refuses a start that cannot continue with the present results. */
     static PipelineException blocked(Review review) {
         List<Difference> blocking = review.differences(cause -> cause.kind() == Difference.Kind.BLOCKED);
-        String remedy =
-                review.isRecalculating() ? "Finish it with " + Remedy.RECALCULATE : answers();
+        String remedy = review.isRecalculating() ? "Finish it with " + Remedy.RECALCULATE : answers();
         return new PipelineException(
                 PipelineException.Reason.CONFLICT, "the pipeline cannot continue:\n" + reasons(blocking) + remedy);
     }
