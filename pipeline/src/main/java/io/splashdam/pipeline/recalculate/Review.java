@@ -4,6 +4,7 @@ import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.FieldType;
 import io.splashdam.pipeline.InputReview;
 import io.splashdam.pipeline.Replacement;
+import io.splashdam.pipeline.SinkConnector;
 import io.splashdam.pipeline.SourceConnector;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PipelineDefinition;
@@ -98,7 +99,21 @@ final class Review {
             findExpiredInput(part);
         } else if (hasChanged && hasResults(part)) {
             add(part, part.application() != null ? "its code or settings have changed" : "its settings have changed");
+        } else if (isTargetRemoved(part)) {
+            add(part, Objects.requireNonNull(part.sink()).system() + " has been removed with its earlier results");
         }
+    }
+
+    /** Returns true if an unchanged sink would continue in the middle of its topics, although its target is gone. */
+    boolean isTargetRemoved(Part part) {
+        SinkConnector sink = part.sink();
+        Provenance before = stored.parts().get(part.key());
+        boolean isUnchanged = before != null && before.fingerprint().equals(part.fingerprint());
+        return sink != null
+                && isUnchanged
+                && !isReplacing(part)
+                && sink.isTargetRemoved(part.group(request.pipelineId()))
+                && hasProgress(part);
     }
 
     /** A fresh run has all records of the topics that the pipeline writes itself. */
@@ -155,18 +170,18 @@ final class Review {
             return;
         }
         try {
-            source.review(committed(part).offsets()).ifPresent(input -> addFindings(part, input));
+            source.review(committed(part).offsets()).ifPresent(input -> addFindings(part, source, input));
         } catch (IOException e) {
             // The source reports this when it is opened. Until then, its topic counts as the only copy.
             log.debug("The input of {} cannot be reviewed", part, e);
         }
     }
 
-    private void addFindings(Part part, InputReview input) {
+    private void addFindings(Part part, SourceConnector source, InputReview input) {
         inputs.put(part, input);
         input.edits().forEach(text -> addFound(part, Cause.CONFLICT, text));
         input.revisions().forEach(text -> addFound(part, Cause.NEWER_ROWS, text));
-        if (input.revisions().isEmpty() && committed(part).hasLaterRows()) {
+        if (!source.reportsRevisions() && committed(part).hasLaterRows()) {
             addFound(part, Cause.NEWER_ROWS, "it has read further rows after events had been joined");
         }
         input.losses()
@@ -268,6 +283,11 @@ final class Review {
     /** Returns true if a recalculation has left it to this version of a sink to replace its target. */
     boolean isReplacing(Part sink) {
         return sink.fingerprint().equals(stored.replacing().get(sink.key()));
+    }
+
+    /** Returns true if a recalculation has deleted results, and the targets of the sinks do not have the new ones yet. */
+    boolean isRecalculating() {
+        return has(cause -> cause == Cause.UNFINISHED) || parts.stream().anyMatch(this::isReplacing);
     }
 
     /** Returns nothing if the source cannot read its input again. */
