@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
             ""
         },
         footerHeading = "%nExamples:%n",
-        footer = "  splashdam accept quakes.properties --embedded data")
+        footer = {"  splashdam accept quakes.properties --embedded data", "  splashdam accept --bootstrap broker:9092 -o json quakes.properties"})
 public final class AcceptCommand implements Callable<Integer> {
     private final Terminal terminal;
 

@@ -22,7 +22,7 @@ import picocli.CommandLine.Mixin;
         footerHeading = "%nExamples:%n",
         footer = {
             "  splashdam recalculate quakes.properties --embedded data",
-            "  splashdam recalculate quakes.properties --bootstrap broker:9092 --all --allow sink.alerts"
+            "  splashdam recalculate --all --allow sink.alerts --bootstrap broker:9092 quakes.properties"
         })
 public final class RecalculateCommand implements Callable<Integer> {
     private final Terminal terminal;

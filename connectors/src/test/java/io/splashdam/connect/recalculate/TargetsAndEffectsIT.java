@@ -1,5 +1,7 @@
 package io.splashdam.connect.recalculate;
 
+import io.splashdam.connect.jdbc.JdbcTableSource;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -165,6 +167,22 @@ class TargetsAndEffectsIT {
         run(copying.apply(List.of("id", "shop", "cents")));
 
         assertThat(log.endOffset(new TopicPartition("bad", 0))).isPositive().isEqualTo(end);
+    }
+
+    @Test
+    void changesOfATableThatAreReadAsEventsAreNotLostUnasked() throws Exception {
+        execute("CREATE TABLE prices (item TEXT PRIMARY KEY, cents INT)");
+        execute("INSERT INTO prices VALUES ('tea', 300)");
+        Function<String, PipelineBuilder> writing = output -> Pipeline.builder("prices")
+                .source("prices", JdbcTableSource.of(database(), "prices"))
+                .application("log", builder -> builder.withTypes().stream("prices", Consumed.of(String.class))
+                        .to(output))
+                .recalculateOnChange();
+        run(writing.apply("changes"));
+        execute("UPDATE prices SET cents = 350");
+        run(writing.apply("changes"));
+
+        assertThatThrownBy(() -> run(writing.apply("history"))).hasMessageContaining("earlier versions of its rows");
     }
 
     private PipelineBuilder program(Shop shop) {

@@ -200,14 +200,26 @@ final class RecalculationPlan {
 
     private void checkSource(Part source) {
         Optional<InputReview> input = review.input(source);
-        if (input.isPresent()) {
-            input.get().losses().forEach(text -> addObstacle(source.name(), text + ", so those records would be lost"));
-        } else if (review.hasProgress(source)) {
-            addObstacle(
-                    source.name(),
-                    "its topic may be the only copy of its records; "
-                            + source.stage().advice());
+        if (input.isEmpty()) {
+            if (review.hasProgress(source)) {
+                addObstacle(source.name(), "its topic may be the only copy of its records; " + source.stage().advice());
+            }
+            return;
         }
+        input.get().losses().forEach(text -> addObstacle(source.name(), text + ", so those records would be lost"));
+        // A source that compacts its topic writes each change of a row, but can read only the present rows again.
+        boolean writesChanges = Objects.requireNonNull(source.source()).topicDefaults().containsValue("compact");
+        if (writesChanges && source.stage().writes().stream().anyMatch(this::isReadAsStream)) {
+            addObstacle(source.name(), "the earlier versions of its rows would be lost");
+        }
+    }
+
+    private boolean isReadAsStream(String topic) {
+        return review.parts.stream()
+                .filter(part -> part.stage().reads().contains(topic) && review.hasProgress(part))
+                .flatMap(part -> Stream.ofNullable(part.stage().application()))
+                .anyMatch(reader -> !reader.tables().contains(topic) && !reader.globals().contains(topic));
+        
     }
 
     private void checkApplication(Part part) {
