@@ -93,6 +93,23 @@ class RecalculationIT {
     }
 
     @Test
+    void recalculationAfterAnAcceptedEditReadsTheFilesAgain() throws Exception {
+        input.add("april", "s4", 801, 400);
+        run(program(SPLIT));
+        input.cities.put("s4", "Bodo");
+        input.writeShops();
+        input.correct("march", 1, 650);
+        try (Pipeline pipeline = build(program(SPLIT))) {
+            pipeline.accept();
+        }
+        assertThat(run(program(SPLIT).recalculateOnChange()).recalculation().parts()).isEmpty();
+
+        run(program(SPLIT.withFactor(2)).recalculateOnChange());
+
+        expectFresh(SPLIT.withFactor(2));
+    }
+
+    @Test
     void correctedBadRowIsReadOnce() throws Exception {
         input.add("march", "s2", 3, "5x");
         assertThat(failure(program(SPLIT).recalculateOnChange())).hasMessageContaining("5x");

@@ -12,6 +12,8 @@ public enum Cause {
     RESET(Kind.MIXED),
     /** The results include something that a recalculation does not remove, such as the events of a deleted file. */
     KEPT(Kind.MIXED),
+    /** The user has accepted an edit of a source's files. This is not reported, but a recalculation cannot use its topic. */
+    ACCEPTED(Kind.MIXED),
     /** Records were late, or were deleted before they were read. */
     DROPPED(Kind.INCOMPLETE),
     /** The same has happened in a run to the end that began without state, so that repeating it would not help. */

@@ -97,7 +97,16 @@ final class RecalculationPlan {
 
     /** Returns true if a part needs records of a topic that it gets only if the topic is written again. */
     private boolean lacksRecords(Part reader, String topic) {
-        return readsAllAgain(reader) ? missingHistory(reader, topic).isPresent() : hasEmptiedTarget(reader);
+        if (!readsAllAgain(reader)) {
+            return hasEmptiedTarget(reader);
+        }
+        return missingHistory(reader, topic).isPresent() || review.writersOf(topic).anyMatch(this::hasAcceptedEdit);
+    }
+
+    /** The topic then differs from the files. It stays if it is also the only copy of a deleted file. */
+    private boolean hasAcceptedEdit(Part source) {
+        return review.entry(source).has(Cause.ACCEPTED)
+                && review.input(source).filter(input -> input.losses().isEmpty()).isPresent();
     }
 
     /** Empties the topics of dead letters whose writers will all reject their records again. Their readers can add further ones. */

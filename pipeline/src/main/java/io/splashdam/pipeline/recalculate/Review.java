@@ -1,5 +1,7 @@
 package io.splashdam.pipeline.recalculate;
 
+import io.splashdam.state.remedy.Remedy;
+
 import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.FieldType;
 import io.splashdam.pipeline.InputReview;
@@ -147,7 +149,7 @@ final class Review {
                 continue;
             }
             for (Part successor : writersOf(written).toList()) {
-                add(successor, Part.label(written) + " has the results of " + key + ", which no longer writes it");
+                add(successor, key + " no longer writes " + Part.label(written) + ", but its results are still there");
                 if (Part.kindOf(key) == StageKind.SOURCE || before.shared().contains(written)) {
                     entries.put(successor.key(), entry(successor).withShared(written));
                 }
@@ -184,8 +186,9 @@ final class Review {
         if (!source.reportsRevisions() && committed(part).hasLaterRows()) {
             addFound(part, Cause.NEWER_ROWS, "it has read further rows after events had been joined");
         }
+        String remedy = Remedy.recalculateAllowing(List.of(part.name())) + " removes them";
         input.losses()
-                .forEach(text -> addFound(part, Cause.KEPT, text + ", and the records that were read still count"));
+                .forEach(text -> addFound(part, Cause.KEPT, text + ", and the records that were read still count; " + remedy));
     }
 
     /** Adds the applications whose state does not fit, and the writers of topics that lack their declared partitions. */
@@ -231,7 +234,7 @@ final class Review {
 
     List<Reason> reasons(Part part) {
         return Stream.concat(found.getOrDefault(part, List.of()).stream(), entry(part).reasons().stream())
-                .toList();
+.filter(reason -> reason.cause() != Cause.ACCEPTED).toList();
     }
 
     boolean has(Predicate<Cause> isWanted) {

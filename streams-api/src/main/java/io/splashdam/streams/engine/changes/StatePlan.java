@@ -176,11 +176,16 @@ public record StatePlan(
      * @param prefix what the user has to write before the name of a setting
      */
     public String explanation(String prefix) {
+        return explanation(prefix, "");
+    }
+
+    /** Does the same with a further remedy, which comes first and ends with a line feed. */
+    public String explanation(String prefix, String firstRemedy) {
         return "The topology of application " + applicationId + " does not match its state:\n"
                 + conflicts.stream()
                         .map(change -> "  " + change.label() + " " + change.problem() + "\n")
                         .collect(Collectors.joining())
-                + String.join("\n", remedies)
+                + firstRemedy + String.join("\n", remedies)
                         .replace(" exchange=", " " + prefix + "exchange=")
                         .replace(" state.names", " " + prefix + "state.names")
                         .replace(" " + ACCEPT, " " + prefix + ACCEPT);
