@@ -149,7 +149,7 @@ public final class HttpClients {
             }
         }
 
-        /** Notes that the thread has finished, and releases the memory. */
+        /** Notes that the response has been created, and releases the memory. */
         public void onFinished() {
             synchronized (HttpClients.this) {
                 isRunning = false;

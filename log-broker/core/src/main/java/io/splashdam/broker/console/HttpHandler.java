@@ -1,6 +1,7 @@
 package io.splashdam.broker.console;
 
 import java.util.List;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
@@ -10,11 +11,20 @@ public interface HttpHandler {
     @Nullable
     SSLEngine newServerEngine();
 
-    /** Returns the methods besides GET and HEAD that a path accepts. Only a path of an API has any. */
+    /** Returns the methods besides GET and HEAD that a path accepts. Only the paths of an API or a source have any. */
     List<String> methodsWithBody(String path);
 
     /** Returns the response to a request. May block. */
     Page at(Request request);
+
+    /**
+     * Passes on the response to a request. A handler overrides this if a response has to wait without occupying a thread.
+     *
+     * @param respond must be called once, by any thread, unless this method throws. It does not block
+     */
+    default void accept(Request request, Consumer<Page> respond) {
+        respond.accept(at(request));
+    }
 
     /** Returns the response to a request that the server has refused, or that has failed. */
     Page error(int status, String reason);

@@ -22,6 +22,7 @@ public record Page(
     public static final int METHOD_NOT_ALLOWED = 405;
     public static final int CONFLICT = 409;
     public static final int TOO_LARGE = 413;
+    public static final int UNSUPPORTED_MEDIA_TYPE = 415;
     public static final int TOO_MANY_REQUESTS = 429;
     public static final int SERVER_ERROR = 500;
     public static final int UNAVAILABLE = 503;

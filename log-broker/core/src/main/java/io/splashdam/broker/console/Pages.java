@@ -3,6 +3,7 @@ package io.splashdam.broker.console;
 import io.splashdam.broker.access.HttpGuard;
 import io.splashdam.broker.access.HttpUsers;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   /health, /ready                 everyone
  *   /, /web/…, /api/…               the web console, if there is one, which checks the login itself
+ *   /sources/NAME                   a source of a pipeline, which checks the login itself
  *   /, /metrics, /applications      the monitors of the site
  *   /applications/NAME/…            the readers of the application
  *   /stores/STORE/…, /topology      the same, if exactly one application has such a page
@@ -41,12 +43,26 @@ public final class Pages implements HttpHandler {
 
     @Override
     public List<String> methodsWithBody(String path) {
-        return path.startsWith(Request.API) ? List.of("POST") : List.of();
+        return path.startsWith(Request.API) || path.startsWith(Request.SOURCES) ? List.of("POST") : List.of();
     }
 
     @Override
     public Page error(int status, String reason) {
         return Page.error(status, reason);
+    }
+
+    @Override
+    public void accept(Request request, Consumer<Page> respond) {
+        if (!request.isOfSource()) {
+            respond.accept(at(request));
+            return;
+        }
+        Page refusal = refusalOfPort(request, guard.checkSite(request.headers(), false));
+        if (refusal != null) {
+            respond.accept(refusal);
+        } else {
+            site.sources().accept(request, respond);
+        }
     }
 
     @Override
@@ -60,11 +76,9 @@ public final class Pages implements HttpHandler {
             Probes probes = new Probes(site, foreign == null && isTrusted);
             return path.contains("health") ? probes.health() : probes.ready();
         }
-        if (foreign != null) {
-            return Page.error(foreign.status(), foreign.message() + ".");
-        }
-        if (requiredTls != null && !request.isTls()) {
-            return Page.error(Page.FORBIDDEN, "This page requires https");
+        Page ofPort = refusalOfPort(request, foreign);
+        if (ofPort != null) {
+            return ofPort;
         }
         WebConsole web = site.webConsole();
         if (web != null && request.isOfWebConsole()) {
@@ -86,6 +100,13 @@ public final class Pages implements HttpHandler {
         }
         Page refusal = refusal(request, owner.readers(), "READ on the application's group");
         return refusal != null ? refusal : owner.page(path.subList(isNamed ? 2 : 0, path.size()), request);
+    }
+
+    private @Nullable Page refusalOfPort(Request request, HttpGuard.@Nullable Refusal foreign) {
+        if (foreign != null) {
+            return Page.error(foreign.status(), foreign.message() + ".");
+        }
+        return requiredTls != null && !request.isTls() ? Page.error(Page.FORBIDDEN, "This page requires https") : null;
     }
 
     private static @Nullable Page refusal(Request request, HttpUsers users, String permission) {

@@ -24,8 +24,11 @@ public record Request(
         InetAddress peer,
         boolean isTls,
         @Nullable ByteBuffer body) {
-    /** The beginning of the paths of the JSON API. Only they accept POST. */
+    /** The beginning of the paths of the JSON API, which accept POST. */
     public static final String API = "/api/";
+
+    /** The beginning of the path of a {@link SourceEndpoint}, which accepts only POST. */
+    public static final String SOURCES = "/sources/";
 
     /** Creates a POST request if there is a body, and otherwise a GET request. */
     public Request(
@@ -40,6 +43,11 @@ public record Request(
     /** Returns true for the JSON API. */
     public boolean isApi() {
         return uri.getRawPath().startsWith(API);
+    }
+
+    /** Returns true for the paths of sources. */
+    public boolean isOfSource() {
+        return uri.getRawPath().startsWith(SOURCES);
     }
 
     /** Returns true for the paths that a {@link WebConsole} serves. */

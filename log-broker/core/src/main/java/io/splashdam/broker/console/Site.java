@@ -30,8 +30,10 @@ public final class Site {
     private final List<ReportSource> remotes = new CopyOnWriteArrayList<>();
     private final Map<String, ApplicationPages> applications = new ConcurrentSkipListMap<>();
     private final Map<String, ConnectorComponent> connectors = new ConcurrentSkipListMap<>();
+    private final SourceEndpoints sources = new SourceEndpoints();
 
     private volatile @Nullable WebConsole webConsole;
+    private volatile boolean hasServer;
 
     private Site(
             HttpGuard guard,
@@ -97,6 +99,15 @@ public final class Site {
         return add(connectors, connector);
     }
 
+    /** Lets a source receive requests. Returns an action that removes it. */
+    public Runnable addSource(SourceEndpoint source) {
+        return sources.add(source);
+    }
+
+    SourceEndpoints sources() {
+        return sources;
+    }
+
     /** Adds the applications and connectors of other processes. */
     public void addRemote(ReportSource source) {
         remotes.add(source);
@@ -118,7 +129,14 @@ public final class Site {
             InetSocketAddress address, ConsoleConfig limits, @Nullable Supplier<SSLEngine> requiredTls)
             throws IOException {
         HttpGuard ofPort = guard.withHosts(List.of(address.getHostString()));
-        return ConsolePort.serve(address, limits, new Pages(this, ofPort, requiredTls));
+        ConsoleFactory.Server server = ConsolePort.serve(address, limits, new Pages(this, ofPort, requiredTls));
+        hasServer = true;
+        return server;
+    }
+
+    /** Returns true if a server has been opened for this site. */
+    public boolean hasServer() {
+        return hasServer;
     }
 
     /** Returns the applications in the order of their names. */

@@ -31,6 +31,7 @@ public final class Console implements ConsoleFactory {
     private static final int PROBE_THREADS = 4;
     private static final int PAGE_THREADS = 4;
     private static final int API_THREADS = 8;
+    private static final int SOURCE_THREADS = 4;
 
     /** Limits the bodies that are being received or processed, and the responses that have not been read. */
     private static final long MAX_HELD_BYTES =
@@ -51,6 +52,7 @@ public final class Console implements ConsoleFactory {
         private final Workers probeThreads = new Workers("probes", PROBE_THREADS, loop.next());
         private final Workers pageThreads = new Workers("pages", PAGE_THREADS, loop.next());
         private final Workers apiThreads = new Workers("api", API_THREADS, loop.next());
+        private final Workers sourceThreads = new Workers("sources", SOURCE_THREADS, loop.next());
         private final HttpClients clients;
         private final ConsoleConfig config;
         private final HttpHandler handler;
@@ -92,8 +94,11 @@ public final class Console implements ConsoleFactory {
             return bound.channel();
         }
 
-        /** Slow logins and queries must not delay the probes, and searches must not delay the metrics. */
+        /** Slow logins and queries must not delay the probes, and searches must not delay the metrics or the sources. */
         private Workers threadsFor(Request request) {
+            if (request.isOfSource()) {
+                return sourceThreads;
+            }
             boolean isApi = !handler.methodsWithBody(request.uri().getRawPath()).isEmpty();
             return isApi ? apiThreads : request.isProbe() ? probeThreads : pageThreads;
         }
@@ -134,7 +139,7 @@ public final class Console implements ConsoleFactory {
 
             connections.close().awaitUninterruptibly();
             loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
-            List.of(probeThreads, pageThreads, apiThreads).forEach(Workers::shutdown);
+            List.of(probeThreads, pageThreads, apiThreads, sourceThreads).forEach(Workers::shutdown);
         }
     }
 }

@@ -15,6 +15,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
@@ -33,6 +34,7 @@ import java.net.URISyntaxException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -59,6 +61,7 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
     private final RequestBody body;
     private final long timeoutMs;
     private @Nullable HttpRequest withBody;
+    private boolean isOfSource;
     private boolean isComplete;
 
     HttpRequestHandler(
@@ -86,8 +89,10 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
             send(context, refusal(part.decoderResult().cause()), false);
         } else if (part instanceof HttpRequest request) {
             client.identify(request.headers().get(HttpHeaderNames.AUTHORIZATION));
+            isOfSource = request.uri().startsWith(Request.SOURCES);
             if (handler.methodsWithBody(request.uri()).contains(request.method().name())) {
                 withBody = request;
+                continueIfExpected(context, request);
             } else {
                 onRequest(context, request);
             }
@@ -96,6 +101,13 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
             if (part instanceof LastHttpContent) {
                 onRequest(context, withBody);
             }
+        }
+    }
+
+    /** Without this interim response, curl waits for a second before it sends a large body. */
+    private static void continueIfExpected(ChannelHandlerContext context, HttpRequest request) {
+        if (HttpUtil.is100ContinueExpected(request)) {
+            context.writeAndFlush(new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
         }
     }
 
@@ -134,17 +146,17 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
 
     private void respond(ChannelHandlerContext context, Request request, boolean isHead) {
         Workers workers = threads.apply(request);
-        var job = new Workers.Job(client, () -> page(request), page -> send(context, page, isHead));
+        var job = new Workers.Job(client, respond -> create(request, respond), page -> send(context, page, isHead));
         workers.add(job);
         context.channel().closeFuture().addListener(closed -> workers.cancel(job));
     }
 
-    private Page page(Request request) {
+    private void create(Request request, Consumer<Page> respond) {
         try {
-            return handler.at(request);
+            handler.accept(request, respond);
         } catch (RuntimeException | Error unexpected) {
             errors.error("The page {} could not be created", request.uri().getRawPath(), unexpected);
-            return handler.error(Page.SERVER_ERROR, "This page failed; see the log for the cause");
+            respond.accept(handler.error(Page.SERVER_ERROR, "This page failed; see the log for the cause"));
         }
     }
 
@@ -188,7 +200,7 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
             response.headers().set(HttpHeaderNames.RETRY_AFTER, page.retryAfterSeconds());
         }
         if (page.status() == Page.METHOD_NOT_ALLOWED) {
-            response.headers().set(HttpHeaderNames.ALLOW, "GET, HEAD");
+            response.headers().set(HttpHeaderNames.ALLOW, isOfSource ? "POST" : "GET, HEAD");
         }
         if (page.status() == HttpGuard.UNAUTHORIZED) {
             response.headers().set(HttpHeaderNames.WWW_AUTHENTICATE, HttpGuard.CHALLENGE);

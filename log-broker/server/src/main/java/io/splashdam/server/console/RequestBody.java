@@ -30,7 +30,8 @@ final class RequestBody {
         if (bytes.size() + part.readableBytes() > MAX_BYTES) {
             refusal = handler.error(
                     Page.TOO_LARGE,
-                    "The request has more than " + MAX_BYTES + " bytes; use the command line for this.");
+                    "The request has more than " + MAX_BYTES
+                            + " bytes; send smaller requests, or use the command line.");
         } else if (!client.hold(bytes.size() + part.readableBytes())) {
             refusal = handler.error(Page.UNAVAILABLE, "Too many large requests are waiting; try again.");
         } else {

@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
  * Runs requests on a few threads. A client gets half of them at most, and the address with the fewest running requests
@@ -25,8 +25,13 @@ final class Workers {
     private final List<Job> waiting = new ArrayList<>();
     private final List<Job> running = new ArrayList<>();
 
-    /** {@code create} must not throw. {@code onCreated} is called on the event loop. */
-    record Job(HttpClients.Connection client, Supplier<Page> create, Consumer<Page> onCreated) {}
+    /**
+     * Describes the work for one request.
+     *
+     * @param create passes one page to its argument, possibly after it has returned. It must not throw
+     * @param onCreated is called on the event loop
+     */
+    record Job(HttpClients.Connection client, Consumer<Consumer<Page>> create, Consumer<Page> onCreated) {}
 
     Workers(String name, int count, EventLoop loop) {
         this.count = count;
@@ -68,17 +73,28 @@ final class Workers {
     }
 
     private void run(Job job) {
-        Page page = job.create.get();
-        if (!loop.isShuttingDown()) {
-            loop.execute(() -> finish(job, page));
+        job.create.accept(page -> onLoop(() -> respond(job, page)));
+        onLoop(() -> releaseThread(job));
+    }
+
+    private void onLoop(Runnable step) {
+        try {
+            loop.execute(step);
+        } catch (RejectedExecutionException closed) {
+            // The server has closed all connections.
         }
     }
 
-    private void finish(Job job, Page page) {
-        running.remove(job);
+    private void respond(Job job, Page page) {
         job.client.onFinished();
-        startNext();
         job.onCreated.accept(page);
+    }
+
+    private void releaseThread(Job job) {
+        running.remove(job);
+        if (!loop.isShuttingDown()) {
+            startNext();
+        }
     }
 
     /** Lets the running requests finish. Called after the event loop has ended. */

@@ -1,0 +1,16 @@
+package io.splashdam.broker.console;
+
+import java.util.function.Consumer;
+
+/** Takes the POST requests for {@code /sources/NAME}, whose bodies become records of a pipeline. Thread-safe. */
+public interface SourceEndpoint {
+    /** Returns the name of the source. */
+    String name();
+
+    /**
+     * Checks the login of a request, and begins to write its records. May block for the login, but not for the log.
+     *
+     * @param respond must be called once, by any thread. It does not block
+     */
+    void accept(Request request, Consumer<Page> respond);
+}

@@ -1,0 +1,45 @@
+package io.splashdam.broker.console;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+
+/** Passes each request below {@code /sources/} to the source that its path names. Thread-safe. */
+final class SourceEndpoints {
+    private final List<SourceEndpoint> sources = new CopyOnWriteArrayList<>();
+
+    /** Adds a source, and returns an action that removes it. */
+    Runnable add(SourceEndpoint source) {
+        sources.add(source);
+        return () -> sources.remove(source);
+    }
+
+    void accept(Request request, Consumer<Page> respond) {
+        String name = request.uri().getRawPath().substring(Request.SOURCES.length());
+        List<SourceEndpoint> named =
+                sources.stream().filter(source -> source.name().equals(name)).toList();
+        if (request.body() == null) {
+            respond.accept(Page.error(Page.METHOD_NOT_ALLOWED, "A source accepts only POST; send JSON with curl -d"));
+        } else if (named.isEmpty()) {
+            respond.accept(missing(name));
+        } else if (named.size() > 1) {
+            respond.accept(Page.error(
+                    Page.CONFLICT,
+                    "Several pipelines on this port have a source " + name
+                            + "; give each pipeline its own port with the key http"));
+        } else {
+            named.get(0).accept(request, respond);
+        }
+    }
+
+    /** The port can be open before the pipeline starts and after it stops. A sender would not repeat a request after a 404. */
+    private Page missing(String name) {
+        if (sources.isEmpty()) {
+            return Page.error(
+                            Page.UNAVAILABLE,
+                            "No source of the type http is running here; try again when its pipeline has started")
+                    .withRetryAfter(1);
+        }
+        return Page.error(Page.NOT_FOUND, "There is no source " + name + " of the type http; check its name");
+    }
+}
