@@ -402,6 +402,11 @@ class ConnectRunnerIT {
         }
 
         @Override
+        public HttpUsers writersOf(String topic) {
+            return HttpUsers.EVERYONE;
+        }
+
+        @Override
         public Runnable beforeClose(Runnable action) {
             return () -> {};
         }

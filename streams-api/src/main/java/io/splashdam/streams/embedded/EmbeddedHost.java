@@ -5,6 +5,7 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.console.ConsoleFactory;
 import io.splashdam.broker.console.Site;
 import io.splashdam.streams.engine.log.HostBroker;
@@ -33,6 +34,11 @@ record EmbeddedHost(Splashdam splashdam) implements HostBroker, ConsoleHost {
     @Override
     public HttpUsers readersOf(String group) {
         return Broker.of(splashdam).client().readersOf(group);
+    }
+
+    @Override
+    public HttpUsers writersOf(String topic) {
+        return Broker.of(splashdam).httpUsers(user -> user.authorizeTopic(AclOperation.WRITE, topic));
     }
 
     @Override

@@ -82,6 +82,11 @@ final class EmbeddedLog implements LogClient {
     }
 
     @Override
+    public HttpUsers writersOf(String topic) {
+        return new EmbeddedHost(splashdam).writersOf(topic);
+    }
+
+    @Override
     public int partitionCount(String topic) {
         return client.partitionCount(topic);
     }

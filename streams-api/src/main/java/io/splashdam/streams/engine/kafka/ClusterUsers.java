@@ -20,8 +20,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
+import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.MemberToRemove;
 import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.acl.AclOperation;
@@ -29,6 +31,7 @@ import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.apache.kafka.common.security.auth.Login;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +44,12 @@ public final class ClusterUsers implements HttpUsers {
     private static final int TIMEOUT_MS = 5_000;
     private static final long CACHE_MS = 10_000;
     private static final int MAX_CACHED_LOGINS = 1_000;
+    private static final String UNCHECKED_QUERIES =
+            "Cannot check the passwords of state queries, because the application uses neither PLAIN nor SCRAM;"
+                    + " set state.server.login.required=false, and protect the port in another way";
+    private static final String UNCHECKED_SENDERS =
+            "Cannot check the passwords of HTTP requests, because the pipeline uses neither PLAIN nor SCRAM;"
+                    + " give the source a token";
 
     private final Map<String, Object> settings;
     private final String mechanism;
@@ -64,7 +73,7 @@ public final class ClusterUsers implements HttpUsers {
      */
     static HttpUsers of(Map<String, Object> settings, String group) {
         // Removing an unknown member requires READ, changes nothing, and also works while the group does not exist.
-        return of(settings, admin -> {
+        return of(settings, UNCHECKED_QUERIES, admin -> {
             var nobody = new MemberToRemove("login-check-" + UUID.randomUUID());
             join(admin.removeMembersFromConsumerGroup(group, new RemoveMembersFromConsumerGroupOptions(List.of(nobody)))
                     .memberResult(nobody));
@@ -74,7 +83,7 @@ public final class ClusterUsers implements HttpUsers {
 
     /** Returns the users with ALTER on the cluster, under the same conditions. */
     public static HttpUsers administrators(Map<String, Object> settings) {
-        return of(settings, admin -> {
+        return of(settings, UNCHECKED_QUERIES, admin -> {
             Set<AclOperation> allowed =
                     join(admin.describeCluster(new DescribeClusterOptions().includeAuthorizedOperations(true))
                             .authorizedOperations());
@@ -82,11 +91,22 @@ public final class ClusterUsers implements HttpUsers {
         });
     }
 
+    /** Returns the users with WRITE on an existing topic, under the same conditions. */
+    static HttpUsers writersOf(Map<String, Object> settings, String topic) {
+        return of(settings, UNCHECKED_SENDERS, admin -> {
+            var options = new DescribeTopicsOptions().includeAuthorizedOperations(true);
+            return join(admin.describeTopics(List.of(topic), options).allTopicNames()).values().stream()
+                    .map(TopicDescription::authorizedOperations)
+                    .anyMatch(allowed -> allowed != null && allowed.contains(AclOperation.WRITE));
+        });
+    }
+
     private static <T> T join(KafkaFuture<T> response) {
         return response.toCompletionStage().toCompletableFuture().join();
     }
 
-    private static HttpUsers of(Map<String, Object> settings, Predicate<Admin> isAllowed) {
+    /** @param unchecked the message if the application logs in without a password */
+    private static HttpUsers of(Map<String, Object> settings, String unchecked, Predicate<Admin> isAllowed) {
         String protocol =
                 String.valueOf(settings.get("security.protocol")).strip().toUpperCase(Locale.ROOT);
         String mechanism = String.valueOf(settings.get("sasl.mechanism")).strip();
@@ -98,9 +118,7 @@ public final class ClusterUsers implements HttpUsers {
             return EVERYONE;
         }
         if (!hasSasl || !(mechanism.equals("PLAIN") || mechanism.startsWith("SCRAM-"))) {
-            throw new StartFailure(
-                    "Cannot check the passwords of state queries, because the application uses neither PLAIN nor SCRAM;"
-                            + " set state.server.login.required=false, and protect the port in another way");
+            throw new StartFailure(unchecked);
         }
         return new ClusterUsers(settings, mechanism, isAllowed);
     }
@@ -151,7 +169,7 @@ public final class ClusterUsers implements HttpUsers {
         if (failure instanceof UnknownMemberIdException || failure instanceof GroupIdNotFoundException) {
             return Verdict.ALLOWED;
         }
-        if (failure instanceof GroupAuthorizationException) {
+        if (failure instanceof GroupAuthorizationException || failure instanceof TopicAuthorizationException) {
             return Verdict.DENIED;
         }
         if (failure instanceof SaslAuthenticationException) {

@@ -149,6 +149,11 @@ public final class KafkaCluster implements LogClient {
     }
 
     @Override
+    public HttpUsers writersOf(String topic) {
+        return host == null ? ClusterUsers.writersOf(settings.admin(), topic) : host.writersOf(topic);
+    }
+
+    @Override
     public int partitionCount(String topic) {
         return topics.partitionCount(topic);
     }
@@ -228,6 +233,16 @@ public final class KafkaCluster implements LogClient {
                         applicationId + "-" + taskGroup,
                         electionTopic == null ? KafkaTransaction.Owner.STANDALONE : KafkaTransaction.Owner.ELECTED)
                 : new KafkaAtLeastOnce(this, settings, applicationId);
+    }
+
+    @Override
+    public OutputTransaction transactionOfProcess(String applicationId, String taskGroup, UUID process) {
+        return new KafkaTransaction(
+                this,
+                settings.withDefaults(Map.of("transaction.timeout.ms", TRANSACTION_TIMEOUT_MS)),
+                applicationId,
+                applicationId + "-" + taskGroup + "-" + process,
+                KafkaTransaction.Owner.ELECTED);
     }
 
     @Override

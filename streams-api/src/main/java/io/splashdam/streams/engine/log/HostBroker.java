@@ -16,6 +16,9 @@ public interface HostBroker {
     /** Returns the users with READ on a group. Clients may need a login even if the nodes do not. */
     HttpUsers readersOf(String group);
 
+    /** Returns the users with WRITE on a topic. */
+    HttpUsers writersOf(String topic);
+
     /** Returns the settings with which serdes reach the broker's schema registry. They are empty if it has none. */
     default Map<String, ?> registrySettings() {
         return Map.of();

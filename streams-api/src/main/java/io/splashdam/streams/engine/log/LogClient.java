@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -143,6 +144,14 @@ public interface LogClient extends LogConnection {
      *     application id it identifies the transaction, so that earlier runs and other instances are fenced
      */
     OutputTransaction transaction(String applicationId, String taskGroup, ProcessingGuarantee guarantee);
+
+    /**
+     * Returns an exactly-once {@link #transaction} for work that all processes do at the same time. It fences only earlier
+     * transactions of the same process. If the process is killed, its open transaction ends by {@link #transactionTimeoutMs}.
+     */
+    default OutputTransaction transactionOfProcess(String applicationId, String taskGroup, UUID process) {
+        return transaction(applicationId, taskGroup, ProcessingGuarantee.EXACTLY_ONCE);
+    }
 
     /**
      * Returns the maximum time in milliseconds that records wait for a commit after all input has been read, unless the
@@ -366,6 +375,15 @@ public interface LogClient extends LogConnection {
 
     /** Returns the users who may query the state of an application: those with READ on its group. */
     default HttpUsers readersOf(String applicationId) {
+        return HttpUsers.EVERYONE;
+    }
+
+    /**
+     * Returns the users who may send records for a topic over HTTP: those with WRITE on it.
+     *
+     * @throws StartFailure if logins are required, but cannot be checked
+     */
+    default HttpUsers writersOf(String topic) {
         return HttpUsers.EVERYONE;
     }
 }
