@@ -96,4 +96,9 @@ public interface SourceConnector {
     default SourceConnector once() {
         throw new IllegalArgumentException("this source has no end; " + Remedy.SERVE);
     }
+
+    /** Returns the internal side of this object, for Splashdam's own modules. The result is not part of the public API. */
+    default <T> Optional<T> unwrap(Class<T> type) {
+        return Optional.empty();
+    }
 }

@@ -49,7 +49,7 @@ public record JsonLines(@Nullable String key) implements RecordFormat {
             byte[] found = null;
             while (parser.nextValue() != JsonToken.END_OBJECT) {
                 if (parser.currentName().equals(key)) {
-                    found = keyAt(parser, text);
+                    found = keyAt(parser, text, key);
                 }
                 parser.skipChildren();
             }
@@ -95,7 +95,8 @@ public record JsonLines(@Nullable String key) implements RecordFormat {
         return NON_FINITE.matcher(line).replaceAll(match -> match.group(1) == null ? "$0" : "\"$1\"");
     }
 
-    private byte @Nullable [] keyAt(JsonParser parser, String line) throws IOException, BadFormat {
+    /** Returns the key at which a parser of this line stands, or null if it is JSON's null. */
+    static byte @Nullable [] keyAt(JsonParser parser, String line, @Nullable String key) throws IOException, BadFormat {
         if (parser.currentToken().isStructStart()) {
             int from = (int) parser.currentLocation().getCharOffset() - 1;
             int to = (int) parser.skipChildren().currentLocation().getCharOffset();

@@ -10,6 +10,7 @@ import io.splashdam.connect.format.ParquetRows;
 import io.splashdam.connect.format.RecordFormat;
 import io.splashdam.connect.format.TextEncoding;
 import io.splashdam.connect.format.TextLines;
+import io.splashdam.connect.http.HttpSource;
 import io.splashdam.connect.jdbc.Database;
 import io.splashdam.connect.jdbc.JdbcSource;
 import io.splashdam.connect.jdbc.JdbcTableSource;
@@ -48,8 +49,10 @@ final class SourceTypes {
             case "directory" -> directory(connectorProperties);
             case "jdbc" -> jdbc(connectorProperties);
             case "topic" -> topic(connectorProperties);
+            case "http" -> http(connectorProperties);
             default ->
-                throw new IllegalArgumentException("type=" + type + ": expected files, file, directory, jdbc or topic");
+                throw new IllegalArgumentException(
+                        "type=" + type + ": expected files, file, directory, jdbc, topic or http");
         };
     }
 
@@ -190,6 +193,13 @@ final class SourceTypes {
         Map<String, String> client = readClientFile(connectorProperties.optional("command.config"));
         client.putAll(connectorProperties.withPrefix("client."));
         return new TopicSource(() -> KafkaCluster.at(bootstrap, client), connectorProperties.required("from"));
+    }
+
+    private static SourceConnector http(ConnectorProperties connectorProperties) {
+        String key = connectorProperties.optional("key");
+        String token = connectorProperties.optional("token");
+        HttpSource source = key == null ? HttpSource.withoutKey() : HttpSource.of(key);
+        return token == null ? source : source.withToken(token);
     }
 
     private static Map<String, String> readClientFile(@Nullable String file) {

@@ -27,6 +27,7 @@ class SourceFingerprintsTest {
             type=jdbc url=jdbc:sqlserver://db:1433;password=x table=t | all rows of t in
             type=jdbc url=jdbc:sqlite:/home/a/shop.db table=t incrementing=id batch.max.rows=5 | new rows of t in shop.db, incrementing=id
             type=topic bootstrap=there:9092 from=orders | topic orders of another cluster
+            type=http key=id token=secret | http requests, key=id
             """)
     void aFingerprintHasOnlyTheSettingsThatDetermineTheRecords(String settings, String expected) {
         Map<String, String> keys = new HashMap<>();

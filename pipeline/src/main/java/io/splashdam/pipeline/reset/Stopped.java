@@ -32,6 +32,9 @@ public final class Stopped implements AutoCloseable {
     /** What follows the application id in the transactional id of a thread, or of a member of the group. */
     private static final String THREAD = "-(\\d+(-\\d+)?|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}-\\d+)";
 
+    /** What follows the name of the work in the transactional id of a source that runs in every process. */
+    private static final String PROCESS = "(-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})?";
+
     private final Cluster cluster;
     private final Request request;
     private final List<ResetStage> selected;
@@ -109,7 +112,7 @@ public final class Stopped implements AutoCloseable {
             return transactionalId.startsWith(work(stage) + "-" + request.pipelineId() + "-");
         }
         return stage.application() == null
-                ? transactionalId.equals(work(stage))
+                ? transactionalId.matches(Pattern.quote(work(stage)) + PROCESS)
                 : transactionalId.matches(Pattern.quote(stage.id()) + THREAD)
                         // Thread 0 of the application a-1 and thread 1-0 of a have the same id.
                         && known.stream()

@@ -25,9 +25,11 @@ final class HttpServers implements AutoCloseable {
 
     private @Nullable StateServer http;
     private @Nullable ApplicationConsole console;
+    private volatile Runnable stopReceiving = () -> {};
 
     /** Opens the servers for a pipeline that has not started. Logins are checked with the settings of its first application. */
     void open(PipelineDefinition definition, PipelineInstance pipeline, LogClient logClient) {
+        stopReceiving = pipeline.connectors().unwrap(ConnectorSites.class)::stopReceiving;
         PipelineSettings settings = definition.settings();
         List<PipelineApplication> applications = definition.parts().applications();
         StreamsConfig first = applications.isEmpty()
@@ -78,6 +80,7 @@ final class HttpServers implements AutoCloseable {
 
     @Override
     public synchronized void close() {
+        stopReceiving.run();
         if (http != null) {
             http.close();
             http = null;

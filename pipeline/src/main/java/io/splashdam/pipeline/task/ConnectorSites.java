@@ -14,6 +14,7 @@ public final class ConnectorSites {
     private final LogClient logClient;
     private final List<Site> sites = new ArrayList<>();
     private final List<Runnable> leaveSites = new ArrayList<>();
+    private final List<Receiver> receivers = new ArrayList<>();
 
     public ConnectorSites(LogClient logClient) {
         this.logClient = logClient;
@@ -43,9 +44,19 @@ public final class ConnectorSites {
     public synchronized void show(ShownConnector shown) {
         sites.forEach(site -> leaveSites.add(site.addConnector(shown)));
         leaveSites.add(logClient.pushReports(() -> new PushedReports(List.of(), List.of(shown.report()))));
+        if (shown.task() instanceof SourceTask source && source.reception != null) {
+            receivers.add(source.reception.receiver());
+            leaveSites.addAll(source.reception.showOn(sites));
+        }
+    }
+
+    /** Lets the sources answer their open requests. Called before a server closes its connections. */
+    public synchronized void stopReceiving() {
+        receivers.forEach(Receiver::stop);
     }
 
     public synchronized void leave() {
+        stopReceiving();
         leaveSites.forEach(Runnable::run);
     }
 }

@@ -169,6 +169,11 @@ public abstract class ConnectorTask implements Runnable {
         LockSupport.unpark(thread);
     }
 
+    /** Ends the pause after a {@link #work} that had nothing to do. */
+    final void unpark() {
+        LockSupport.unpark(thread);
+    }
+
     /** Returns true if the connector has been opened, stands by, or retries after a temporary failure. */
     final boolean hasTriedToOpen() {
         return hasTriedToOpen;

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Copies records from a source to a topic. Records, source offsets and dead letters are written in one transaction, so
  * that each record is copied exactly once. A second instance with the same name fences the first one, whose next commit
- * fails.
+ * fails. Only the instances of a {@link Receiver} write at the same time.
  */
 public final class SourceTask extends ConnectorTask implements SourceOutput {
     private static final Logger log = LoggerFactory.getLogger(SourceTask.class);
@@ -53,6 +53,10 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
     private final SourceLoads loads;
     private final DeadLetters deadLetters;
     private final Row row = Row.reusable();
+
+    /** Null unless clients send the records. */
+    final @Nullable Reception reception;
+
     private @Nullable OutputTransaction transaction;
     private @Nullable Source source;
     private volatile String position = "";
@@ -61,6 +65,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
     private volatile @Nullable Supplier<List<Header>> marks;
 
     private List<Header> pendingMarks = List.of();
+    private boolean hasReadMarks;
     private volatile StartLoad startLoad = StartLoad.OPEN;
     private boolean hasReportedLoad;
 
@@ -90,6 +95,14 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         this.offsets = new SourceOffsets(applicationId, name);
         this.loads = new SourceLoads(new Load.Origin(applicationId, name), clock);
         this.deadLetters = new DeadLetters("source", name, settings, clock);
+        this.reception = connector
+                .unwrap(Receiver.Factory.class)
+                .map(factory -> new Reception(factory, this, topic, logClient))
+                .orElse(null);
+        if (reception != null) {
+            // A receiver has no existing data for which a start could wait.
+            startLoad = StartLoad.ENDED;
+        }
     }
 
     @Override
@@ -105,7 +118,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
     @Override
     @Nullable
     Election joinElection() {
-        return logClient.election(applicationId + "-source-" + name);
+        return reception != null ? reception.joinElection() : logClient.election(applicationId + "-source-" + name);
     }
 
     @Override
@@ -125,13 +138,14 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
             logClient.createTopicIfAbsent(
                     deadLetterTopic, 1, EventTimeTopics.settings(settings.deadLetterTopicConfig()));
         }
-        OutputTransaction opened =
-                logClient.transaction(applicationId, "source-" + name, ProcessingGuarantee.EXACTLY_ONCE);
+        OutputTransaction opened = reception != null
+                ? reception.transaction(applicationId, "source-" + name)
+                : logClient.transaction(applicationId, "source-" + name, ProcessingGuarantee.EXACTLY_ONCE);
         transaction = opened;
         opened.open();
         // Read the offsets after the transaction is open: from then on, no other instance can change them.
         Map<String, String> committed = offsets.read(logClient, this::shouldRun, clock.millis());
-        if (committed.isEmpty() && logClient.hasRecords(topic)) {
+        if (reception == null && committed.isEmpty() && logClient.hasRecords(topic)) {
             log.warn(
                     "Source {} has no position and starts from its beginning, but topic {} is not empty. If the source"
                             + " or its pipeline was renamed, the topic gets its records twice; in that case use"
@@ -145,7 +159,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         Map<String, String> valid = offsets.validFor(topic, topicId, committed);
         loads.resume(offsets.load());
         mayBeInFirstLoad = valid.isEmpty() || offsets.load().isOpen();
-        source = connector.open(valid);
+        source = reception != null ? reception.receiver().open() : connector.open(valid);
         show(valid);
     }
 
@@ -172,6 +186,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         boolean endsLoad = loads.onPolled(open.hasBacklog() && !open.isExhausted());
         boolean isAll = pendingBytes == before && hadChanged == offsets.hasChanged();
         if (pendingBytes == 0 && !offsets.hasChanged() && !endsLoad) {
+            clearPending();
             updateStartLoad(open, true);
             return false;
         }
@@ -200,6 +215,10 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
     }
 
     private boolean isDue() {
+        if (reception != null) {
+            // Clients are waiting. The requests that arrive during this commit share the next one.
+            return true;
+        }
         return pendingBytes >= maxCommitBytes() || clock.millis() - firstPendingMs >= settings.commitIntervalMs();
     }
 
@@ -233,6 +252,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         pendingBytes = 0;
         pendingRecords = 0;
         pendingRejected = 0;
+        hasReadMarks = false;
     }
 
     @Override
@@ -268,16 +288,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         RuntimeException refusal = output.refusal(row.reuse(timestampMs, headersOf(record, loadName), null));
         addPending(bytesOf(record));
         if (refusal != null) {
-            // The other remedies in the message are for topologies.
-            String reason = String.valueOf(refusal.getMessage())
-                    .replace(TopicLimits.OR_SKIP, "")
-                    .replace(
-                            TopicLimits.AND_OF_PRODUCER,
-                            Remedy.flagOrJava(
-                                            "(with --embedded, set broker.message.max.bytes)",
-                                            "(or message.max.bytes of the broker)")
-                                    + ", or");
-            deadLetters.reject(transaction(), place.get(), record, reason);
+            deadLetters.reject(transaction(), place.get(), record, reasonOf(refusal));
             pendingRejected++;
             return false;
         }
@@ -293,6 +304,26 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         }
         pendingRecords++;
         return true;
+    }
+
+    /** Returns the exception with which the topic would refuse a record that belongs to no load, or null. */
+    @Nullable
+    RuntimeException refusal(SourceRecord record) {
+        row.key().wrapBytes(record.key());
+        row.value().wrapBytes(record.value());
+        return transaction().topic(topic).refusal(row.reuse(clock.millis(), headersOf(record, null), null));
+    }
+
+    /** Returns the message of a refusal without the remedies that are for topologies. */
+    static String reasonOf(RuntimeException refusal) {
+        return String.valueOf(refusal.getMessage())
+                .replace(TopicLimits.OR_SKIP, "")
+                .replace(
+                        TopicLimits.AND_OF_PRODUCER,
+                        Remedy.flagOrJava(
+                                        "(with --embedded, set broker.message.max.bytes)",
+                                        "(or message.max.bytes of the broker)")
+                                + ", or");
     }
 
     private static long bytesOf(SourceRecord record) {
@@ -314,8 +345,9 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
 
     private List<Header> headersOf(SourceRecord record, @Nullable Header loadName) {
         Supplier<List<Header>> ofRows = marks;
-        if (pendingRecords == 0 && ofRows != null) {
+        if (!hasReadMarks && ofRows != null) {
             pendingMarks = ofRows.get();
+            hasReadMarks = true;
         }
         List<Header> ownMarks = record.timestampMs() < 0 ? pendingMarks : List.of();
         if (loadName == null && ownMarks.isEmpty()) {

@@ -1,0 +1,97 @@
+package io.splashdam.connect.http;
+
+import io.splashdam.connect.format.JsonValues;
+import io.splashdam.pipeline.Source;
+import io.splashdam.pipeline.SourceConnector;
+import io.splashdam.pipeline.task.Receiver;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Receives JSON at {@code /sources/NAME} on the HTTP servers of its pipeline: {@code source("orders", HttpSource.of("id"))}.
+ * A POST request has one value, an array of values, or one value on each line. It gets the status 200 when all its records
+ * are durable, and writes all of them or none.
+ *
+ * <p>Each process of the pipeline accepts requests. In a run to the end, the source ends at once. Immutable.
+ */
+public final class HttpSource implements SourceConnector {
+    private final @Nullable String key;
+    private final @Nullable String token;
+    private final boolean isOnce;
+
+    private HttpSource(@Nullable String key, @Nullable String token, boolean isOnce) {
+        this.key = key;
+        this.token = token;
+        this.isOnce = isOnce;
+    }
+
+    /** Returns a source whose records have the text of this field as their key. */
+    public static HttpSource of(String key) {
+        return new HttpSource(key, null, false);
+    }
+
+    /** Returns a source whose records have no key. They all go to one partition. */
+    public static HttpSource withoutKey() {
+        return new HttpSource(null, null, false);
+    }
+
+    /**
+     * Returns a copy that requires the header {@code Authorization: Bearer TOKEN} in each request. Without a token, a source
+     * requires the login of a user with WRITE on its topic. If the broker has no logins, it accepts only requests to localhost.
+     *
+     * @throws IllegalArgumentException if the token is null or blank, as when its environment variable is not set
+     */
+    public HttpSource withToken(@Nullable String token) {
+        if (token == null || token.isBlank()) {
+            throw new IllegalArgumentException(
+                    "token is empty; expected a long random text, such as the output of openssl rand -hex 16");
+        }
+        return new HttpSource(key, token.strip(), isOnce);
+    }
+
+    /** Returns a copy that accepts no requests, and ends at once. */
+    @Override
+    public HttpSource once() {
+        return new HttpSource(key, token, true);
+    }
+
+    /** Always fails. A pipeline opens this source together with its HTTP server. */
+    @Override
+    public Source open(Map<String, String> committed) throws IOException {
+        throw new IOException("an HttpSource cannot be opened by another connector; add it to the pipeline itself");
+    }
+
+    @Override
+    public <T> Optional<T> unwrap(Class<T> type) {
+        Receiver.Factory factory =
+                context -> new HttpReceiver(context, new JsonValues(key), new Senders(context, token), isOnce);
+        return Optional.of(factory).filter(type::isInstance).map(type::cast);
+    }
+
+    @Override
+    public String system() {
+        return "http requests";
+    }
+
+    @Override
+    public String position(String sourcePartition, String offset) {
+        return "";
+    }
+
+    @Override
+    public boolean hasTextKeys() {
+        return true;
+    }
+
+    @Override
+    public String fingerprint() {
+        return key == null ? "http requests" : "http requests, key=" + key;
+    }
+
+    @Override
+    public String resetAdvice() {
+        return "it cannot receive its requests again, so all records of its topic are lost";
+    }
+}
