@@ -18,7 +18,10 @@ import picocli.CommandLine.Mixin;
             ""
         },
         footerHeading = "%nExamples:%n",
-        footer = {"  splashdam accept quakes.properties --embedded data", "  splashdam accept --bootstrap broker:9092 -o json quakes.properties"})
+        footer = {
+            "  splashdam accept quakes.properties --embedded data",
+            "  splashdam accept --bootstrap broker:9092 -o json quakes.properties"
+        })
 public final class AcceptCommand implements Callable<Integer> {
     private final Terminal terminal;
 

@@ -102,7 +102,8 @@ class RecalculationIT {
         try (Pipeline pipeline = build(program(SPLIT))) {
             pipeline.accept();
         }
-        assertThat(run(program(SPLIT).recalculateOnChange()).recalculation().parts()).isEmpty();
+        assertThat(run(program(SPLIT).recalculateOnChange()).recalculation().parts())
+                .isEmpty();
 
         run(program(SPLIT.withFactor(2)).recalculateOnChange());
 

@@ -1,7 +1,5 @@
 package io.splashdam.connect.recalculate;
 
-import io.splashdam.connect.jdbc.JdbcTableSource;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +9,7 @@ import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.jdbc.Database;
 import io.splashdam.connect.jdbc.JdbcSink;
+import io.splashdam.connect.jdbc.JdbcTableSource;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.Pipeline;
@@ -175,8 +174,10 @@ class TargetsAndEffectsIT {
         execute("INSERT INTO prices VALUES ('tea', 300)");
         Function<String, PipelineBuilder> writing = output -> Pipeline.builder("prices")
                 .source("prices", JdbcTableSource.of(database(), "prices"))
-                .application("log", builder -> builder.withTypes().stream("prices", Consumed.of(String.class))
-                        .to(output))
+                .application(
+                        "log",
+                        builder -> builder.withTypes().stream("prices", Consumed.of(String.class))
+                                .to(output))
                 .recalculateOnChange();
         run(writing.apply("changes"));
         execute("UPDATE prices SET cents = 350");

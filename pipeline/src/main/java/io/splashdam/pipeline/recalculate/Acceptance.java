@@ -1,10 +1,9 @@
 package io.splashdam.pipeline.recalculate;
 
-import io.splashdam.pipeline.provenance.Provenance;
-
 import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.provenance.Cause;
+import io.splashdam.pipeline.provenance.Provenance;
 import io.splashdam.pipeline.provenance.Reason;
 import io.splashdam.pipeline.reset.Request;
 import io.splashdam.pipeline.reset.Stopped;
@@ -19,7 +18,7 @@ import java.util.Objects;
 final class Acceptance {
     private static final Reason ACCEPTED = new Reason(Cause.ACCEPTED, "an edit of its input has been accepted");
 
- private Acceptance() {}
+    private Acceptance() {}
 
     /** Returns the differences that have been accepted. The events of a deleted file are found again at each start. */
     static List<Difference> execute(Review review) {
@@ -40,11 +39,10 @@ final class Acceptance {
         }
         review.parts.stream().filter(review::isTargetRemoved).forEach(sink -> acceptRemovedTarget(review, sink));
         review.provenanceLog.write(review.changedEntries());
-        review.provenanceLog.update(
-                review.parts.stream().map(Part::key).toList(), (key, entry) -> {
- Provenance accepted = entry.without(reason -> reason.cause() != Cause.ACCEPTED);
- return sources.stream().anyMatch(source -> source.key().equals(key)) ? accepted.with(ACCEPTED) : accepted;
- });
+        review.provenanceLog.update(review.parts.stream().map(Part::key).toList(), (key, entry) -> {
+            Provenance accepted = entry.without(reason -> reason.cause() != Cause.ACCEPTED);
+            return sources.stream().anyMatch(source -> source.key().equals(key)) ? accepted.with(ACCEPTED) : accepted;
+        });
         return review.differences(any -> true);
     }
 

@@ -100,13 +100,16 @@ final class RecalculationPlan {
         if (!readsAllAgain(reader)) {
             return hasEmptiedTarget(reader);
         }
-        return missingHistory(reader, topic).isPresent() || review.writersOf(topic).anyMatch(this::hasAcceptedEdit);
+        return missingHistory(reader, topic).isPresent()
+                || review.writersOf(topic).anyMatch(this::hasAcceptedEdit);
     }
 
     /** The topic then differs from the files. It stays if it is also the only copy of a deleted file. */
     private boolean hasAcceptedEdit(Part source) {
         return review.entry(source).has(Cause.ACCEPTED)
-                && review.input(source).filter(input -> input.losses().isEmpty()).isPresent();
+                && review.input(source)
+                        .filter(input -> input.losses().isEmpty())
+                        .isPresent();
     }
 
     /** Empties the topics of dead letters whose writers will all reject their records again. Their readers can add further ones. */
@@ -211,13 +214,17 @@ final class RecalculationPlan {
         Optional<InputReview> input = review.input(source);
         if (input.isEmpty()) {
             if (review.hasProgress(source)) {
-                addObstacle(source.name(), "its topic may be the only copy of its records; " + source.stage().advice());
+                addObstacle(
+                        source.name(),
+                        "its topic may be the only copy of its records; "
+                                + source.stage().advice());
             }
             return;
         }
         input.get().losses().forEach(text -> addObstacle(source.name(), text + ", so those records would be lost"));
         // A source that compacts its topic writes each change of a row, but can read only the present rows again.
-        boolean writesChanges = Objects.requireNonNull(source.source()).topicDefaults().containsValue("compact");
+        boolean writesChanges =
+                Objects.requireNonNull(source.source()).topicDefaults().containsValue("compact");
         if (writesChanges && source.stage().writes().stream().anyMatch(this::isReadAsStream)) {
             addObstacle(source.name(), "the earlier versions of its rows would be lost");
         }
@@ -227,8 +234,8 @@ final class RecalculationPlan {
         return review.parts.stream()
                 .filter(part -> part.stage().reads().contains(topic) && review.hasProgress(part))
                 .flatMap(part -> Stream.ofNullable(part.stage().application()))
-                .anyMatch(reader -> !reader.tables().contains(topic) && !reader.globals().contains(topic));
-        
+                .anyMatch(reader ->
+                        !reader.tables().contains(topic) && !reader.globals().contains(topic));
     }
 
     private void checkApplication(Part part) {

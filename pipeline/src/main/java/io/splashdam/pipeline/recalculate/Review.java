@@ -1,7 +1,5 @@
 package io.splashdam.pipeline.recalculate;
 
-import io.splashdam.state.remedy.Remedy;
-
 import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.FieldType;
 import io.splashdam.pipeline.InputReview;
@@ -20,6 +18,7 @@ import io.splashdam.pipeline.reset.Request;
 import io.splashdam.pipeline.reset.StageKind;
 import io.splashdam.pipeline.task.SourceOffsets;
 import io.splashdam.pipeline.task.SourceOffsets.Committed;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.topology.Reachable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -188,7 +187,8 @@ final class Review {
         }
         String remedy = Remedy.recalculateAllowing(List.of(part.name())) + " removes them";
         input.losses()
-                .forEach(text -> addFound(part, Cause.KEPT, text + ", and the records that were read still count; " + remedy));
+                .forEach(text ->
+                        addFound(part, Cause.KEPT, text + ", and the records that were read still count; " + remedy));
     }
 
     /** Adds the applications whose state does not fit, and the writers of topics that lack their declared partitions. */
@@ -234,7 +234,8 @@ final class Review {
 
     List<Reason> reasons(Part part) {
         return Stream.concat(found.getOrDefault(part, List.of()).stream(), entry(part).reasons().stream())
-.filter(reason -> reason.cause() != Cause.ACCEPTED).toList();
+                .filter(reason -> reason.cause() != Cause.ACCEPTED)
+                .toList();
     }
 
     boolean has(Predicate<Cause> isWanted) {

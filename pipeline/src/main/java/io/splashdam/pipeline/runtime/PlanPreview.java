@@ -49,8 +49,9 @@ final class PlanPreview {
     /** Explains the conflicts of all applications, if there are any, with the keys that the pipeline's file needs. */
     static void throwConflicts(PipelineParts parts, List<StartPreview> previews) {
         List<StatePlan> plans = previews.stream().map(StartPreview::state).toList();
-        String recalculate = "To get the results of a fresh run with the new topology, use " + Remedy.RECALCULATE + ".\n";
- String conflicts = IntStream.range(0, plans.size())
+        String recalculate =
+                "To get the results of a fresh run with the new topology, use " + Remedy.RECALCULATE + ".\n";
+        String conflicts = IntStream.range(0, plans.size())
                 .filter(index -> !plans.get(index).conflicts().isEmpty())
                 .mapToObj(index -> plans.get(index)
                         .explanation(
@@ -59,7 +60,8 @@ final class PlanPreview {
                                         : "app."
                                                 + parts.applications()
                                                         .get(index)
-                                                        .name() + ".", recalculate))
+                                                        .name() + ".",
+                                recalculate))
                 .collect(Collectors.joining("\n"));
         if (!conflicts.isEmpty()) {
             throw new PipelineException(Reason.CONFLICT, conflicts);

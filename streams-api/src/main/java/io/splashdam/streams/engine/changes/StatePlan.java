@@ -185,7 +185,8 @@ public record StatePlan(
                 + conflicts.stream()
                         .map(change -> "  " + change.label() + " " + change.problem() + "\n")
                         .collect(Collectors.joining())
-                + firstRemedy + String.join("\n", remedies)
+                + firstRemedy
+                + String.join("\n", remedies)
                         .replace(" exchange=", " " + prefix + "exchange=")
                         .replace(" state.names", " " + prefix + "state.names")
                         .replace(" " + ACCEPT, " " + prefix + ACCEPT);
