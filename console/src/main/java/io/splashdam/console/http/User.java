@@ -29,6 +29,10 @@ public final class User {
         this.canLogIn = canLogIn;
     }
 
+    public Permissions permissions() {
+        return permissions;
+    }
+
     public Caller caller() {
         return permissions.caller();
     }

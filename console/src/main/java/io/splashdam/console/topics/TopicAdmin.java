@@ -46,11 +46,12 @@ record TopicAdmin(Broker broker) {
         if (!user.allows(AclOperation.CREATE, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME)) {
             user.require(AclOperation.CREATE, ResourceType.TOPIC, wanted.name());
         }
-        var topic = new Topics.NewTopic(
+        var requested = new Topics.NewTopic(
                 wanted.name(),
                 Objects.requireNonNullElse(wanted.partitions(), -1),
                 Objects.requireNonNullElse(wanted.replicas(), -1),
                 Objects.requireNonNullElse(wanted.settings(), Map.of()));
+        Topics.NewTopic topic = broker.topics().permitted(requested, user.permissions());
         EventLine event =
                 EventLine.of("admin.changed").with("request", "CreateTopics").with("target", wanted.name());
         int partitions = broker.topics().partitionsOf(topic);

@@ -1,6 +1,8 @@
 package io.splashdam.broker.controller;
 
 import io.splashdam.broker.access.Caller;
+import io.splashdam.broker.access.Permissions;
+import io.splashdam.broker.cluster.ApplicationsTopic;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.Membership;
@@ -128,6 +130,19 @@ public final class Topics {
                 request.assignments());
         return memory.changeTopic(
                 request.name(), owner, growthBy(complete), () -> controller.createTopic(complete, validateOnly));
+    }
+
+    /**
+     * Returns the topic that a client's request creates. All teams share the {@link ApplicationsTopic}, so only a super user
+     * chooses its partitions and settings. Others can only ask for more replicas than the default.
+     */
+    public NewTopic permitted(NewTopic request, Permissions permissions) {
+        if (permissions.isUnrestricted() || !request.name().equals(ApplicationsTopic.NAME)) {
+            return request;
+        }
+        int defaultFactor = replicationFactorOf(NewTopic.withDefaults(request.name()));
+        int factor = request.replicationFactor() > defaultFactor ? request.replicationFactor() : -1;
+        return new NewTopic(request.name(), ApplicationsTopic.PARTITIONS, factor, ApplicationsTopic.SETTINGS);
     }
 
     /** Returns 0 for an existing topic, because clients expect TOPIC_ALREADY_EXISTS then. */
@@ -290,6 +305,11 @@ public final class Topics {
      */
     public CompletableFuture<Outcome> findOrCreate(String name) {
         return findOrCreate(NewTopic.withDefaults(name));
+    }
+
+    /** Creates a missing topic for a client, as far as that is {@link #permitted}. */
+    public CompletableFuture<Outcome> findOrCreate(String name, Permissions permissions) {
+        return findOrCreate(permitted(NewTopic.withDefaults(name), permissions));
     }
 
     /** Creates {@code __consumer_offsets} if it does not exist. Called when the topic is needed for the first time. */

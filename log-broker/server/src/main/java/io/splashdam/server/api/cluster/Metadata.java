@@ -204,7 +204,7 @@ record Metadata(
                 .mutate(
                         config.current().numPartitions(),
                         true,
-                        () -> topicOperations.onBehalfOf(permissions.caller()).findOrCreate(name))
+                        () -> topicOperations.onBehalfOf(permissions.caller()).findOrCreate(name, permissions))
                 .thenApply(outcome ->
                         AuditEvents.record(permissions, AuditEvents.ofRequest("Metadata", name), false, outcome));
     }

@@ -61,7 +61,8 @@ final class StreamsTopicCreation {
             InternalTopic topic, RequestContext requestContext, RequestThrottle throttle) {
         Permissions permissions = requestContext.permissions();
         int replicationFactor = topic.replicationFactor() == 0 ? -1 : topic.replicationFactor();
-        NewTopic newTopic = new NewTopic(topic.name(), topic.partitions(), replicationFactor, topic.configs());
+        NewTopic newTopic = topicOperations.permitted(
+                new NewTopic(topic.name(), topic.partitions(), replicationFactor, topic.configs()), permissions);
         return throttle.mutate(
                         topic.partitions(),
                         true,

@@ -1,6 +1,7 @@
 package io.splashdam.server.api.record;
 
 import io.splashdam.broker.Broker;
+import io.splashdam.broker.cluster.ApplicationsTopic;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.PartitionImage;
@@ -50,7 +51,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>This class validates requests. {@link ProduceInFlight} then passes them to the ring.
  *
- * <p>Requires WRITE on each topic, and on the transactional id if there is one.
+ * <p>Requires WRITE on each topic, and on the transactional id if there is one. {@link AnnouncementCheck} has further
+ * rules for one topic.
  */
 public final class Produce {
     private static final int FIRST_WITH_ZSTD = 7;
@@ -247,6 +249,13 @@ public final class Produce {
             return null;
         }
         ByteBuffer valid = validRecords(rules.of(topic), request, row, response, nowMs);
+        if (valid != null && topic.name().equals(ApplicationsTopic.NAME)) {
+            var denial = new AnnouncementCheck(client.permissions()).check(wanted.partition(), valid);
+            if (denial != null) {
+                response.fail(row, denial.error(), denial.message());
+                return null;
+            }
+        }
         return valid == null ? null : new PartitionBatches(partition, valid);
     }
 

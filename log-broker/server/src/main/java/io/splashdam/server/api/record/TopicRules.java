@@ -1,5 +1,6 @@
 package io.splashdam.server.api.record;
 
+import io.splashdam.broker.cluster.ApplicationsTopic;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.DynamicBrokerConfig;
@@ -61,6 +62,9 @@ final class TopicRules {
     }
 
     private static Rules rules(TopicImage topic, BrokerConfig broker, TopicConfig settings) {
+        int maxHeapBytes = topic.name().equals(ApplicationsTopic.NAME)
+                ? Math.min(ApplicationsTopic.MAX_BATCH_BYTES, MAX_HEAP_BYTES)
+                : MAX_HEAP_BYTES;
         BatchRules batches = new BatchRules(
                 settings.maxMessageBytes(),
                 settings.segmentBytes(),
@@ -71,7 +75,7 @@ final class TopicRules {
                 true,
                 false,
                 false,
-                Math.min(settings.maxDecompressedMessageBytes(), MAX_HEAP_BYTES));
+                Math.min(settings.maxDecompressedMessageBytes(), maxHeapBytes));
         return new Rules(topic, broker, batches, CompressionConversion.ofTopic(settings.compressionType()));
     }
 }

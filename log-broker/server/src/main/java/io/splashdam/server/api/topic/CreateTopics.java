@@ -110,8 +110,9 @@ final class CreateTopics implements RequestHandler<CreateTopicsRequestData> {
         List<PartitionReplicas> assignments = topic.assignments().stream()
                 .map(each -> new PartitionReplicas(each.partitionIndex(), each.brokerIds()))
                 .toList();
-        NewTopic newTopic =
-                new NewTopic(topic.name(), topic.numPartitions(), topic.replicationFactor(), configs, assignments);
+        NewTopic newTopic = topics.permitted(
+                new NewTopic(topic.name(), topic.numPartitions(), topic.replicationFactor(), configs, assignments),
+                permissions);
         int partitions = validateOnly || images.get().topic(topic.name()) != null ? 0 : topics.partitionsOf(newTopic);
         var creation = requestContext
                 .throttle()
@@ -130,7 +131,8 @@ final class CreateTopics implements RequestHandler<CreateTopicsRequestData> {
     }
 
     private CreatableTopicResult created(NewTopic newTopic, Outcome outcome, Permissions permissions) {
-        CreatableTopicResult result = new CreatableTopicResult().setName(newTopic.name());
+        CreatableTopicResult result =
+                new CreatableTopicResult().setName(newTopic.name()).setErrorMessage(null);
         if (permissions.allows(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC, newTopic.name())) {
             result.setNumPartitions(topics.partitionsOf(newTopic))
                     .setReplicationFactor((short) topics.replicationFactorOf(newTopic))
