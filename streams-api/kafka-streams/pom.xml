@@ -78,6 +78,7 @@
                   <artifact>io.splashdam:splashdam-core</artifact>
                   <includes>
                     <include>io/splashdam/broker/access/HttpUsers*</include>
+                    <include>io/splashdam/broker/cluster/ApplicationsTopic.*</include>
                     <include>io/splashdam/broker/cluster/TopicPartition.*</include>
                     <include>io/splashdam/broker/cluster/security/ScramMechanism*</include>
                     <include>io/splashdam/broker/config/NearestKey*</include>

@@ -12,7 +12,7 @@ import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.Scope;
 import io.splashdam.pipeline.reset.StageApplication;
 import io.splashdam.pipeline.reset.StageKind;
-import io.splashdam.streams.engine.changes.StoreDefinition;
+import io.splashdam.streams.engine.changes.Announcements;
 import io.splashdam.streams.engine.changes.TopologySummary;
 import io.splashdam.streams.engine.log.LogClient;
 import java.io.IOException;
@@ -227,15 +227,16 @@ final class RecalculationPlan {
         Set<String> others = new TreeSet<>(cluster.admin().groups().keySet());
         review.parts.forEach(part -> others.remove(part.group(id)));
         review.removed().keySet().forEach(key -> others.remove(Part.groupOf(key, id)));
-        Map<String, String> announced =
-                cluster.topics().contains(TopologySummary.TOPIC) ? cluster.values(TopologySummary.TOPIC) : Map.of();
+        List<TopologySummary> writers = Announcements.matching(
+                cluster.logClient(), summary -> summary.topics("outputs").anyMatch(emptied::contains));
         for (String group : others) {
             cluster.topicsReadByOther(group).stream()
                     .filter(emptied::contains)
                     .forEach(
                             topic -> addObstacle("topic." + topic, "group " + group + " would read its records again"));
-            new TopologySummary(group, StoreDefinition.parse(announced.getOrDefault(group, "")))
-                    .topics("outputs")
+            writers.stream()
+                    .filter(writer -> writer.id().equals(group))
+                    .flatMap(writer -> writer.topics("outputs"))
                     .filter(emptied::contains)
                     .forEach(topic ->
                             addObstacle("topic." + topic, "the results of application " + group + " would be lost"));

@@ -1,13 +1,15 @@
 package io.splashdam.pipeline.reset;
 
+import io.splashdam.broker.cluster.ApplicationsTopic;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.plugin.PluginDefinition;
-import io.splashdam.streams.engine.changes.StoreDefinition;
+import io.splashdam.streams.engine.changes.Announcements;
 import io.splashdam.streams.engine.changes.TopologySummary;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.ResetMarker;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
@@ -76,13 +78,14 @@ public record ResetStage(
     public ResetStage withAnnouncedOutputs(Cluster cluster) {
         if (application == null
                 || application.internalTopics() != null
-                || !cluster.topics().contains(TopologySummary.TOPIC)) {
+                || !cluster.topics().contains(ApplicationsTopic.NAME)) {
             return this;
         }
-        var summary = new TopologySummary(
-                id, StoreDefinition.parse(cluster.values(TopologySummary.TOPIC).getOrDefault(id, "")));
-        return new ResetStage(
-                kind, id, reads, summary.topics("outputs").collect(Collectors.toSet()), null, advice, application);
+        List<TopologySummary> announced = Announcements.matching(
+                cluster.logClient(), summary -> summary.id().equals(id));
+        Set<String> outputs =
+                announced.stream().flatMap(summary -> summary.topics("outputs")).collect(Collectors.toSet());
+        return new ResetStage(kind, id, reads, outputs, null, advice, application);
     }
 
     /** Returns true for its outputs, and for the topic of its dead letters. */

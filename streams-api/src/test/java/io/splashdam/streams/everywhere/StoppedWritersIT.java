@@ -243,7 +243,7 @@ class StoppedWritersIT {
 
     private boolean hasStopped(long laterMs) {
         Renewals renewals = new Renewals(Embedded.on(splashdam).unwrap(LogClient.class), Chain.MAX_WAIT_MS);
-        renewals.follow();
+        renewals.follow(Set.of("writer"));
         return renewals.hasStopped("writer", System.currentTimeMillis() + laterMs);
     }
 

@@ -1,6 +1,8 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.cluster.ApplicationsTopic;
+import io.splashdam.streams.engine.changes.Announcements;
+import io.splashdam.streams.engine.changes.Interest;
 import io.splashdam.streams.engine.changes.Neighbors;
 import io.splashdam.streams.engine.changes.StoreDefinition;
 import io.splashdam.streams.engine.changes.TopologySummary;
@@ -20,9 +22,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.jspecify.annotations.Nullable;
@@ -30,34 +32,33 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Announces an application, and follows the announcements of all others (ADR 146). Partition 0 of the topic has the
+ * Announces an application, and follows the announcements that concern it (ADR 146, ADR 191). Partition 0 of the topic has the
  * summaries. Partition 1 has their {@link Renewals}, so that the end of partition 0 moves only when an application
  * starts or changes. No failure of this topic stops the application.
  *
  * <p>Thread-safe. Stream threads call {@link #hasChanged}, so the lock is not held while an announcement is written.
  */
 final class Discovery {
-    static final String TOPIC = TopologySummary.TOPIC;
-
+    private static final String TOPIC = ApplicationsTopic.NAME;
     private static final Logger log = LoggerFactory.getLogger(Discovery.class);
-    private static final Map<String, String> SETTINGS = Map.of("cleanup.policy", "compact", "segment.bytes", "1048576");
     private static final long RENEWAL_MS = 60_000;
     private static final int TIMEOUT_MS = 3_000;
 
     /** Readers have a lane for each writing task in each partition (ADR 143). */
     private static final int MAX_TASKS = 128;
 
+    private static final int MAX_WARNINGS = 100;
+
     private final String id;
     private final LogClient logClient;
-    private final Map<String, String> entries = new TreeMap<>();
+    private final Announcements announcements;
     private final Renewals renewals;
     private final Set<String> warnings = ConcurrentHashMap.newKeySet();
     private volatile List<Application> members = List.of();
     private Collection<TopologySummary> declared = List.of();
-    private List<TopologySummary> announced = List.of();
+    private Interest interest = Interest.of(List.of(), List.of());
     private Neighbors found = Neighbors.NONE;
     private @Nullable Neighbors planned;
-    private long offset;
     private long nextReadMs;
     private volatile boolean mayWrite = true;
     private volatile long renewedMs;
@@ -66,6 +67,7 @@ final class Discovery {
     Discovery(String id, LogClient logClient) {
         this.id = id;
         this.logClient = logClient;
+        this.announcements = new Announcements(logClient);
         this.renewals = new Renewals(logClient, Chain.MAX_WAIT_MS);
     }
 
@@ -81,8 +83,9 @@ final class Discovery {
         if (members.isEmpty()) {
             return found;
         }
+        interest = Interest.of(members, declared);
         followSummaries();
-        announced = entries.entrySet().stream().flatMap(this::parse).toList();
+        List<TopologySummary> announced = announcements.all();
         // Of two applications that claim a topic at the same time, the one that has not begun to write gives way.
         Set<String> claimed = planned != null || logClient.hasOwnPartitioner()
                 ? found.claimed()
@@ -121,19 +124,16 @@ final class Discovery {
 
     /** Reads the new summaries. Returns true if there were any. */
     private boolean followSummaries() {
-        TopicPartition partition = new TopicPartition(TOPIC, 0);
-        long from = offset;
         try {
-            if (System.currentTimeMillis() < nextReadMs || (from == 0 && logClient.partitionCount(TOPIC) <= 0)) {
-                return false;
+            boolean hasRead = System.currentTimeMillis() >= nextReadMs && announcements.follow(interest);
+            if (hasRead && announcements.hasOverflowed()) {
+                warn(
+                        "",
+                        "too many applications are before or behind it in " + TOPIC
+                                + ", so some are ignored; delete the announcements of retired applications");
             }
-            long end = logClient.logEndOffsets(Set.of(partition), TIMEOUT_MS).getOrDefault(partition, 0L);
-            if (end != from) {
-                offset = CompactedTopic.read(logClient.sample(TOPIC, 0), end < from ? 0 : from, entries);
-            }
-            return end != from;
+            return hasRead;
         } catch (RuntimeException e) {
-            offset = 0;
             pauseReading(e);
             return false;
         }
@@ -142,7 +142,8 @@ final class Discovery {
     private void followRenewals() {
         try {
             if (System.currentTimeMillis() >= nextReadMs) {
-                renewals.follow();
+                Stream<String> others = announcements.all().stream().map(TopologySummary::id);
+                renewals.follow(Stream.concat(Stream.of(id), others).collect(Collectors.toSet()));
             }
         } catch (RuntimeException e) {
             pauseReading(e);
@@ -152,11 +153,6 @@ final class Discovery {
     private void pauseReading(RuntimeException failure) {
         nextReadMs = isDenied(failure) ? Long.MAX_VALUE : System.currentTimeMillis() + RENEWAL_MS / 2;
         warn(failure);
-    }
-
-    private Stream<TopologySummary> parse(Map.Entry<String, String> entry) {
-        TopologySummary summary = new TopologySummary(entry.getKey(), StoreDefinition.parse(entry.getValue()));
-        return summary.recorded().get("version").equals("1") ? Stream.of(summary) : Stream.empty();
     }
 
     /** Leaves out the topics that have been created again, and the inputs of an application that cannot be awaited. */
@@ -214,12 +210,13 @@ final class Discovery {
             fields.put("version", "1");
             fields.put("remote", String.valueOf(logClient.hasGroups()));
             own.topics("outputs").forEach(topic -> fields.put("id." + topic, logClient.topicId(topic)));
-            String text = new StoreDefinition(fields).toString();
-            logClient.createTopicIfAbsent(TOPIC, 2, SETTINGS);
-            logClient.growTopic(TOPIC, 2);
+            TopologySummary summary = new TopologySummary(id, new StoreDefinition(fields));
+            logClient.createTopicIfAbsent(TOPIC, ApplicationsTopic.PARTITIONS, ApplicationsTopic.SETTINGS);
+            logClient.growTopic(TOPIC, ApplicationsTopic.PARTITIONS);
             write(writer, renewal(nowMs), nowMs);
-            if (ageMs > Chain.MAX_WAIT_MS || !isAnnounced(text)) {
-                writer.topic(TOPIC).append(0, CompactedTopic.row(id, text, nowMs));
+            if (ageMs > Chain.MAX_WAIT_MS || !isAnnounced(summary)) {
+                String text = summary.recorded().toString();
+                writer.topic(TOPIC).append(ApplicationsTopic.SUMMARIES, CompactedTopic.row(id, text, nowMs));
                 writer.commit();
                 // Such a reader notices the announcement only after this time.
                 TimeUnit.NANOSECONDS.sleep(hasRemoteReaders(own) ? GrowthCheck.MAX_AGE_NS : 0);
@@ -279,13 +276,13 @@ final class Discovery {
         writer.commit();
     }
 
-    private synchronized boolean isAnnounced(String text) {
-        return offset > 0 && text.equals(entries.get(id));
+    private synchronized boolean isAnnounced(TopologySummary summary) {
+        return announcements.contains(summary);
     }
 
     private synchronized boolean hasRemoteReaders(TopologySummary own) {
         find(members, declared);
-        return Neighbors.using(announced, "inputs", own.topics("outputs"), each -> each)
+        return Neighbors.using(announcements.all(), "inputs", own.topics("outputs"), each -> each)
                 .filter(each -> members.stream().noneMatch(member -> member.id().equals(each.id())))
                 .anyMatch(each -> each.recorded().get("remote").equals("true") && !isSilent(each.id()));
     }
@@ -295,12 +292,13 @@ final class Discovery {
     }
 
     private void warn(RuntimeException e) {
-        String acl = ". Allow Create, Read and Write on this topic, or set application.discovery=false";
+        String acl = ". Allow Create, Read and Write on this topic, Read on group " + id
+                + " and on all its inputs, and Write on all its outputs, or set application.discovery=false";
         warn(TOPIC, "topic " + TOPIC + " cannot be used: " + e.getMessage() + (isDenied(e) ? acl : ""));
     }
 
     private void warn(String subject, String reason) {
-        if (!Thread.currentThread().isInterrupted() && warnings.add(subject)) {
+        if (!Thread.currentThread().isInterrupted() && warnings.size() < MAX_WARNINGS && warnings.add(subject)) {
             log.warn("Application {}: a backlog can make records between applications late, because {}", id, reason);
         }
     }

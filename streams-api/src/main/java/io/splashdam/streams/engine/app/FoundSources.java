@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.broker.cluster.ApplicationsTopic;
 import io.splashdam.streams.engine.changes.StoreDefinitions;
 import io.splashdam.streams.engine.commit.ProgressTopic;
 import io.splashdam.streams.engine.dsl.UserChoices;
@@ -103,7 +104,7 @@ public final class FoundSources {
     public static boolean isInternal(String applicationId, String topic) {
         return topic.endsWith(StoreDefinitions.topic(""))
                 || (topic.endsWith(KnownPartitions.CONNECTOR_TOPIC_SUFFIX) && !Profile.isKafkaStreams())
-                || topic.equals(Discovery.TOPIC)
+                || topic.equals(ApplicationsTopic.NAME)
                 || topic.endsWith(ResetMarker.SUFFIX)
                 || topic.endsWith(ResetMarker.RESCALE_SUFFIX)
                 || topic.endsWith(ResetMarker.PROVENANCE_SUFFIX)

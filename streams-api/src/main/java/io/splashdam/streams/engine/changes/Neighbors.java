@@ -95,14 +95,14 @@ public record Neighbors(
                 .collect(Collectors.toSet());
     }
 
-    private static Stream<String> inputs(ProcessorTopology topology) {
+    static Stream<String> inputs(ProcessorTopology topology) {
         return nodes(topology)
                 .flatMap(node -> node instanceof SourceNode source ? source.topics().stream() : Stream.empty())
                 .filter(topic -> !topology.isRepartition(topic));
     }
 
     /** Leaves out the dead letters and late records, which have no order. */
-    private static Stream<String> outputs(ProcessorTopology topology) {
+    static Stream<String> outputs(ProcessorTopology topology) {
         return nodes(topology)
                 .filter(node -> !node.name().endsWith(Retrying.NODE_SUFFIX))
                 .filter(node -> !node.name().endsWith(LateRecords.NODE_SUFFIX))

@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.changes;
 
-import io.splashdam.streams.engine.log.Renewals;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.time.Lineage;
@@ -18,6 +17,7 @@ import io.splashdam.streams.engine.topology.TopologyNode;
 import io.splashdam.streams.kstream.Watermarks;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,10 +34,12 @@ import java.util.stream.Stream;
  *   0.inputs=orders     0.extracted=orders        0.outputs=by-product   0.tasks=4   0.timed=true
  *   marked=by-city      claimed=by-city           windows=false
  * </pre>
+ *
+ * <p>Our brokers authorize the topics in an announced summary ({@code AnnouncementCheck}), so they know the names of these fields.
  */
 public record TopologySummary(String id, StoreDefinition recorded) {
-    /** Partition 0 of this topic has the announced summaries, by the ids of their applications. */
-    public static final String TOPIC = Renewals.PARTITION.topic();
+    /** Limits the work for the announcement of another application. */
+    private static final int MAX_SUB_TOPOLOGIES = 2_000;
 
     private static final SourceTimestampExtractor EXTRACTOR = new SourceTimestampExtractor() {};
 
@@ -93,6 +95,14 @@ public record TopologySummary(String id, StoreDefinition recorded) {
         return names.distinct().sorted().collect(Collectors.joining(","));
     }
 
+    /** Returns true for an announcement that has a known version, and whose topics can be listed. */
+    boolean isReadable() {
+        List<String> parts = list("sub-topologies");
+        return recorded.get("version").equals("1")
+                && parts.size() <= MAX_SUB_TOPOLOGIES
+                && Set.copyOf(parts).size() == parts.size();
+    }
+
     List<String> list(String field) {
         return recorded.get(field).isEmpty()
                 ? List.of()
@@ -111,9 +121,10 @@ public record TopologySummary(String id, StoreDefinition recorded) {
 
     /** Returns the "inputs" or the "outputs", without repartition topics. */
     public Stream<String> topics(String side) {
+        Set<String> repartitions = new HashSet<>(list("repartitions"));
         return list("sub-topologies").stream()
                 .flatMap(part -> list(part + "." + side).stream())
-                .filter(topic -> !list("repartitions").contains(topic));
+                .filter(topic -> !repartitions.contains(topic));
     }
 
     /** Returns a copy without some entries in a field of each sub-topology. */

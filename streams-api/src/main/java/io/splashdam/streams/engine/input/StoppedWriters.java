@@ -29,6 +29,9 @@ public final class StoppedWriters {
     private final List<Part> parts;
     private final Renewals renewals;
 
+    /** Only grows, because the renewals are read again for each application that is added. */
+    private final Set<String> followed = new HashSet<>();
+
     public StoppedWriters(TaskPlan plan, LogClient logClient) {
         this.order = plan.order();
         this.parts = order.isOrdered()
@@ -45,8 +48,9 @@ public final class StoppedWriters {
         if (stopped.isEmpty() || order.hasWindowsBehind() || parts.stream().anyMatch(this::ignoresHolds)) {
             return Set.of();
         }
+        followed.addAll(stopped);
         try {
-            renewals.follow();
+            renewals.follow(followed);
         } catch (RuntimeException e) {
             // The discovery reports a topic that cannot be read.
             log.debug("Cannot check for stopped writers", e);

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.kafka;
 
+import io.splashdam.broker.cluster.ApplicationsTopic;
 import io.splashdam.state.changelog.ChangelogReader;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -31,6 +32,9 @@ final class KafkaChangelog implements ChangelogReader {
     private static final byte[] EMPTY = {};
     private static final int SAMPLE_FETCH_BYTES = 128 << 10;
 
+    /** Other teams write these records, and one fetch of them can take gigabytes after decompression. */
+    private static final int MAX_POLLED_ANNOUNCEMENTS = 8;
+
     private final ClientSettings settings;
     private final InstantSource clock;
     private final TopicPartition partition;
@@ -56,6 +60,9 @@ final class KafkaChangelog implements ChangelogReader {
             // A seek waits for the fetch that the consumer has sent ahead, which may be at the end of the log.
             ofConsumer.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 1);
             ofConsumer.put(ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, SAMPLE_FETCH_BYTES);
+        }
+        if (topic.equals(ApplicationsTopic.NAME)) {
+            ofConsumer.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, MAX_POLLED_ANNOUNCEMENTS);
         }
         this.consumer = settings.clients().consumer(ConsumerRole.RESTORE, ofConsumer);
         try {

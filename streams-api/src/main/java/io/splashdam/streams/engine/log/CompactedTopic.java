@@ -61,16 +61,10 @@ public final class CompactedTopic {
     /** Returns the last committed value of each key in a partition of any topic. */
     public static Map<String, String> read(LogClient logClient, String topic, int partition) {
         Map<String, String> values = new LinkedHashMap<>();
-        read(logClient.changelog(topic, partition), 0, values);
-        return values;
-    }
-
-    /** Applies the records from an offset on to a map, and closes the reader. Returns the next offset. */
-    public static long read(ChangelogReader reader, long fromOffset, Map<String, String> values) {
-        try (reader) {
-            long at = Math.max(fromOffset, reader.beginningOffset());
-            while (at < reader.endOffset()) {
-                at = reader.read(at, (timestampMs, key, keyAt, keyLength, value, valueAt, valueLength) -> {
+        forEach(
+                logClient.changelog(topic, partition),
+                0,
+                (timestampMs, key, keyAt, keyLength, value, valueAt, valueLength) -> {
                     String name = new String(key, keyAt, keyLength, StandardCharsets.UTF_8);
                     if (valueLength < 0) {
                         values.remove(name);
@@ -78,6 +72,15 @@ public final class CompactedTopic {
                         values.put(name, new String(value, valueAt, valueLength, StandardCharsets.UTF_8));
                     }
                 });
+        return values;
+    }
+
+    /** Passes the records from an offset on to a receiver, and closes the reader. Returns the next offset. */
+    static long forEach(ChangelogReader reader, long fromOffset, ChangelogReader.RecordReceiver receiver) {
+        try (reader) {
+            long at = Math.max(fromOffset, reader.beginningOffset());
+            while (at < reader.endOffset()) {
+                at = reader.read(at, receiver);
                 at = at == ChangelogReader.DELETED ? reader.beginningOffset() : at;
             }
             return at;

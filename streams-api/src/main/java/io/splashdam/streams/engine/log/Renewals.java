@@ -1,10 +1,13 @@
 package io.splashdam.streams.engine.log;
 
+import io.splashdam.broker.cluster.ApplicationsTopic;
 import io.splashdam.broker.cluster.TopicPartition;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Follows partition 1 of the announcements, which shows whether applications run (ADR 178). Its values are wall-clock times.
@@ -18,15 +21,26 @@ import java.util.Set;
  * <p>Used by one thread at a time.
  */
 public final class Renewals {
-    public static final TopicPartition PARTITION = new TopicPartition("__splashdam_applications", 1);
+    public static final TopicPartition PARTITION =
+            new TopicPartition(ApplicationsTopic.NAME, ApplicationsTopic.RENEWALS);
 
     private static final String STOPPED = "/stopped";
     private static final String INSTANCE = "/instance/";
+    private static final Pattern TIME = Pattern.compile("[0-9]{1,18}");
     private static final int TIMEOUT_MS = 3_000;
+
+    /** Limits the entries of instances, of all followed applications together. */
+    private static final int MAX_INSTANCES = 10_000;
 
     private final LogClient logClient;
     private final long maxAgeMs;
-    private final Map<String, String> entries = new HashMap<>();
+    private final Map<String, Long> applications = new HashMap<>();
+    private final Map<String, Long> instances = new HashMap<>();
+
+    /** The applications with an instance that has exceeded the limit. They never count as stopped. */
+    private final Set<String> incomplete = new HashSet<>();
+
+    private Set<String> followed = Set.of();
     private long offset;
 
     /** @param maxAgeMs the time after which an instance without a renewal no longer counts as running */
@@ -35,8 +49,15 @@ public final class Renewals {
         this.maxAgeMs = maxAgeMs;
     }
 
-    /** Reads the new records. Throws the exception of the log if that fails. */
-    public void follow() {
+    /** Reads the new records of some applications, and forgets all others. Throws the exception of the log if that fails. */
+    public void follow(Set<String> applicationIds) {
+        if (!followed.equals(applicationIds)) {
+            offset = followed.containsAll(applicationIds) ? offset : 0;
+            followed = Set.copyOf(applicationIds);
+            applications.keySet().removeIf(key -> !isFollowed(key));
+            instances.keySet().removeIf(key -> !isFollowed(key));
+            incomplete.retainAll(followed);
+        }
         long from = offset;
         if (from == 0 && logClient.partitionCount(PARTITION.topic()) <= PARTITION.partition()) {
             return;
@@ -46,8 +67,35 @@ public final class Renewals {
         long end = logClient.logEndOffsets(Set.of(PARTITION), TIMEOUT_MS).getOrDefault(PARTITION, 0L);
         offset = end == from
                 ? from
-                : CompactedTopic.read(
-                        logClient.sample(PARTITION.topic(), PARTITION.partition()), end < from ? 0 : from, entries);
+                : AnnouncedRecords.read(logClient, PARTITION.partition(), end < from ? 0 : from, this::apply);
+    }
+
+    private boolean isFollowed(String key) {
+        return followed.contains(ApplicationsTopic.applicationOf(key));
+    }
+
+    /** A value that is no time counts as a deletion. */
+    private void apply(String key, String value) {
+        if (!isFollowed(key)) {
+            return;
+        }
+        String id = ApplicationsTopic.applicationOf(key);
+        if (!TIME.matcher(value).matches()) {
+            applications.remove(key);
+            instances.remove(key);
+        } else if (key.equals(id) || key.equals(id + STOPPED)) {
+            applications.put(key, Long.valueOf(value));
+        } else if (key.startsWith(id + INSTANCE)) {
+            applyInstance(id, key, Long.parseLong(value));
+        }
+    }
+
+    private void applyInstance(String applicationId, String key, long timeMs) {
+        if (instances.size() < MAX_INSTANCES || instances.containsKey(key)) {
+            instances.put(key, timeMs);
+        } else {
+            incomplete.add(applicationId);
+        }
     }
 
     /** Returns true if no instance of an application has been seen for the maximum age. */
@@ -61,15 +109,16 @@ public final class Renewals {
         if (timeMs(applicationId + STOPPED) < Math.max(1, timeMs(applicationId))) {
             return false;
         }
-        return entries.keySet().stream()
-                .filter(key -> key.startsWith(applicationId + INSTANCE))
-                .allMatch(key -> isExpired(key, nowMs));
+        return !incomplete.contains(applicationId)
+                && instances.keySet().stream()
+                        .filter(key -> key.startsWith(applicationId + INSTANCE))
+                        .allMatch(key -> isExpired(key, nowMs));
     }
 
     /** Returns the entries with which an instance shows that it runs. Empty values delete the entries of crashed instances. */
     public Map<String, String> renewal(String applicationId, String instance, long nowMs) {
         Map<String, String> changes = new LinkedHashMap<>();
-        entries.keySet().stream()
+        instances.keySet().stream()
                 .filter(key -> key.startsWith(applicationId + INSTANCE) && isExpired(key, nowMs))
                 .forEach(key -> changes.put(key, ""));
         changes.put(applicationId + INSTANCE + instance, String.valueOf(nowMs));
@@ -91,6 +140,6 @@ public final class Renewals {
     }
 
     private long timeMs(String key) {
-        return Long.parseLong(entries.getOrDefault(key, "0"));
+        return applications.getOrDefault(key, instances.getOrDefault(key, 0L));
     }
 }

@@ -96,7 +96,7 @@ final class OrderlyStops implements Disruption {
     }
 
     private void start() {
-        renewals.follow();
+        renewals.follow(Set.of(stopped.id()));
         record(renewals.renewal(stopped.id(), INSTANCE, clock.millis()));
         stopped.resume();
         stopped = null;
