@@ -87,9 +87,13 @@ record UpdateFeatures(Supplier<ClusterImage> images, Controller controller)
     }
 
     private static UpdateFeaturesResponseData done(UpdateFeaturesRequestData request) {
-        UpdateFeaturesResponseData response = new UpdateFeaturesResponseData();
+        UpdateFeaturesResponseData response = new UpdateFeaturesResponseData().setErrorMessage(null);
+        // Kafka puts the name of the error code into the result of each feature.
         request.featureUpdates()
-                .forEach(update -> response.results().add(new UpdatableFeatureResult().setFeature(update.feature())));
+                .forEach(update -> response.results()
+                        .add(new UpdatableFeatureResult()
+                                .setFeature(update.feature())
+                                .setErrorMessage(ErrorCode.NONE.name())));
         return response;
     }
 

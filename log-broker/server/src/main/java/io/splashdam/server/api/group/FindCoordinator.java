@@ -132,8 +132,10 @@ record FindCoordinator(
             return response;
         }
         Coordinator only = find.apply(request.key());
+        // Before version 4, Kafka's message of a success is the name of the error code.
+        boolean isFound = only.errorCode() == ErrorCode.NONE.code();
         return response.setErrorCode(only.errorCode())
-                .setErrorMessage(only.errorMessage())
+                .setErrorMessage(isFound ? ErrorCode.NONE.name() : only.errorMessage())
                 .setNodeId(only.nodeId())
                 .setHost(only.host())
                 .setPort(only.port());

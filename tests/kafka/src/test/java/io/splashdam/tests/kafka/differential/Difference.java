@@ -38,7 +38,9 @@ record Difference(String step, String path, String kafka, String ours, ApiMessag
         for (String path : paths) {
             String theirs = kafka.getOrDefault(path, ABSENT);
             String mine = ours.getOrDefault(path, ABSENT);
-            if (!theirs.equals(mine)) {
+            // Only a success has this field. If one broker fails, the error code shows the difference.
+            boolean isMessageOfOne = path.endsWith("errorMessage") && (theirs.equals(ABSENT) || mine.equals(ABSENT));
+            if (!theirs.equals(mine) && !isMessageOfOne) {
                 found.add(new Difference(step.toString(), path, theirs, mine, request));
             }
         }

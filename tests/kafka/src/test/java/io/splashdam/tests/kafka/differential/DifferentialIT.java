@@ -11,7 +11,9 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -36,6 +38,15 @@ class DifferentialIT {
         "transaction.state.log.num.partitions=4",
         "transaction.abort.timed.out.transaction.cleanup.interval.ms=100"
     };
+
+    /** The messages of Kafka's successful responses that are not null. A version without the field shows an empty text. */
+    private static final List<String> MESSAGES_OF_SUCCESSES = List.of(
+            "DescribeConfigs results.errorMessage=",
+            "DescribeQuorum errorMessage=",
+            "FindCoordinator coordinators.errorMessage=",
+            "FindCoordinator errorMessage=",
+            "FindCoordinator errorMessage=NONE",
+            "UpdateFeatures results.errorMessage=NONE");
 
     @TempDir
     Path directory;
@@ -95,21 +106,32 @@ class DifferentialIT {
         return unexplained;
     }
 
-    /** Runs without Kafka. Checks that all requests can be sent to Splashdam, and that none closes the connection. */
+    /**
+     * Runs without Kafka. Checks that all requests can be sent to Splashdam, that none closes the connection, and that
+     * successes have Kafka's messages.
+     */
     @Test
     void allRequestsOfTheScriptAreAnswered() {
         List<String> closed = new ArrayList<>();
+        Set<String> messages = new TreeSet<>();
         try (Splashdam splashdam = Splashdam.inMemory();
                 Side ours = new Side(splashdam.listen(0))) {
             for (Step step : Script.whole()) {
-                boolean isServed = ours.serves(step.request().apply(ours).apiKey());
-                if (isServed && ours.ask(step).equals(Map.of("connection", "closed"))) {
+                ApiKeys api = ApiKeys.forId(step.request().apply(ours).apiKey());
+                Map<String, String> response = ours.serves(api.id) ? ours.ask(step) : Map.of();
+                if (response.equals(Map.of("connection", "closed"))) {
                     closed.add(step.toString());
                 }
+                response.forEach((path, value) -> {
+                    if (path.endsWith("errorMessage") && !value.equals("null")) {
+                        messages.add(api.name + " " + path.replaceAll("\\[.*]", "") + "=" + value);
+                    }
+                });
             }
             assertThat(ours.serves(new MetadataRequestData().apiKey())).isTrue();
         }
         assertThat(closed).isEmpty();
+        assertThat(messages).containsExactlyInAnyOrderElementsOf(MESSAGES_OF_SUCCESSES);
     }
 
     @Test

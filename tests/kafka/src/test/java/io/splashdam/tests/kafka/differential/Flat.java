@@ -68,7 +68,10 @@ final class Flat {
             "coordinatorEpoch",
             "replicaDirectoryId");
 
-    /** Messages for people, which have a different wording. Their codes are compared. */
+    /**
+     * Messages for people, which have a different wording. Their codes are compared. The message of a success is compared too,
+     * because clients distinguish null from an empty text.
+     */
     private static final Set<String> SENTENCES = Set.of("errorMessage", "batchIndexErrorMessage", "statusDetail");
 
     private final Map<String, String> fields = new TreeMap<>();
@@ -90,6 +93,7 @@ final class Flat {
     }
 
     private void object(String path, Object message) {
+        String prefix = path.isEmpty() ? "" : path + ".";
         for (Method setter : message.getClass().getMethods()) {
             if (setter.getName().startsWith("set")
                     && setter.getParameterCount() == 1
@@ -97,7 +101,10 @@ final class Flat {
                 String name = Character.toLowerCase(setter.getName().charAt(3))
                         + setter.getName().substring(4);
                 if (!SENTENCES.contains(name)) {
-                    value(path.isEmpty() ? name : path + "." + name, name, get(message, name));
+                    value(prefix + name, name, get(message, name));
+                } else if (name.equals("errorMessage")
+                        && get(message, "errorCode").equals((short) 0)) {
+                    fields.put(prefix + name, String.valueOf(get(message, name)));
                 }
             }
         }
