@@ -141,7 +141,7 @@ public final class Broker implements AutoCloseable {
                 maintenance);
         startup.compareClocks(loaded, this::image, maintenance, monitoring);
         startup.startScrubber(directory, monitoring);
-        startup.createNewUsers(controller, security);
+        startup.createNewUsers(controller, image().security(), security);
         remoteReports = new RemoteReports(() -> console() != null, budgets.reports(), groups().admin(), clock());
         site().addRemote(remoteReports);
         mode.addMetrics(monitoring.metrics());

@@ -5,6 +5,7 @@ import io.splashdam.broker.access.Authentication;
 import io.splashdam.broker.access.Authorizer;
 import io.splashdam.broker.access.BrokerSecurity;
 import io.splashdam.broker.access.SecuredMarker;
+import io.splashdam.broker.backup.Backup;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.security.SecurityImage;
 import io.splashdam.broker.config.AuthenticationConfig;
@@ -96,6 +97,7 @@ final class BrokerStartup {
     private final NodeMode mode;
     private final Budgets budgets;
     private final Partitions partitions;
+    private boolean isNewDirectory;
 
     /** Set before the first partition is opened. */
     private LongSupplier producerIdsEnd = () -> 0;
@@ -249,6 +251,7 @@ final class BrokerStartup {
 
     LogDirectory openDirectory(FileDescriptors descriptors, BrokerMonitoring monitoring) throws IOException {
         SnapshotRequests.refuseIncompleteRestore(disk);
+        isNewDirectory = !disk.exists(Backup.IDENTITY);
         LogDirectoryConfig settings = new LogDirectoryConfig(
                         initial.nodeId(), initial.storage().journalBytes())
                 .withMaxOpenFiles(descriptors.segmentFiles());
@@ -439,9 +442,9 @@ final class BrokerStartup {
         monitoring.metrics().add(new Scrubber(directory, initial.storage(), thread));
     }
 
-    void createNewUsers(Controller controller, BrokerSecurity security) throws IOException {
+    void createNewUsers(Controller controller, SecurityImage users, BrokerSecurity security) throws IOException {
         if (disk.exists(NewUsers.FILE)) {
-            NewUsers.create(disk, controller, security.audit());
+            NewUsers.create(disk, controller, isNewDirectory ? users : SecurityImage.EMPTY, security.audit());
         }
     }
 

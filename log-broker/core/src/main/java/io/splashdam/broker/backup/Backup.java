@@ -38,8 +38,12 @@ public final class Backup {
     /** The marker of a secured directory. The private keys in {@code security} are not part of a backup. */
     private static final String SECURED = "secured";
 
+    /** Keeps a restored broker from setting the passwords of an old {@code security/new-users} again. */
+    private static final String IMPORTED_USERS = "imported-users";
+
     /** What a data directory consists of. Anything else there belongs to somebody else. */
-    private static final List<String> CONTENT = List.of(SECURED, IDENTITY, "checkpoint", "journal", "logs", "metadata");
+    private static final List<String> CONTENT =
+            List.of(SECURED, IMPORTED_USERS, IDENTITY, "checkpoint", "journal", "logs", "metadata");
 
     /** Only the nodes of a cluster have this file. */
     private static final String CLUSTER_IDENTITY = "quorum/node.properties";

@@ -5,6 +5,7 @@ import io.splashdam.broker.backup.BackupFile;
 import io.splashdam.broker.backup.Manifest;
 import io.splashdam.broker.backup.Restore;
 import io.splashdam.broker.backup.SnapshotFolder;
+import io.splashdam.broker.controller.ImportedUsers;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.log.directory.DirectorySnapshot;
 import io.splashdam.broker.log.directory.LogDirectory;
@@ -127,6 +128,9 @@ public final class SnapshotRequests {
             }
             if (disk.exists(SecuredMarker.FILE)) {
                 snapshot.link(SecuredMarker.FILE, 0, target);
+            }
+            if (disk.exists(ImportedUsers.FILE)) {
+                snapshot.link(ImportedUsers.FILE, disk.size(ImportedUsers.FILE), target);
             }
             List<BackupFile> files = snapshot.link(target);
             folder.finish(new Manifest(files));

@@ -9,6 +9,7 @@ import io.splashdam.broker.backup.Restore;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.PartitionImage;
 import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.controller.ImportedUsers;
 import io.splashdam.broker.controller.StoredMetadata;
 import io.splashdam.broker.log.directory.DirectorySnapshot;
 import io.splashdam.broker.log.disk.FileDisk;
@@ -123,6 +124,9 @@ final class BackupSession {
             Files.createDirectories(folder);
             if (Files.exists(root.resolve(SecuredMarker.FILE))) {
                 snapshot.link(SecuredMarker.FILE, 0, folder);
+            }
+            if (Files.exists(root.resolve(ImportedUsers.FILE))) {
+                snapshot.link(ImportedUsers.FILE, Files.size(root.resolve(ImportedUsers.FILE)), folder);
             }
             snapshot.link(folder).forEach(file -> add(file.path(), file.bytes()));
         }
