@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.definition;
 
+import io.splashdam.broker.config.ConfigProviders;
 import io.splashdam.broker.config.NumericSetting;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -8,8 +9,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,7 +19,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ConnectorProperties {
     private static final Logger log = LoggerFactory.getLogger(ConnectorProperties.class);
-    private static final Pattern ENVIRONMENT = Pattern.compile("\\$\\{env:([A-Za-z0-9_]+)}");
 
     private final String prefix;
     private final Set<String> givenKeys;
@@ -105,20 +103,13 @@ public final class ConnectorProperties {
         return found;
     }
 
-    /**
-     * Replaces {@code ${env:DB_PASSWORD}} by the environment variable, so that secrets need not be written into the
-     * file.
-     */
+    /** Replaces placeholders such as {@code ${env:DB_PASSWORD}}, so that secrets need not be written into the file. */
     private String resolved(String key, String value) {
-        Matcher matcher = ENVIRONMENT.matcher(value);
-        return matcher.replaceAll(match -> {
-            String found = System.getenv(match.group(1));
-            if (found == null) {
-                throw new IllegalArgumentException(
-                        prefix + key + ": the environment variable " + match.group(1) + " is not set");
-            }
-            return Matcher.quoteReplacement(found);
-        });
+        try {
+            return new ConfigProviders(System.getenv()).resolve(value);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(prefix + key + ": " + e.getMessage(), e);
+        }
     }
 
     /**

@@ -2,6 +2,7 @@ package io.splashdam.pipeline.definition;
 
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.ConfigException;
+import io.splashdam.broker.config.ConfigProviders;
 import io.splashdam.broker.config.ConsoleConfig;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
@@ -61,6 +62,7 @@ public record PipelineSettings(
                     + "|cluster\\.timeout\\.ms|replication\\.factor");
     private static final Pattern REGISTRY_KEY = Pattern.compile("(schema\\.registry|basic\\.auth|bearer\\.auth)\\..*");
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{env:(\\w+)}");
+    private static final Pattern FILE_PLACEHOLDER = Pattern.compile("\\$\\{(?:file|directory):[^}]*:([^}:]+)}");
     private static final Set<String> OPTIONS =
             Set.of("app", "classpath", "embedded", "bootstrap", "listen", "http", "console", "schemas");
 
@@ -86,6 +88,10 @@ public record PipelineSettings(
             // A diagram needs no secrets.
             connectors.replaceAll((key, value) ->
                     VARIABLE.matcher(value).replaceAll(found -> System.getenv(found.group(1)) == null ? "$1" : "$0"));
+            connectors.replaceAll(
+                    (key, value) -> FILE_PLACEHOLDER.matcher(value).replaceAll("$1"));
+        } else {
+            left.replaceAll(PipelineSettings::withSecrets);
         }
         // Without plugins, these keys may be settings of an application.
         boolean hasPlugins = connectors.keySet().stream().anyMatch(key -> key.endsWith("." + PluginDefinition.CLASS));
@@ -126,6 +132,18 @@ public record PipelineSettings(
                 broker,
                 recalculation,
                 worker);
+    }
+
+    /** Replaces the placeholders in a setting of clients. Connectors and brokers replace their own. */
+    private static String withSecrets(String key, String value) {
+        if (!CLIENT_KEY.matcher(key).matches() && !REGISTRY_KEY.matcher(key).matches()) {
+            return value;
+        }
+        try {
+            return new ConfigProviders(System.getenv()).resolve(value);
+        } catch (IllegalArgumentException e) {
+            throw usage(key + ": " + e.getMessage());
+        }
     }
 
     /** Returns those of the shared settings that are only for the clients of Kafka and a schema registry, which connectors use too. */

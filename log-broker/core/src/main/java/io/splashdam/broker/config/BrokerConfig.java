@@ -97,7 +97,7 @@ public final class BrokerConfig {
         ConfigProblems problems = new ConfigProblems();
         Map<String, String> known = new HashMap<>();
         Map<String, String> foreign = new TreeMap<>();
-        new TreeMap<>(given).forEach((key, value) -> {
+        ConfigProviders.resolveAll(given, System.getenv(), problems).forEach((key, value) -> {
             Setting setting = BrokerSettings.find(key);
             if (setting != null) {
                 problems.check(() -> known.put(key, setting.canonical(value)));

@@ -148,7 +148,7 @@ public final class BrokerConfigSources {
             if (!BrokerSettings.all().containsKey(key) && !KafkaKeys.isKnown(key)) {
                 ignored.add(name);
             } else if (KafkaEnvironment.isBitnami(name) || !kafkaEnvironment.containsKey(key)) {
-                kafkaEnvironment.put(key, new SourcedValue(value, name));
+                kafkaEnvironment.put(key, new SourcedValue(KafkaEnvironment.value(name, value), name));
             }
         });
         notes.add("the environment variables configure a Kafka broker, and are interpreted as in Kafka's container"
@@ -195,7 +195,9 @@ public final class BrokerConfigSources {
     /** Does the same as {@link #securityOf} for the directory of {@code log.dirs}, or else for {@code byDefault}. */
     public BrokerConfigSources securityOfDataDirectory(Path byDefault) {
         dataDirectory = values -> {
-            String data = BrokerConfig.dataDirectory(new Settings(values));
+            // The problems are reported when all settings are validated.
+            Map<String, String> resolved = ConfigProviders.resolveAll(values, System.getenv(), new ConfigProblems());
+            String data = BrokerConfig.dataDirectory(new Settings(resolved));
             return data == null ? byDefault : Path.of(data.strip());
         };
         return this;

@@ -66,7 +66,9 @@ final class DynamicSettings {
             }
             if (value.matches("(?s).*?\\$\\{\\w+:.*")) {
                 throw new ConfigException(
-                        change.name(), Secret.HIDDEN, "config providers are not supported; set the value directly");
+                        change.name(),
+                        Secret.HIDDEN,
+                        "config providers are not supported in requests; set the value directly");
             }
             changed.put(
                     setting.name(),

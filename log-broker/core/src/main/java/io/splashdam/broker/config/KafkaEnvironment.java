@@ -1,6 +1,8 @@
 package io.splashdam.broker.config;
 
+import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,18 @@ final class KafkaEnvironment {
      */
     private static final Set<String> BROKER_VARIABLES =
             Set.of("KAFKA_PROCESS_ROLES", "KAFKA_LISTENERS", "KAFKA_ADVERTISED_LISTENERS");
+
+    /** The directory in which the images expect the files that the following variables name. */
+    private static final Path SECRETS = Path.of("/etc/kafka/secrets");
+
+    private static final Map<String, String> STORE_FILES = Map.of(
+            "KAFKA_SSL_KEYSTORE_FILENAME", "ssl.keystore.location",
+            "KAFKA_SSL_TRUSTSTORE_FILENAME", "ssl.truststore.location");
+
+    private static final Map<String, String> PASSWORD_FILES = Map.of(
+            "KAFKA_SSL_KEYSTORE_CREDENTIALS", "ssl.keystore.password",
+            "KAFKA_SSL_KEY_CREDENTIALS", "ssl.key.password",
+            "KAFKA_SSL_TRUSTSTORE_CREDENTIALS", "ssl.truststore.password");
 
     private KafkaEnvironment() {}
 
@@ -40,10 +54,26 @@ final class KafkaEnvironment {
         if (!variable.startsWith(PREFIX)) {
             return null;
         }
+        String fromFile = STORE_FILES.getOrDefault(variable, PASSWORD_FILES.get(variable));
+        if (fromFile != null) {
+            return fromFile;
+        }
         return variable.substring((isBitnami(variable) ? BITNAMI_PREFIX : PREFIX).length())
                 .toLowerCase(Locale.ROOT)
                 .replace('_', '.')
                 .replace("...", "-")
                 .replace("..", "_");
+    }
+
+    /** Returns the value of the setting. It differs from that of the variable if the variable names a file. */
+    static String value(String variable, String value) {
+        if (value.isEmpty()) {
+            return value;
+        }
+        if (PASSWORD_FILES.containsKey(variable)) {
+            Path file = SECRETS.resolve(value);
+            return "${directory:" + file.getParent() + ":" + file.getFileName() + "}";
+        }
+        return STORE_FILES.containsKey(variable) ? SECRETS.resolve(value).toString() : value;
     }
 }

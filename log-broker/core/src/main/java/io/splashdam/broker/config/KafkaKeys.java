@@ -101,8 +101,6 @@ final class KafkaKeys {
             new Rule("quota.consumer.default", value -> false, QUOTAS),
             new Rule("create.topic.policy.class.name", String::isEmpty, REMOVE),
             new Rule("alter.config.policy.class.name", String::isEmpty, REMOVE),
-            new Rule("config.providers", String::isEmpty, REMOVE + ", and set the values directly"),
-            new Rule("config.providers.", value -> false, REMOVE + ", and set the values directly"),
             new Rule("remote.log.storage.system.enable", "false"::equals, REMOVE),
             new Rule("remote.log.storage.", value -> false, REMOVE),
             new Rule("rsm.config.", value -> false, REMOVE),
@@ -135,7 +133,11 @@ final class KafkaKeys {
 
     /** Returns whether the key is a setting of Kafka, of an earlier version of Kafka, or of a plug-in. */
     static boolean isKnown(String key) {
-        return NAMES.contains(key) || REMOVED.contains(key) || key.startsWith(CONFLUENT) || rule(key) != null;
+        return NAMES.contains(key)
+                || REMOVED.contains(key)
+                || key.startsWith(CONFLUENT)
+                || ConfigProviders.isDeclaration(key)
+                || rule(key) != null;
     }
 
     /** Returns whether an accepted setting has no effect. */

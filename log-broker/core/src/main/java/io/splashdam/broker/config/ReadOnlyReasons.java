@@ -41,7 +41,7 @@ final class ReadOnlyReasons {
         REASONS.put("listener.name.", stores);
         REASONS.put("sasl.", "listeners are opened when the broker starts; " + RESTART);
         REASONS.put("principal.builder.class", "plug-ins are not supported");
-        REASONS.put("config.providers", "config providers are not supported; set the value directly");
+        REASONS.put("config.providers", "config providers only apply to the settings that a broker reads at its start");
         String remote = "remote storage is not supported yet";
         REASONS.put("remote.", remote);
         REASONS.put("follower.fetch.last.tiered.offset.enable", remote);

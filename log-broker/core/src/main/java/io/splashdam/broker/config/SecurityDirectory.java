@@ -41,7 +41,7 @@ public final class SecurityDirectory {
             String value = stored.getProperty(key).strip();
             all.put(
                     key,
-                    key.endsWith("store.location") && !value.isEmpty()
+                    key.endsWith("store.location") && !value.isEmpty() && !value.startsWith("${")
                             ? file.resolveSibling(value).toString()
                             : value);
         }

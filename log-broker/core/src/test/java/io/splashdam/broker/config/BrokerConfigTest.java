@@ -120,7 +120,6 @@ class BrokerConfigTest {
             "listener.name.external.ssl.engine.factory.class",
             "client.quota.callback.class",
             "remote.log.storage.manager.class.name",
-            "config.providers",
         }) {
             assertThatThrownBy(() -> of(key, "something"))
                     .isInstanceOf(ConfigException.class)

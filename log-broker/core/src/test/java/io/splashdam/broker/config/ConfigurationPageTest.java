@@ -43,7 +43,9 @@ class ConfigurationPageTest {
             - **The environment variables of Kafka's container images** (`apache/kafka`, `confluentinc/cp-kafka`, `bitnami/kafka`) are read
               if they configure a broker, that is, if there is `KAFKA_PROCESS_ROLES`, `KAFKA_LISTENERS`, `KAFKA_ADVERTISED_LISTENERS` or a
               variable with the prefix `KAFKA_CFG_`. For example, `KAFKA_LOG_DIRS` then sets `log.dirs`. Other variables, such as
-              `KAFKA_HOME`, are ignored.
+              `KAFKA_HOME`, are ignored. As in these images, `KAFKA_SSL_KEYSTORE_FILENAME`, `KAFKA_SSL_TRUSTSTORE_FILENAME` and the three
+              variables `KAFKA_SSL_…_CREDENTIALS` name files in `/etc/kafka/secrets`.
+            - **Secrets** can come from [files and the environment](../operating/security.md#secrets-in-settings), as with Kafka's `config.providers`.
             - **The data directory** is `--data DIR`, otherwise `log.dirs`, otherwise `./splashdam-data`. A data directory of Apache Kafka
               is rejected and not changed.
             - **TLS and SASL** can be set for one listener with the prefix `listener.name.NAME.`; see [security.md](../operating/security.md). A secured data directory
