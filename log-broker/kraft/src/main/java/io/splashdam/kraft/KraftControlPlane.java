@@ -9,6 +9,7 @@ import io.splashdam.broker.controller.MetadataListener;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.log.LogRemoval;
 import io.splashdam.broker.log.TopicIdPartition;
+import io.splashdam.broker.observe.MetricSource;
 import io.splashdam.broker.peer.ControlPlane;
 import io.splashdam.broker.replication.IsrChange;
 import io.splashdam.broker.supervision.Supervisor;
@@ -22,6 +23,7 @@ import io.splashdam.kraft.lifecycle.IsrBatcher;
 import io.splashdam.kraft.lifecycle.ProducerIds;
 import io.splashdam.kraft.lifecycle.Registration;
 import io.splashdam.kraft.metadata.ReplicaDurability;
+import io.splashdam.kraft.raft.QuorumMetrics;
 import io.splashdam.kraft.raft.RaftNode;
 import io.splashdam.kraft.rpc.ControllerChannel;
 import io.splashdam.kraft.rpc.Forwarding;
@@ -280,6 +282,11 @@ final class KraftControlPlane implements ControlPlane {
     @Override
     public boolean hasSession() {
         return session != null && session().heartbeats().hasSession(cluster.sessionTimeoutMs());
+    }
+
+    @Override
+    public MetricSource quorumMetrics() {
+        return new QuorumMetrics(node.raft());
     }
 
     @Override

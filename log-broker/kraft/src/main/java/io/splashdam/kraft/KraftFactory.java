@@ -6,6 +6,7 @@ import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.peer.ControlPlane;
 import io.splashdam.kraft.formation.PreviousEpoch;
 import io.splashdam.kraft.formation.QuorumRebuild;
+import io.splashdam.kraft.raft.QuorumMetrics;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Objects;
@@ -27,7 +28,10 @@ public final class KraftFactory implements ControlPlaneFactory {
     public ControllerNode startController(
             BrokerConfig config, Disk disk, InstantSource clock, CompletableFuture<?> cancelled) throws IOException {
         var node = QuorumNode.start(config, disk, clock, cancelled);
-        node.console().markReady();
+        node.console()
+                .markReady(
+                        new QuorumMetrics(node.raft()),
+                        () -> node.raft().client().leaderAndEpoch().isLeader(config.nodeId()));
         return node;
     }
 

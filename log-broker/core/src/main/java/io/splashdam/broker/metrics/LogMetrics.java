@@ -43,10 +43,7 @@ public record LogMetrics(
                 .add(counts.offline);
         page.gauge("kafka_log_logmanager_offlinelogdirectorycount", "1 if forcing the journal to disk failed.")
                 .add(directory.isFailed() ? 1 : 0);
-        page.gauge(
-                        "kafka_controller_kafkacontroller_activecontrollercount",
-                        "1 if this node is the active controller (ActiveControllerCount).")
-                .add(isActiveController.getAsBoolean() ? 1 : 0);
+        addActiveController(page, isActiveController.getAsBoolean());
         page.gauge("kafka_controller_kafkacontroller_globaltopiccount", "Topics (GlobalTopicCount).")
                 .add(image.get().topics().size());
         page.gauge("kafka_controller_kafkacontroller_globalpartitioncount", "Partitions (GlobalPartitionCount).")
@@ -61,6 +58,14 @@ public record LogMetrics(
                         "Segment files closed to open others because of the limit on open files; raise ulimit -n if"
                                 + " this grows.")
                 .add(directory.forcedCloses());
+    }
+
+    /** Adds the one of these metrics that a controller without a broker has too. */
+    public static void addActiveController(MetricPage page, boolean isActive) {
+        page.gauge(
+                        "kafka_controller_kafkacontroller_activecontrollercount",
+                        "1 if this node is the active controller (ActiveControllerCount).")
+                .add(isActive ? 1 : 0);
     }
 
     private static final class Counts {

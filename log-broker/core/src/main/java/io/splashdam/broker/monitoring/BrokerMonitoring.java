@@ -16,9 +16,11 @@ import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.log.disk.FileDescriptors;
 import io.splashdam.broker.log.recovery.RecoveryReport;
 import io.splashdam.broker.metrics.CheckpointMetrics;
+import io.splashdam.broker.metrics.DiskMetrics;
 import io.splashdam.broker.metrics.GroupMetrics;
 import io.splashdam.broker.metrics.JournalMetrics;
 import io.splashdam.broker.metrics.LogMetrics;
+import io.splashdam.broker.metrics.PartitionStateMetrics;
 import io.splashdam.broker.metrics.ProcessMetrics;
 import io.splashdam.broker.metrics.RingMetrics;
 import io.splashdam.broker.metrics.TopicMetrics;
@@ -173,10 +175,13 @@ public final class BrokerMonitoring {
                 directory, partitions, image, () -> controlPlane == null || controlPlane.isActiveController()));
         metrics.add(new RingMetrics(ring));
         metrics.add(groups);
+        metrics.add(new PartitionStateMetrics(partitions));
+        metrics.add(new DiskMetrics());
         long transactionBytes = config.transaction().pendingMaxBytes();
         metrics.add(page ->
                 page.bound("transaction.coordinator.pending.max.bytes", transactions.pendingBytes(), transactionBytes));
         if (controlPlane != null) {
+            metrics.add(controlPlane.quorumMetrics());
             var catchUp =
                     new CatchUp(directory.logs().stream().map(PartitionLog::id).toList());
             status.onJoined(controlPlane, isUnreachable, () -> catchUp.remaining(image.get()));

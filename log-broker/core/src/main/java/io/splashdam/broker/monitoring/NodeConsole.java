@@ -8,9 +8,13 @@ import io.splashdam.broker.access.HttpGuard;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.console.ConsoleFactory;
 import io.splashdam.broker.console.Site;
+import io.splashdam.broker.metrics.LogMetrics;
+import io.splashdam.broker.observe.MetricSource;
+import io.splashdam.broker.observe.Metrics;
 import io.splashdam.broker.supervision.Supervisor;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeConsole implements AutoCloseable {
     private final BrokerStatus status;
+    private final Metrics metrics;
     private final ConsoleFactory.@Nullable Server server;
 
     /**
@@ -37,8 +42,8 @@ public final class NodeConsole implements AutoCloseable {
         var security =
                 new BrokerSecurity(authentication, new Authorizer(config.authorizer(), () -> null, audit), audit);
         status = new BrokerStatus(supervisor, waitingFor);
-        Site site = Site.ofBroker(
-                HttpGuard.of(config), security.monitors(), BrokerMonitoring.metricsOf(config, status), status::health);
+        metrics = BrokerMonitoring.metricsOf(config, status);
+        Site site = Site.ofBroker(HttpGuard.of(config), security.monitors(), metrics, status::health);
         server = BrokerMonitoring.serve(site, config);
     }
 
@@ -47,8 +52,10 @@ public final class NodeConsole implements AutoCloseable {
         return server;
     }
 
-    /** Notes that a controller without a broker has started. */
-    public void markReady() {
+    /** Notes that a controller without a broker has started, and adds its metrics. */
+    public void markReady(MetricSource quorumMetrics, BooleanSupplier isActiveController) {
+        metrics.add(page -> LogMetrics.addActiveController(page, isActiveController.getAsBoolean()));
+        metrics.add(quorumMetrics);
         status.setPhase(BrokerStatus.Phase.READY);
     }
 

@@ -221,6 +221,12 @@ public final class Leadership {
         return isUnderMinIsr;
     }
 
+    /** Returns whether exactly as many replicas are in sync as {@code min.insync.replicas} requires. */
+    public synchronized boolean isAtMinIsr() {
+        PartitionImage state = replicas.state();
+        return state.isr().size() == state.requiredInSync(replicas.minIsr());
+    }
+
     /** Returns whether every replica that the controller could elect instead has fetched within the given time. */
     public synchronized boolean isFollowedWithin(long timeMs) {
         return replicas.isFollowedSince(nowMs() - timeMs);

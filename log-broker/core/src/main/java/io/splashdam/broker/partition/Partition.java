@@ -207,6 +207,11 @@ public final class Partition {
         traffic = listener;
     }
 
+    /** Returns the listener, to which the APIs report their requests. */
+    public TrafficListener trafficListener() {
+        return traffic;
+    }
+
     /** Reports that records of this size are being sent to a consumer. */
     public void reportRead(long bytes) {
         traffic.onRead(bytes);

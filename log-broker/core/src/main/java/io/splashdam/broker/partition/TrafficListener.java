@@ -19,4 +19,13 @@ public interface TrafficListener {
 
     /** Called on any thread when records are sent to a consumer. */
     void onRead(long bytes);
+
+    /** Called on any thread when a Produce request names the partition. */
+    default void onProduceRequest() {}
+
+    /** Called on any thread when the records of such a request are rejected. */
+    default void onProduceFailed() {}
+
+    /** Called on any thread when a Fetch request of a consumer or follower is answered. */
+    default void onFetchRequest(boolean isFailed) {}
 }

@@ -5,6 +5,7 @@ import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.controller.Controller;
 import io.splashdam.broker.controller.MetadataListener;
 import io.splashdam.broker.log.LogRemoval;
+import io.splashdam.broker.observe.MetricSource;
 import io.splashdam.broker.replication.AsideChannel;
 import io.splashdam.broker.replication.IsrChannel;
 import io.splashdam.broker.supervision.Supervisor;
@@ -106,6 +107,9 @@ public interface ControlPlane extends IsrChannel, AsideChannel, AutoCloseable {
 
     /** Returns whether this node is the active controller. */
     boolean isActiveController();
+
+    /** Returns the metrics of this node's copy of the metadata log. */
+    MetricSource quorumMetrics();
 
     /** Completes with the reason if the node can no longer take part in the cluster. The broker must be closed then. */
     CompletableFuture<String> failure();

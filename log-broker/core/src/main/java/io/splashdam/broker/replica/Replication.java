@@ -14,6 +14,7 @@ import io.splashdam.broker.follower.ReplicaFetcher;
 import io.splashdam.broker.follower.Scheduler;
 import io.splashdam.broker.log.LogCheckpoint;
 import io.splashdam.broker.log.PartitionLog;
+import io.splashdam.broker.metrics.IsrMetrics;
 import io.splashdam.broker.metrics.ThrottleMetrics;
 import io.splashdam.broker.observe.Metrics;
 import io.splashdam.broker.partition.Backpressure;
@@ -76,6 +77,7 @@ public final class Replication implements MetadataListener, AutoCloseable {
     private final LeaderServices leaderServices;
     private final ReplicaFetcher.Services fetcherServices;
     private final Map<FetcherId, ReplicaFetcher> fetchers = new LinkedHashMap<>();
+    private final IsrMetrics isrMetrics = new IsrMetrics();
     private final CompletableFuture<Void> mayUnfence = new CompletableFuture<>();
     private volatile ClusterImage image;
     private volatile boolean mayRemoveFollowers = true;
@@ -177,6 +179,7 @@ public final class Replication implements MetadataListener, AutoCloseable {
             closeOutdated(isIncremental ? partitions.of(changes) : partitions.all());
             assignRoles(isIncremental ? changes.changed() : next.topics());
             listeners.stateChanges().write(before, next);
+            isrMetrics.onImage(before, changes.changed());
         }
         isUpToDate = true;
         if (!mayUnfence.isDone() && stepAside.isSafeToUnfence()) {
@@ -197,6 +200,7 @@ public final class Replication implements MetadataListener, AutoCloseable {
     /** Adds the metrics of replication. */
     public void addMetrics(Metrics metrics) {
         metrics.add(new ThrottleMetrics(throttles.leader(), throttles.follower()));
+        metrics.add(isrMetrics);
     }
 
     private boolean isRegistered() {

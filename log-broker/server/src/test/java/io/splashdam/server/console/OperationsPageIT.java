@@ -108,6 +108,11 @@ class OperationsPageIT {
                 .containsEntry("kafka_log_log_logendoffset{topic=\"lines\",partition=\"1\"}", 0.0)
                 .containsEntry("kafka_log_log_numlogsegments{topic=\"lines\",partition=\"0\"}", 1.0)
                 .containsEntry("kafka_server_replicamanager_underminisrpartitioncount", 0.0)
+                .containsEntry("kafka_server_brokertopicmetrics_totalproducerequests_total{topic=\"lines\"}", 10.0)
+                .containsEntry("kafka_server_brokertopicmetrics_failedproducerequests_total{topic=\"lines\"}", 0.0)
+                .containsEntry("kafka_server_brokertopicmetrics_failedfetchrequests_total{topic=\"lines\"}", 0.0)
+                .containsEntry("kafka_cluster_partition_replicascount{topic=\"lines\",partition=\"0\"}", 1.0)
+                .containsEntry("kafka_cluster_partition_underminisr{topic=\"lines\",partition=\"0\"}", 0.0)
                 .containsEntry("kafka_server_kafkaserver_brokerstate", 3.0)
                 .containsEntry("splashdam_healthy", 1.0)
                 .containsEntry("splashdam_bound_limit{bound=\"journal.bytes\"}", 1048576.0)
@@ -140,6 +145,21 @@ class OperationsPageIT {
                         scrape().get(
                                         "kafka_network_requestmetrics_errors_total{request=\"FetchConsumer\",error=\"OFFSET_OUT_OF_RANGE\"}"))
                 .isPositive();
+    }
+
+    @Test
+    void failedRequestsAreCountedByTopic() throws Exception {
+        splashdam.client().createTopic("tiny", 1, Map.of("max.message.bytes", "10"));
+
+        assertThatThrownBy(() -> produce("tiny", 1)).hasMessageContaining("RecordTooLarge");
+        readPastTheEnd("tiny");
+
+        Map<String, Double> page = scrape();
+        for (String name : List.of("totalproduce", "failedproduce", "totalfetch", "failedfetch")) {
+            assertThat(page.get("kafka_server_brokertopicmetrics_" + name + "requests_total{topic=\"tiny\"}"))
+                    .as(name)
+                    .isPositive();
+        }
     }
 
     private void readPastTheEnd(String topic) {

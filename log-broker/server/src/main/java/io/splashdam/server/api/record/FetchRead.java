@@ -350,6 +350,9 @@ final class FetchRead {
             copiedBytes += mayCopy ? read.bytes() : 0;
             FetchedPartition response = read.toResponse(mayCopy, isolation != IsolationLevel.FOLLOWER);
             timedRequest.error(response.error());
+            if (partition != null) {
+                partition.trafficListener().onFetchRequest(!response.error().isNone());
+            }
             if (response.error() == ErrorCode.FENCED_LEADER_EPOCH
                     || response.error() == ErrorCode.NOT_LEADER_OR_FOLLOWER) {
                 nameLeader(response, endpoints);

@@ -232,6 +232,7 @@ public final class Produce {
             refuseMissing(wanted, row, response);
             return null;
         }
+        partition.trafficListener().onProduceRequest();
         if (request.acks() != ALL && request.acks() != NONE && request.acks() != LEADER) {
             response.fail(
                     row,
@@ -247,7 +248,11 @@ public final class Produce {
             return null;
         }
         ByteBuffer valid = validRecords(rules.of(topic), request, row, response, nowMs);
-        return valid == null ? null : new PartitionBatches(partition, valid);
+        if (valid == null) {
+            partition.trafficListener().onProduceFailed();
+            return null;
+        }
+        return new PartitionBatches(partition, valid);
     }
 
     /** The client id keeps administrators, and all clients of a cluster without ACLs, from writing by mistake. */

@@ -155,7 +155,9 @@ final class ProduceInFlight {
         // The later requests must not overtake this one. The client sends them again on a new connection.
         connection.drainAndLinger();
         for (int row = 0; row < rows.length; row++) {
-            if (rows[row] != null) {
+            PartitionBatches append = rows[row];
+            if (append != null) {
+                append.partition().trafficListener().onProduceFailed();
                 response.fail(row, ErrorCode.REQUEST_TIMED_OUT, Backpressure.REFUSAL);
                 rows[row] = null;
             }
@@ -383,6 +385,7 @@ final class ProduceInFlight {
 
         @Override
         public void onRejected(ErrorCode error, String message) {
+            partition.trafficListener().onProduceFailed();
             response.fail(row, error, message);
             cancelReservation(row);
             release();
