@@ -1,5 +1,6 @@
-# Three brokers on Kubernetes 1.28 or newer. Push the image of ../Containerfile to your registry, enter its name below, and run
-# `kubectl apply -f statefulset.yaml`. Clients in the namespace connect to splashdam:9092. Nothing is authenticated or encrypted.
+# Three brokers with TLS, logins and a schema registry, on Kubernetes 1.28 or newer. docs/operating/kubernetes.md has the steps.
+# Push the image of ../Containerfile to your registry, enter its name below, and create the Secret splashdam-security.
+# Clients in the namespace connect to splashdam:9092, and to https://splashdam:8081 for schemas.
 apiVersion: v1
 kind: Service
 metadata:
@@ -8,6 +9,7 @@ spec:
   selector: {app.kubernetes.io/name: splashdam}
   ports:
     - {name: kafka, port: 9092}
+    - {name: schemas, port: 8081}
 ---
 # Gives each pod a name that stays the same when its IP address changes.
 apiVersion: v1
@@ -78,14 +80,20 @@ spec:
             - --node-id=$(ID)
             - --data=/var/lib/splashdam
             - --console=:9644
+            - --schemas=:8081
             - --quorum=1@splashdam-1.$(DOMAIN):9192,2@splashdam-2.$(DOMAIN):9192,3@splashdam-3.$(DOMAIN):9192
+            # With the Secret, every listener uses SASL_SSL, whatever its name is.
             - --set=listeners=PLAINTEXT://:9092,CONTROLLER://:9192
             - --set=advertised.listeners=PLAINTEXT://splashdam-$(ID).$(DOMAIN):9092
             - --set=controller.listener.names=CONTROLLER
+            - --set=console.host.names=splashdam,splashdam.$(NAMESPACE).svc
+            # A backup has all records and credentials, so its user is as powerful as admin anyway.
+            - --set=super.users=User:backup
           ports:
             - {name: kafka, containerPort: 9092}
             - {name: controller, containerPort: 9192}
             - {name: console, containerPort: 9644}
+            - {name: schemas, containerPort: 8081}
           # The console opens when the node has found the quorum.
           startupProbe:
             httpGet: {path: /health, port: console}
@@ -105,6 +113,10 @@ spec:
             limits: {memory: 1Gi}
           volumeMounts:
             - {name: data, mountPath: /var/lib/splashdam}
+            - {name: security, mountPath: /var/lib/splashdam/security, readOnly: true}
+      volumes:
+        - name: security
+          secret: {secretName: splashdam-security, defaultMode: 0440}
   volumeClaimTemplates:
     - metadata:
         name: data
