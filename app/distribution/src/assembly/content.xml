@@ -18,6 +18,7 @@
       <includes><include>healthcheck</include></includes>
       <fileMode>0755</fileMode>
     </fileSet>
+    <fileSet><directory>${project.basedir}/src/monitoring</directory><outputDirectory>monitoring</outputDirectory></fileSet>
     <fileSet><directory>${project.basedir}/src/systemd</directory><outputDirectory>systemd</outputDirectory></fileSet>
     <fileSet><directory>${project.basedir}/src/root</directory><outputDirectory>/</outputDirectory></fileSet>
     <fileSet>

@@ -34,6 +34,7 @@ class InstallationIT {
         assertThat(Installation.ROOT.resolve("docs/operating/install.md")).isRegularFile();
         assertThat(Installation.ROOT.resolve("docs/performance/report.html")).isRegularFile();
         assertThat(Installation.ROOT.resolve("systemd/splashdam.service")).isRegularFile();
+        assertThat(Installation.ROOT.resolve("monitoring/alerts.yaml")).isRegularFile();
         assertThat(Installation.ROOT.resolve("container/healthcheck")).isExecutable();
     }
 
