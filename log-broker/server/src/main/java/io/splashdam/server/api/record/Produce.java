@@ -234,6 +234,7 @@ public final class Produce {
             refuseMissing(wanted, row, response);
             return null;
         }
+        partition.trafficListener().onProduceRequest();
         if (request.acks() != ALL && request.acks() != NONE && request.acks() != LEADER) {
             response.fail(
                     row,
@@ -253,10 +254,14 @@ public final class Produce {
             var denial = new AnnouncementCheck(client.permissions()).check(wanted.partition(), valid);
             if (denial != null) {
                 response.fail(row, denial.error(), denial.message());
-                return null;
+                valid = null;
             }
         }
-        return valid == null ? null : new PartitionBatches(partition, valid);
+        if (valid == null) {
+            partition.trafficListener().onProduceFailed();
+            return null;
+        }
+        return new PartitionBatches(partition, valid);
     }
 
     /** The client id keeps administrators, and all clients of a cluster without ACLs, from writing by mistake. */
