@@ -15,6 +15,7 @@
   </properties>
   <dependencies>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-core</artifactId></dependency>
+    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-http-client</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

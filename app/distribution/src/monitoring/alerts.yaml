@@ -83,13 +83,13 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "The application {{ $labels.application }} has failed, or is still restoring. The page /health has the reason."
+          summary: "The application {{ $labels.application }} has failed, is paused, or is still restoring. The page /health has the reason."
       - alert: SplashdamConnectorFailing
-        expr: max without (state) (splashdam_connector_state{state=~"FAILED|RETRYING"})
+        expr: max without (state) (splashdam_connector_state{state=~"FAILED|PAUSED|RETRYING"})
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "The connector {{ $labels.connector }} has failed, or keeps retrying. The page /health has the reason."
+          summary: "The connector {{ $labels.connector }} has failed, is paused, or keeps retrying. The page /health has the reason."
       - alert: SplashdamApplicationLag
         expr: max by (job, application) (splashdam_application_lag_seconds) > 300
         for: 10m

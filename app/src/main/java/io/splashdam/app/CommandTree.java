@@ -42,6 +42,7 @@ import io.splashdam.app.topics.TopicsCommand;
 import io.splashdam.app.trim.DeleteRecordsCommand;
 import io.splashdam.app.verify.VerifyReplicasCommand;
 import io.splashdam.perf.PerfCommand;
+import io.splashdam.pipeline.command.ResumeCommand;
 import io.splashdam.shell.CommandShell;
 import io.splashdam.shell.Terminal;
 import java.util.LinkedHashMap;
@@ -88,6 +89,7 @@ final class CommandTree {
         commands.put("sample", SampleCommand::new);
         commands.put("broker", BrokerCommand::new);
         commands.put("run", RunCommand::new);
+        commands.put("resume", terminal -> new ResumeCommand(terminal, null));
         commands.put("recalculate", RecalculateCommand::new);
         commands.put("accept", AcceptCommand::new);
         commands.put("reset", ResetCommand::new);

@@ -44,7 +44,7 @@ class ModulesTest {
                 .whereLayer("kraft")
                 .mayOnlyAccessLayers("broker", "server")
                 .whereLayer("shell")
-                .mayOnlyAccessLayers("broker")
+                .mayOnlyAccessLayers("broker", "http")
                 .whereLayer("streams")
                 .mayOnlyAccessLayers("broker", "state")
                 .whereLayer("schemas")

@@ -21,6 +21,7 @@ import io.splashdam.console.nodes.NodeCheck;
 import io.splashdam.console.nodes.NodesApi;
 import io.splashdam.console.nodes.ReassignmentApi;
 import io.splashdam.console.overview.OverviewApi;
+import io.splashdam.console.paused.PausedApi;
 import io.splashdam.console.read.Readers;
 import io.splashdam.console.report.AdminReports;
 import io.splashdam.console.report.Backlogs;
@@ -75,6 +76,7 @@ final class Screens implements AutoCloseable {
         monitor.add(new ApplicationCheck(monitor.history()));
         new ConnectorsApi(monitor).addTo(routes);
         monitor.add(new ConnectorCheck());
+        new PausedApi(site).addTo(routes);
         if (broker != null && schemas != null) {
             addScreensOf(broker, schemas);
         }

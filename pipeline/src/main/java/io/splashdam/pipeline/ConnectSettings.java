@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *     all} skips bad records
  * @param deadLetterTopic {@code errors.dead.letter.queue.topic.name}: receives the bad records, with the reason and the
  *     position in headers; null only logs them
- * @param retryTimeoutMs {@code errors.retry.timeout.ms}: how long temporary failures are retried; -1 for no limit
+ * @param retryTimeoutMs {@code errors.retry.timeout.ms}: how long temporary failures are retried; -1 for no limit. A pipeline that runs as a service has no limit
  * @param retryMaxDelayMs {@code errors.retry.delay.max.ms}: the maximum delay between two attempts
  * @param topicPartitions {@code topic.partitions}: the number of partitions of topics that the connector creates; -1
  *     for the default

@@ -10,7 +10,7 @@ public enum ConnectorState {
     /** Another instance runs the connector. This one takes over if that one ends or fails. */
     STANDBY,
 
-    /** The source or sink is closed until the connector is resumed. */
+    /** The source or sink is closed until the connector is resumed. In a started {@link Pipeline}, a failure also leads to this state. */
     PAUSED,
 
     /** A temporary failure has occurred. The connector is opened again after a delay. */

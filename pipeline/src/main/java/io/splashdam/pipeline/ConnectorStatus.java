@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param missed the number of input offsets that were skipped since the start, because retention or a tool had deleted them
  * @param rowConflict describes the first row since the start that a sink has got from two partitions with different values,
  *     so that its table can be stale; null if there is none
- * @param error the reason why the connector is retrying or has failed; null otherwise
+ * @param error the reason why the connector is retrying, has failed, or has been paused by a failure; null otherwise
  */
 public record ConnectorStatus(
         String name,

@@ -7,6 +7,7 @@ import io.splashdam.pipeline.definition.PipelineFile;
 import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.definition.PipelinePicture;
 import io.splashdam.pipeline.definition.PipelineSettings;
+import io.splashdam.pipeline.pause.PausedParts;
 import io.splashdam.pipeline.recalculate.CheckedRun;
 import io.splashdam.pipeline.reset.Operation;
 import io.splashdam.pipeline.reset.ResetOperation;
@@ -125,11 +126,13 @@ public final class Pipeline implements AutoCloseable {
 
     /**
      * Runs all checks, creates the missing topics, and starts all parts. Returns when the stores have been restored,
-     * and the sources of joined tables have filled them. A connector that fails later does not stop the other parts:
-     * {@link #status} returns the reason, and {@link ConnectRunner#restart} continues. After a recalculation, it also waits
+     * and the sources of joined tables have filled them. After a recalculation, it also waits
      * for the results of the existing input.
      *
-     * @throws PipelineException if a check or a part fails, which closes the pipeline
+     * <p>Once all parts are open, a part that fails is {@linkplain #paused paused}, and the others continue. If this method waits
+     * for that part, it returns only after the console or another thread has let the part continue.
+     *
+     * @throws PipelineException if a check fails or a part cannot be opened, which closes the pipeline
      */
     public void start() {
         try {
@@ -145,20 +148,60 @@ public final class Pipeline implements AutoCloseable {
      * Waits until the sources in this process find no more data, and the present records have passed all applications
      * and sinks. The pipeline keeps running, and its windows stay open. Returns false on timeout.
      *
-     * @throws PipelineException if a part has failed
+     * @throws PipelineException if a part has failed, or is {@linkplain #paused paused} until a user acts
      */
     public boolean awaitCaughtUp(Duration timeout) throws InterruptedException {
         return run.run().awaitCaughtUp(timeout);
     }
 
     /**
-     * Waits until a started pipeline has been closed, or a part fails.
+     * Waits until a started pipeline has been closed. A {@linkplain #paused paused} part does not end the wait.
      *
-     * @throws PipelineException if a part has failed. The pipeline is closed first
+     * @throws PipelineException if the log, the state directory or the heap has failed. The pipeline is closed first
      */
     public void awaitTermination() throws InterruptedException {
-
         run.run().awaitTermination();
+    }
+
+    /** Returns the parts in this process that a bad record or an exception has paused since {@link #start}. */
+    public List<PausedPart> paused() {
+        return pausedParts().pauses().stream()
+                .map(each -> new PausedPart(
+                        each.part(),
+                        each.cause(),
+                        each.record().isEmpty() ? null : each.record(),
+                        each.deadLetterTopic(),
+                        each.isRetrying()))
+                .toList();
+    }
+
+    /** Lets a paused part try again from its last commit. Returns false if it is no longer paused. */
+    public boolean resume(PausedPart part) {
+        return pausedParts().resume(part.name());
+    }
+
+    /**
+     * Lets a paused part move its record to the dead letters, and continue. The decision is stored in the log. It also holds for
+     * other processes and later runs, whenever this record fails.
+     *
+     * @return false if the part is no longer paused at this record
+     * @throws IllegalArgumentException if the failure has no {@linkplain PausedPart#record record}
+     * @throws PipelineException if the decision cannot be stored
+     */
+    public boolean skip(PausedPart part) {
+        if (part.record() == null) {
+            throw new IllegalArgumentException(
+                    part.name() + " has no record to skip; remove the cause, and call resume");
+        }
+        try {
+            return pausedParts().skip(part.name(), part.record());
+        } catch (RuntimeException e) {
+            throw PipelineRun.failure(e);
+        }
+    }
+
+    private PausedParts pausedParts() {
+        return run.run().instance().paused();
     }
 
     /** Returns the application with this name or id, for example for queries, or throws a {@link PipelineException}. */

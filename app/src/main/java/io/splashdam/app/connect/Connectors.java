@@ -1,11 +1,11 @@
 package io.splashdam.app.connect;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.splashdam.app.rest.RestApi;
 import io.splashdam.pipeline.plugin.PluginErrors;
 import io.splashdam.pipeline.plugin.Secrets;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
+import io.splashdam.shell.RestApi;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.splashdam.app.connect;
 
-import io.splashdam.app.rest.RestApi;
 import io.splashdam.app.worker.WorkerSettings;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.OutputOptions;
+import io.splashdam.shell.RestApi;
 import io.splashdam.shell.Terminal;
 import java.nio.file.Path;
 import java.util.ArrayList;

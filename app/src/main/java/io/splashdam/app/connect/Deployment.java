@@ -1,12 +1,12 @@
 package io.splashdam.app.connect;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.splashdam.app.rest.RestApi;
 import io.splashdam.pipeline.plugin.PluginDefinition;
 import io.splashdam.pipeline.plugin.PluginErrors;
 import io.splashdam.pipeline.plugin.Secrets;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
+import io.splashdam.shell.RestApi;
 import io.splashdam.shell.StopSignal;
 import java.io.PrintStream;
 import java.util.ArrayDeque;

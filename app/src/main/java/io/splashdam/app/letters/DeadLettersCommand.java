@@ -1,18 +1,16 @@
 package io.splashdam.app.letters;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.splashdam.app.rest.RestApi;
-import io.splashdam.broker.config.ConsoleConfig;
 import io.splashdam.shell.CommandFailure;
-import io.splashdam.shell.ConnectOptions;
+import io.splashdam.shell.ConsoleOptions;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Json;
 import io.splashdam.shell.OutputOptions;
 import io.splashdam.shell.Progress;
+import io.splashdam.shell.RestApi;
 import io.splashdam.shell.Table;
 import io.splashdam.shell.Terminal;
 import io.splashdam.shell.Words;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,15 +36,7 @@ import picocli.CommandLine.Option;
             "  splashdam dead-letters --dismiss orders-dead --error 3f2a91c0 --execute --console 10.0.0.1:9644"
         })
 public final class DeadLettersCommand implements Callable<Integer> {
-    private static final int UNAVAILABLE = 503;
     private static final int ID_CHARS = 8;
-    private static final String DEFAULT_ADDRESS = "127.0.0.1:" + ConsoleConfig.DEFAULT_PORT;
-    private static final RestApi.Server CONSOLE = new RestApi.Server(
-            "console",
-            "--console",
-            "splashdam broker",
-            response -> response.statusCode() == UNAVAILABLE,
-            body -> body.path("error").asText());
 
     private final Terminal terminal;
 
@@ -83,25 +73,8 @@ public final class DeadLettersCommand implements Callable<Integer> {
     @Option(names = "--execute", description = "Replay or dismiss the letters. Without it, they are only shown.")
     private boolean isExecuting;
 
-    @Option(
-            names = "--console",
-            paramLabel = "HOST:PORT",
-            description =
-                    "The address or URL of a console, which `broker` and `run` print (default: ${DEFAULT-VALUE}).")
-    private String address = DEFAULT_ADDRESS;
-
-    @Option(
-            names = "--command-config",
-            paramLabel = "FILE",
-            description =
-                    "A client.properties with the login and the trusted certificates (default: SPLASHDAM_COMMAND_CONFIG).")
-    private @Nullable Path clientFile;
-
-    @Option(
-            names = "--timeout-ms",
-            paramLabel = "MS",
-            description = "Maximum time to wait for a response (default: ${DEFAULT-VALUE}).")
-    private int timeoutMs = 60_000;
+    @Mixin
+    private final ConsoleOptions console = new ConsoleOptions();
 
     @Mixin
     private final OutputOptions output = new OutputOptions();
@@ -137,11 +110,7 @@ public final class DeadLettersCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (timeoutMs < 1) {
-            throw CommandFailure.usage("--timeout-ms " + timeoutMs + " is too small", "it must be at least 1");
-        }
-        var api = new RestApi(
-                CONSOLE, address, new ConnectOptions().withFile(clientFile).clientConfig(Map.of()), timeoutMs);
+        RestApi api = console.connect("splashdam broker");
         List<Group> groups = select(api);
         if (action.isListing || !isExecuting) {
             show(groups);
@@ -207,7 +176,8 @@ public final class DeadLettersCommand implements Callable<Integer> {
         table.print(terminal.out());
         warn(
                 rows.isEmpty()
-                        ? "The console at " + address + " has no open dead letters; --console selects another one."
+                        ? "The console at " + console.address()
+                                + " has no open dead letters; --console selects another one."
                         : "");
         if (action.replay != null) {
             warn(

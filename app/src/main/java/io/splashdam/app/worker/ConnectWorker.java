@@ -37,6 +37,7 @@ public final class ConnectWorker implements AutoCloseable, PluginWorker.Listener
     private final Secrets secrets = new Secrets();
     private final ShownPlugins shown = new ShownPlugins();
     private final CompletableFuture<CommandFailure> failure = new CompletableFuture<>();
+    private volatile boolean isService;
     private final ClassLoader loader = jars();
     private final ExecutorService host = Executors.newSingleThreadExecutor(this::thread);
     private final PluginWorker worker =
@@ -124,6 +125,11 @@ public final class ConnectWorker implements AutoCloseable, PluginWorker.Listener
         return result;
     }
 
+    /** Lets the worker outlast later failures of declared connectors. */
+    void beginService() {
+        isService = true;
+    }
+
     /** Completes with the first failure. */
     public CompletableFuture<CommandFailure> failure() {
         return failure;
@@ -144,7 +150,7 @@ public final class ConnectWorker implements AutoCloseable, PluginWorker.Listener
         String text = PluginErrors.of(secrets.hide(cause));
         log.debug("Connector {} has failed", connector, cause);
         context.declared().stream()
-                .filter(each -> each.connector().equals(connector))
+                .filter(each -> !isService && each.connector().equals(connector))
                 .findFirst()
                 .ifPresentOrElse(
                         each -> failure.complete(new CommandFailure(ExitCode.FAILED, each + ": " + text, "")),

@@ -63,6 +63,11 @@ public final class PipelinePlugins implements PluginRunner {
     }
 
     @Override
+    public void beginService() {
+        worker().beginService();
+    }
+
+    @Override
     public CompletableFuture<?> begin(Step step) {
         return switch (step) {
             case END_SOURCES -> worker().endSources();

@@ -86,20 +86,21 @@ class PipelineFileIT {
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.out()).containsPattern("READ +WRITTEN +SAVED +DROPPED\nsums-a +50 +1 +0 +49\n");
         assertThat(run.err())
-                .contains("49 of 50", "within 30 days", "grace period of 90 days", "in any order", "reset");
+                .contains(
+                        "49 of 50",
+                        "within 30 days",
+                        "grace period of 90 days",
+                        "in any order",
+                        "splashdam recalculate");
 
-        assertThat(CommandRun.of("reset", file, "--embedded", data, "--execute").exitCode())
-                .isZero();
-        // The reset leaves the target of the sink to the user.
-        Files.move(temp.resolve("out"), temp.resolve("incomplete"));
-        CommandRun again = CommandRun.of("run", file, "--embedded", data, "--exit-at-end");
+        CommandRun again = CommandRun.of("recalculate", file, "--embedded", data, "--close-windows");
         assertThat(again.exitCode()).as(again.err()).isZero();
         assertThat(TestPipelines.results(temp)).containsExactlyInAnyOrderElementsOf(rows);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"raw", "result"})
-    void runFailsOnceIfRetentionHasDeletedUnreadInput(String topic) throws IOException {
+    void runFailsUntilTheUserAcceptsThatRetentionHasDeletedUnreadInput(String topic) throws IOException {
         TestPipelines.append(temp, List.of());
         succeed("a>copy:raw:result");
         writeAndWaitAMonth(topic);
@@ -108,6 +109,15 @@ class PipelineFileIT {
 
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.err()).contains("incomplete", "deleted before they were read", "retention.ms");
+        assertThat(run("a>copy:raw:result").err()).contains("In an earlier run", "splashdam accept");
+        String file = TestPipelines.file(temp, "a>copy:raw:result");
+        assertThat(CommandRun.of(
+                                "accept",
+                                file,
+                                "--embedded",
+                                temp.resolve("data").toString())
+                        .exitCode())
+                .isZero();
         succeed("a>copy:raw:result");
     }
 

@@ -46,7 +46,7 @@ class TutorialIT {
     }
 
     @Test
-    void sumsStayExactThroughAKillTwoChangesAndAReset() throws Exception {
+    void sumsStayExactThroughAKillTwoChangesAndARecalculation() throws Exception {
         Tutorial tutorial = new Tutorial(project);
         tutorial.writeReportsUpTo(100);
         killWhileReportsArrive(tutorial);
@@ -62,16 +62,16 @@ class TutorialIT {
         tutorial.writeReportsUpTo(Tutorial.LINES);
         String fix = find("(app\\.sums\\.state\\.changes\\.accept=\\w+)", tutorial.run(RUN, 5));
         assertThat(Tutorial.warnings(tutorial.run(TO_THE_END + " --set " + fix, 0)))
-                .isEmpty();
+                .singleElement()
+                .asString()
+                .contains("app.sums is mixed");
         tutorial.expectSums(Duration.ofHours(24));
 
         tutorial.applyDiff(1);
-        assertThat(tutorial.run(RUN, 5)).contains("store summaries", "windows", "splashdam reset");
-        tutorial.run("reset quakes.properties --embedded data --execute", 0);
-        tutorial.shell("DELETE FROM periods; DELETE FROM totals");
-        tutorial.run(TO_THE_END, 0);
+        assertThat(tutorial.run(RUN, 5)).contains("store summaries", "windows", "splashdam recalculate");
+        tutorial.run("recalculate quakes.properties --embedded data", 0);
         tutorial.expectSums(Duration.ofHours(12));
-        String query = "SELECT * FROM periods WHERE network = 'us' LIMIT 3";
+        String query = "SELECT * FROM periods WHERE network = 'us' ORDER BY 2 LIMIT 3";
         String rows = tutorial.shell(query);
         assertThat(Tutorial.blocks("console"))
                 .anySatisfy(block -> assertThat(block).endsWith("$ sql \"" + query + "\"\n" + rows));

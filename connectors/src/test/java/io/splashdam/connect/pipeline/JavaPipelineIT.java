@@ -318,7 +318,7 @@ class JavaPipelineIT {
     }
 
     @Test
-    void aServiceCatchesUpAndThenReportsAFailure() throws Exception {
+    void aServiceCatchesUpAndThenPausesOnlyTheFailedPart() throws Exception {
         try (Pipeline pipeline = sales().build(Embedded.on(splashdam))) {
             pipeline.start();
             appendOrders(90, 120);
@@ -327,8 +327,8 @@ class JavaPipelineIT {
 
             Files.writeString(temp.resolve("orders.csv"), "0,noon\n", StandardOpenOption.APPEND);
 
-            assertFails(pipeline::awaitTermination, Reason.FAILED, "app.locate: ");
-            assertThat(pipeline.app("hours").state()).isEqualTo(KafkaStreams.State.NOT_RUNNING);
+            assertFails(() -> pipeline.awaitCaughtUp(TIMEOUT), Reason.FAILED, "app.locate: ");
+            assertThat(pipeline.app("hours").state()).isEqualTo(KafkaStreams.State.RUNNING);
         }
     }
 

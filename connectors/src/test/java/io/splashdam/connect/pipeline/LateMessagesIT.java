@@ -33,7 +33,7 @@ class LateMessagesIT extends SavedStateFixture {
         try (LogCapture log = new LogCapture()) {
             assertThatThrownBy(() -> runKeepingWindows(counts))
                     .satisfies(failure ->
-                            assertThat(failure.getMessage()).hasLineCount(2).containsOnlyOnce("To count them"));
+                            assertThat(failure.getMessage()).hasLineCount(3).containsOnlyOnce("To count them"));
 
             assertThat(log.text().lines().filter(line -> line.contains("WARN")))
                     .hasSize(2)

@@ -63,10 +63,14 @@ class ReplacedRowsIT extends SavedStateFixture {
                         PipelineException.class,
                         failure -> assertThat(failure.reason()).isEqualTo(PipelineException.Reason.INCOMPLETE))
                 .hasMessageContainingAll(
-                        "out-sink: ", "row item=item", "table prices", "out-", "selectKey(…).repartition()", "reset");
+                        "out-sink: ",
+                        "row item=item",
+                        "table prices",
+                        "out-",
+                        "selectKey(…).repartition()",
+                        "recalculate()");
 
-        call(prices(ReplacedRowsIT::byItem), Pipeline::reset);
-        runToEnd(prices(ReplacedRowsIT::byItem));
+        runToEnd(prices(ReplacedRowsIT::byItem).recalculateOnChange());
         assertThat(rows("item, price from prices")).containsExactlyInAnyOrderElementsOf(lastOfEachItem(EVENTS));
     }
 

@@ -29,6 +29,11 @@ public final class ConnectorCheck implements Check {
             }
             if (report.state().equals("FAILED")) {
                 found.add(Finding.bad(subject, "connector.failed", "The connector has failed: " + report.error()));
+            } else if (report.state().equals("PAUSED") && !report.error().isEmpty()) {
+                found.add(Finding.bad(
+                        subject,
+                        "connector.paused",
+                        "The connector on " + report.host() + " is paused: " + report.error()));
             } else if (!report.error().isEmpty()) {
                 found.add(Finding.slow(subject, "connector.retrying", "The connector is retrying: " + report.error())
                         .withPatience(PATIENCE_MS));

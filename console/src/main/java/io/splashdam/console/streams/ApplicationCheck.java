@@ -71,13 +71,18 @@ public record ApplicationCheck(History history) implements Check {
                 .reports()
                 .filter(report -> !report.failure().isEmpty() || report.state().equals("ERROR"))
                 .findFirst()
-                .map(report -> Finding.bad(
-                        Subject.ofApplication(application.id()),
-                        "application.failed",
-                        "An instance has failed: "
-                                + (report.failure().isEmpty()
-                                        ? "see its log on " + report.host() + "."
-                                        : report.failure())));
+                .map(report -> failure(Subject.ofApplication(application.id()), report));
+    }
+
+    private static Finding failure(Subject subject, InstanceReport report) {
+        if (report.state().equals("PAUSED")) {
+            return Finding.bad(
+                    subject,
+                    "application.paused",
+                    "The instance on " + report.host() + " is paused: " + report.failure());
+        }
+        String cause = report.failure().isEmpty() ? "see its log on " + report.host() + "." : report.failure();
+        return Finding.bad(subject, "application.failed", "An instance has failed: " + cause);
     }
 
     private static Optional<Finding> lateLoss(ApplicationState application) {

@@ -4,6 +4,7 @@ import { refresh, usePoll } from './lib/api.js'
 import { href, route } from './lib/route.js'
 import { isUtc, rough, words } from './lib/format.js'
 import { Finder, useKeys } from './lib/keys.js'
+import { PausedParts } from './lib/paused.js'
 
 const SCREENS = ['overview', 'streams', 'topics', 'schemas', 'groups', 'transactions', 'connectors', 'errors', 'nodes']
 const WITHOUT_BROKER = ['overview', 'streams', 'connectors']
@@ -45,6 +46,7 @@ function App() {
     </header>
     <main class="${name} ${isLive ? '' : 'paused'}">
       ${status.missing?.length > 0 && html`<p class="notice slow">The figures are incomplete. ${status.missing.join(' ')}</p>`}
+      <${PausedParts}/>
       <${Screen} key=${name} name=${name} path=${segments.slice(1)} params=${params}/>
     </main>
     ${Open && html`<${Open} onClose=${() => setDialog({})}/>`}

@@ -61,6 +61,7 @@ public final class ProgramCommands {
         List.of(
                         new Run(),
                         new Serve(),
+                        new ResumeCommand(terminal, program.keys().get("application.id")),
                         new Plan(),
                         new Recalculate(),
                         new Accept(),

@@ -73,14 +73,14 @@ public final class PipelineConnectors {
         List<PluginDefinition> all = new ArrayList<>();
         byConnector(definitions).forEach((prefix, keys) -> {
             if (keys.containsKey(PluginDefinition.CLASS)) {
-                // The worker replaces the variables itself, but would pass on the placeholder of one that is not set.
-                var unused = new ConnectorProperties(prefix, keys).withPrefix("");
                 try {
                     all.add(PluginDefinition.parse(
                             pipeline, prefix.split("\\.", -1)[1], prefix.startsWith("source."), keys));
                 } catch (IllegalArgumentException e) {
                     throw new IllegalArgumentException(prefix + e.getMessage(), e);
                 }
+                // The worker replaces the variables itself, but would pass on the placeholder of one that is not set.
+                var unused = new ConnectorProperties(prefix, keys).withPrefix("");
             }
         });
         return all;

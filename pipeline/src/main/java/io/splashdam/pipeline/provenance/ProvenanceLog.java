@@ -7,6 +7,7 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.ResetMarker;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -20,10 +21,12 @@ import java.util.function.BiFunction;
  * <pre>
  *   key: source NAME, application ID or sink NAME      value: a {@link Provenance}
  *   key: replace/sink NAME                             value: the fingerprint of a sink that has to replace its target
+ *   key: skip/PART/TOPIC_ID/RECORD                     value: the time at which a user has allowed to skip the record
  * </pre>
  */
 public record ProvenanceLog(LogClient logClient, String pipelineId) {
     private static final String REPLACE = "replace/";
+    private static final String SKIP = "skip/";
     private static final ObjectMapper JSON =
             new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
@@ -41,17 +44,30 @@ public record ProvenanceLog(LogClient logClient, String pipelineId) {
     /** Returns modifiable maps, which are empty if the topic does not exist. */
     public Entries read() {
         var entries = new Entries(new TreeMap<>(), new TreeMap<>());
-        // A request for the topic itself would fail if the pipeline has no permission for this name.
-        if (logClient.topics().contains(topic())) {
-            CompactedTopic.read(logClient, topic()).forEach((key, value) -> {
-                if (key.startsWith(REPLACE)) {
-                    entries.replacing().put(key.substring(REPLACE.length()), value);
-                } else {
-                    entries.parts().put(key, parse(value));
-                }
-            });
-        }
+        values().forEach((key, value) -> {
+            if (key.startsWith(REPLACE)) {
+                entries.replacing().put(key.substring(REPLACE.length()), value);
+            } else if (!key.startsWith(SKIP)) {
+                entries.parts().put(key, parse(value));
+            }
+        });
         return entries;
+    }
+
+    private Map<String, String> values() {
+        // A request for the topic itself would fail if the pipeline has no permission for this name.
+        return logClient.topics().contains(topic()) ? CompactedTopic.read(logClient, topic()) : Map.of();
+    }
+
+    /** Records that a user has allowed a part to skip a record. */
+    public void allowSkip(String partAndRecord) {
+        Instant now = Instant.now();
+        CompactedTopic.write(logClient, pipelineId, topic(), Map.of(SKIP + partAndRecord, now), now.toEpochMilli());
+    }
+
+    /** Returns true after {@link #allowSkip}. */
+    public boolean allowsSkip(String partAndRecord) {
+        return values().containsKey(SKIP + partAndRecord);
     }
 
     private Provenance parse(String json) {

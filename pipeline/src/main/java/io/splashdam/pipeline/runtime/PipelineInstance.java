@@ -6,19 +6,24 @@ import io.splashdam.pipeline.ConnectorStatus;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.definition.TopicDefinition;
+import io.splashdam.pipeline.pause.PausedParts;
+import io.splashdam.pipeline.task.ConnectorFailures;
 import io.splashdam.pipeline.task.ConnectorHold;
+import io.splashdam.pipeline.task.ConnectorSites;
 import io.splashdam.pipeline.task.SinkClasses;
 import io.splashdam.pipeline.task.StartLoad;
 import io.splashdam.schemas.client.RegistryClient;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.app.StartPreview;
+import io.splashdam.streams.engine.app.Supervision;
 import io.splashdam.streams.engine.changes.StatePlan;
 import io.splashdam.streams.engine.log.LoadLog;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.ResetMarker;
 import io.splashdam.streams.engine.plan.EventTimeTopics;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,6 +47,7 @@ public final class PipelineInstance implements AutoCloseable {
     private final LogClient logClient;
     private final List<KafkaStreams> apps;
     private final ConnectRunner connectors;
+    private final PausedParts paused;
 
     /**
      * Creates a pipeline with any number of applications.
@@ -64,6 +70,7 @@ public final class PipelineInstance implements AutoCloseable {
                 ? parts.applications().get(0).config().originals()
                 : clientSettings;
         this.connectors = new ConnectRunner(parts.id(), this.logClient, registry);
+        this.paused = new PausedParts(parts.id(), this.logClient, InstantSource.system());
     }
 
     /** Runs the checks of the topics and of all applications. Returns the topics that have to be created. */
@@ -112,6 +119,7 @@ public final class PipelineInstance implements AutoCloseable {
      */
     void startHeld(boolean isEnding) {
         PipelineParts started = isEnding ? parts.once() : parts;
+        supervise(isEnding);
         apps.forEach(KafkaStreams::pause);
         connectors.unwrap(ConnectorHold.class).hold();
         check().forEach(topic -> {
@@ -127,6 +135,17 @@ public final class PipelineInstance implements AutoCloseable {
                 "Started pipeline {} with {} connectors",
                 parts.id(),
                 parts.connectors().size() + parts.plugins().size());
+    }
+
+    private void supervise(boolean isEnding) {
+        for (int i = 0; i < apps.size(); i++) {
+            Supervision supervision =
+                    apps.get(i).unwrap(Lifecycle.class).context().supervision();
+            paused.add(parts.applications().get(i), supervision, !isEnding);
+        }
+        parts.connectors().forEach(connector -> paused.add(connector, connectors));
+        connectors.unwrap(ConnectorFailures.class).setSupervisor(paused);
+        connectors.unwrap(ConnectorSites.class).show(paused);
     }
 
     private void start(ConnectorDefinition connector) {
@@ -162,6 +181,10 @@ public final class PipelineInstance implements AutoCloseable {
         connectors.unwrap(ConnectorHold.class).release();
     }
 
+    public PausedParts paused() {
+        return paused;
+    }
+
     public LogClient logClient() {
         return logClient;
     }
@@ -181,7 +204,7 @@ public final class PipelineInstance implements AutoCloseable {
         long deadlineNs = System.nanoTime() + TimeUnit.NANOSECONDS.convert(timeout);
         try (PipelineEnd end = end(false)) {
             while (!(areSourcesDone.getAsBoolean() && end.advance())) {
-                if (hasStopped() || System.nanoTime() - deadlineNs > 0) {
+                if (hasStopped() || paused.failure() != null || System.nanoTime() - deadlineNs > 0) {
                     return false;
                 }
                 Thread.sleep(CHECK_MS);
@@ -209,6 +232,7 @@ public final class PipelineInstance implements AutoCloseable {
     @Override
     public void close() {
         try {
+            paused.close();
             long deadlineNs = System.nanoTime() + CLOSE_TIMEOUT.toNanos();
             apps.forEach(app -> app.close(Duration.ZERO));
             apps.forEach(app -> app.close(Duration.ofNanos(Math.max(0, deadlineNs - System.nanoTime()))));

@@ -63,6 +63,10 @@ public final class PipelineRun implements AutoCloseable {
     private volatile Optional<PluginRunner> plugins = Optional.empty();
     private volatile boolean isStarted;
     private volatile boolean isClosed;
+
+    /** True if a pause ends the run, because a started service is being run to its end. */
+    private volatile boolean isAwaitingEnd;
+
     private boolean arePluginsStarted;
 
     /** Creates a run that has not started. It closes the connection. */
@@ -170,9 +174,15 @@ public final class PipelineRun implements AutoCloseable {
             startHeld(isEnding);
             steps.beforeRecords();
             awaitOpen();
+            if (!isEnding) {
+                instance.paused().beginService();
+            }
             launcher.onOpen(servers.addresses() + worker);
             PipelineLoad.run(parts, instance, this, isEnding);
             instance.release();
+            if (!isEnding) {
+                plugins.ifPresent(PluginRunner::beginService);
+            }
             startPlugins(PluginWorker.Load.NONE);
         } catch (RuntimeException e) {
             // A start that another thread closes fails in whatever it does next.
@@ -259,6 +269,7 @@ public final class PipelineRun implements AutoCloseable {
      * has yet to close the windows.
      */
     public boolean awaitEnd(boolean closesWindows) throws InterruptedException {
+        isAwaitingEnd = true;
         // Plugins are stopped before the pipeline is drained, so that no record arrives behind a closed window.
         awaitPlugins(Step.END_SOURCES);
         await(instance.connectors()::isExhausted);
@@ -338,6 +349,7 @@ public final class PipelineRun implements AutoCloseable {
     private boolean keepsRunning() {
         return !isClosed
                 && !instance.hasStopped()
+                && !(isAwaitingEnd && instance.paused().failure() != null)
                 && plugins.map(PluginRunner::failure).isEmpty()
                 && launcher.keepsRunning();
     }
@@ -349,10 +361,18 @@ public final class PipelineRun implements AutoCloseable {
                 instance.connectors().unwrap(ConnectorHold.class).sourcesCaughtUp();
         boolean isCaughtUp = instance.awaitDrained(sources, timeout);
         throwFailure();
+        throwIfPaused();
         return isCaughtUp;
     }
 
-    /** Waits until the pipeline has been closed or a part has failed, and throws that failure. */
+    private void throwIfPaused() {
+        PipelineException failure = instance.paused().failure();
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    /** Waits until the pipeline has been closed, or a part has had a failure that does not pause it. Throws that failure. */
     public void awaitTermination() throws InterruptedException {
         expectStarted();
         while (keepsRunning()) {
@@ -360,6 +380,9 @@ public final class PipelineRun implements AutoCloseable {
         }
         close();
         throwFailure();
+        if (isAwaitingEnd) {
+            throwIfPaused();
+        }
         if (!instance.apps().stream().allMatch(app -> app.state().hasCompletedShutdown())) {
             throw new PipelineException(
                     Reason.FAILED,

@@ -25,6 +25,9 @@ public interface PluginRunner {
     /** Begins {@link PluginWorker#start}. The result stays incomplete after a failure. */
     CompletableFuture<?> start(PluginWorker.Load load);
 
+    /** Lets later failures of plugins stop only themselves, as in Kafka Connect. */
+    void beginService();
+
     /** Begins a step. The result stays incomplete after a failure. */
     CompletableFuture<?> begin(Step step);
 

@@ -30,8 +30,8 @@ final class SourceWait {
 
     /** @param committedRecords the number of records that the source has copied or rejected in this process */
     Result next(ConnectorState state, StartLoad load, long committedRecords, long nowMs) {
-        // The process that runs the source decides for all.
-        if (committedRecords != records || state == ConnectorState.STANDBY) {
+        // The process that runs the source decides for all, and a user decides for a paused source.
+        if (committedRecords != records || state == ConnectorState.STANDBY || state == ConnectorState.PAUSED) {
             records = committedRecords;
             progressMs = nowMs;
         }

@@ -124,7 +124,7 @@ final class TableWait {
         return records;
     }
 
-    /** Waits while the remainder or the lag of the application falls, or while tasks scan their backlog. */
+    /** Waits while the remainder or the lag of the application falls, while tasks scan their backlog, or while a part is paused. */
     private void await(PipelineApplication app, Remainder remainder) throws InterruptedException {
         long lowest = Long.MAX_VALUE;
         long lastScanned = 0;
@@ -134,7 +134,8 @@ final class TableWait {
             long scanned = applications.stream()
                     .mapToLong(each -> lags(each).scannedRecords())
                     .sum();
-            if (work < lowest || scanned > lastScanned) {
+            boolean isPaused = !run.instance().paused().pauses().isEmpty();
+            if (work < lowest || scanned > lastScanned || isPaused) {
                 lowest = Math.min(lowest, work);
                 lastScanned = scanned;
                 progressNs = System.nanoTime();

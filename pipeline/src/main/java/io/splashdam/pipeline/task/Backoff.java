@@ -10,9 +10,9 @@ final class Backoff {
     static final long FIRST_DELAY_MS = 100;
     static final long GIVE_UP = -1;
 
-    private final long timeoutMs;
     private final long maxDelayMs;
     private final RandomGenerator random;
+    private long timeoutMs;
     private long firstFailureMs = -1;
     private long nextDelayMs = FIRST_DELAY_MS;
 
@@ -51,6 +51,10 @@ final class Backoff {
         nextDelayMs = Math.min(2 * delayMs, maxDelayMs);
         long jittered = delayMs - delayMs / 10 + random.nextLong(delayMs / 5 + 1);
         return Math.min(Math.max(jittered, Math.min(notBeforeMs, maxDelayMs)), leftMs);
+    }
+
+    void setTimeoutMs(long timeoutMs) {
+        this.timeoutMs = timeoutMs;
     }
 
     void onSuccess() {

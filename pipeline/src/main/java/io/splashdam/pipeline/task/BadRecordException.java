@@ -1,5 +1,7 @@
 package io.splashdam.pipeline.task;
 
+import io.splashdam.streams.engine.operator.FailedRecord;
+
 /**
  * Thrown for a record that cannot be processed when {@code errors.tolerance} is {@code none}. The message names the
  * record, the reason and the remedy.
@@ -7,7 +9,10 @@ package io.splashdam.pipeline.task;
 final class BadRecordException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    BadRecordException(String message) {
+    final transient FailedRecord record;
+
+    BadRecordException(FailedRecord record, String message) {
         super(message);
+        this.record = record;
     }
 }

@@ -13,6 +13,15 @@ public final class ConnectorFailures {
 
     private final Map<String, Throwable> byName = new ConcurrentHashMap<>();
     private volatile boolean areReportedByCaller;
+    private volatile ConnectorSupervisor supervisor = ConnectorSupervisor.NONE;
+
+    public void setSupervisor(ConnectorSupervisor next) {
+        supervisor = next;
+    }
+
+    ConnectorSupervisor supervisor() {
+        return supervisor;
+    }
 
     /** Declares that the caller reports a failed connector, so that the log need not repeat the cause. */
     public void leaveToCaller() {

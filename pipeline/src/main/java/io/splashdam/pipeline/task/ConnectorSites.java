@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.task;
 
+import io.splashdam.broker.console.PauseControl;
 import io.splashdam.broker.console.PushedReports;
 import io.splashdam.broker.console.Site;
 import io.splashdam.pipeline.ConnectRunner;
@@ -39,6 +40,11 @@ public final class ConnectorSites {
     /** Sends further reports to the cluster's console, until the returned action is run. */
     public Runnable pushReports(Supplier<PushedReports> reports) {
         return logClient.pushReports(reports);
+    }
+
+    /** Lets the consoles continue the paused parts of the pipeline. */
+    public synchronized void show(PauseControl control) {
+        sites.forEach(site -> leaveSites.add(site.addPauseControl(control)));
     }
 
     public synchronized void show(ShownConnector shown) {

@@ -35,7 +35,9 @@ import org.slf4j.LoggerFactory;
  *      └───────────────────────── restart ──────────────────────────┘        close: STOPPED
  * </pre>
  *
- * Only this thread uses the source or sink. Other threads set the target state and wake it up. The thread is never
+ * In a service, a failure leads to {@code PAUSED} instead of {@code FAILED}, and retries have no timeout; see {@link ConnectorSupervisor}.
+ *
+ * <p>Only this thread uses the source or sink. Other threads set the target state and wake it up. The thread is never
  * interrupted, because an interrupt would close the file channels of an embedded log.
  */
 public abstract class ConnectorTask implements Runnable {
@@ -68,6 +70,7 @@ public abstract class ConnectorTask implements Runnable {
     private final Thread thread;
     private volatile TargetState targetState = TargetState.RUN;
     private volatile boolean isRestartRequested;
+    private volatile boolean isPausedByFailure;
     private volatile boolean isHeld;
     private volatile boolean hasTriedToOpen;
     private volatile boolean isLoaded;
@@ -151,6 +154,10 @@ public abstract class ConnectorTask implements Runnable {
         }
     }
 
+    final ConnectorSupervisor supervisor() {
+        return failures.supervisor();
+    }
+
     final boolean shouldRun() {
         return targetState == TargetState.RUN && !isRestartRequested;
     }
@@ -203,6 +210,9 @@ public abstract class ConnectorTask implements Runnable {
     }
 
     public final void resume() {
+        if (isPausedByFailure) {
+            isRestartRequested = true;
+        }
         setTargetState(TargetState.RUN);
     }
 
@@ -254,6 +264,8 @@ public abstract class ConnectorTask implements Runnable {
         while (targetState != TargetState.STOP) {
             if (isRestartRequested) {
                 isRestartRequested = false;
+                isPausedByFailure = false;
+                supervisor().onRestarted(name);
                 unconfirmedFailure = null;
                 if (election == null) {
                     enterElection();
@@ -368,6 +380,8 @@ public abstract class ConnectorTask implements Runnable {
         }
         releaseIfOpen();
         long notBeforeMs = failure instanceof RetriableFailure retriable ? retriable.retryAfterMs() : 0;
+        long timeoutMs = supervisor().pausesOnFailure(name) ? -1 : settings.retryTimeoutMs();
+        backoff.setTimeoutMs(timeoutMs);
         long delayMs = backoff.onFailure(clock.millis(), notBeforeMs);
         if (delayMs == Backoff.GIVE_UP) {
             fail(failure);
@@ -379,9 +393,7 @@ public abstract class ConnectorTask implements Runnable {
         retries.increment();
         hasTriedToOpen = true;
         if (!Objects.equals(error, earlier)) {
-            String limit = settings.retryTimeoutMs() < 0
-                    ? "without a limit"
-                    : "for up to " + settings.retryTimeoutMs() + " ms";
+            String limit = timeoutMs < 0 ? "without a limit" : "for up to " + timeoutMs + " ms";
             log.warn("Connector {} retries {}: {}", name, limit, error);
         }
         long untilMs = clock.millis() + delayMs;
@@ -395,9 +407,21 @@ public abstract class ConnectorTask implements Runnable {
         // The cause may be local, so another node gets its turn.
         leaveElection();
         error = messageOf(failure);
-        failures.add(name, error, failure);
-        state = ConnectorState.FAILED;
+        if (supervisor().pausesOnFailure(name) && !needsNewProcess(failure)) {
+            isPausedByFailure = true;
+            hasTriedToOpen = true;
+            pause();
+            state = ConnectorState.PAUSED;
+            supervisor().onPaused(name, error, failure, failure instanceof BadRecordException bad ? bad.record : null);
+        } else {
+            failures.add(name, error, failure);
+            state = ConnectorState.FAILED;
+        }
         onFailure.accept(status());
+    }
+
+    private static boolean needsNewProcess(Throwable failure) {
+        return failure instanceof LogAccessFailure || failure instanceof OutOfMemoryError;
     }
 
     private static String messageOf(Throwable failure) {

@@ -1,9 +1,11 @@
 package io.splashdam.pipeline.task;
 
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.SinkRecord;
 import io.splashdam.pipeline.SourceRecord;
 import io.splashdam.state.remedy.Remedy;
+import io.splashdam.streams.engine.operator.FailedRecord;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.task.Outputs;
 import io.splashdam.streams.engine.task.Outputs.TopicOutput;
@@ -13,6 +15,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
@@ -35,13 +38,15 @@ final class DeadLetters {
     private final String keyPrefix;
     private final ConnectSettings settings;
     private final InstantSource clock;
+    private final Supplier<ConnectorSupervisor> supervisor;
 
     /** @param kind {@code source} or {@code sink} */
-    DeadLetters(String kind, String connector, ConnectSettings settings, InstantSource clock) {
-        this.connector = connector;
+    DeadLetters(String kind, ConnectorTask task) {
+        this.connector = task.name;
         this.keyPrefix = kind + "." + connector + ".";
-        this.settings = settings;
-        this.clock = clock;
+        this.settings = task.settings;
+        this.clock = task.clock;
+        this.supervisor = task::supervisor;
     }
 
     /**
@@ -53,7 +58,10 @@ final class DeadLetters {
         List<Header> headers = new ArrayList<>(record.headers());
         headers.remove(LineHeader.find(headers));
         describe(headers, "SOURCE_POLL", place, reason);
-        reject(outputs, place, reason, record.key(), record.value(), headers, record.timestampMs());
+        String topic = topicOf(FailedRecord.at(place, record.value()), place, reason);
+        if (topic != null) {
+            write(outputs, topic, place, record.key(), record.value(), headers, record.timestampMs());
+        }
     }
 
     /**
@@ -69,7 +77,11 @@ final class DeadLetters {
         headers.add(header("offset", Long.toString(record.offset())));
         String place = record.partition() + " offset " + record.offset() + LineHeader.suffix(line);
         describe(headers, "TASK_PUT", place, reason);
-        reject(outputs, place, reason, record.key(), record.value(), headers, record.timestampMs());
+        TopicPartition read = record.partition();
+        String topic = topicOf(new FailedRecord(read.topic(), read.partition(), record.offset(), ""), place, reason);
+        if (topic != null) {
+            write(outputs, topic, place, record.key(), record.value(), headers, record.timestampMs());
+        }
     }
 
     private void describe(List<Header> headers, String stage, String place, String reason) {
@@ -83,24 +95,33 @@ final class DeadLetters {
         return new RecordHeader(PREFIX + name, value.getBytes(StandardCharsets.UTF_8));
     }
 
-    private void reject(
+    /** Returns the topic for the dead letter of a record, or null if it is skipped without one. */
+    private @Nullable String topicOf(FailedRecord record, String place, String reason) {
+        if (settings.skipsBadRecords()) {
+            if (settings.deadLetterTopic() == null) {
+                log.warn("Connector {} skips {}: {}", connector, place, reason);
+            }
+            return settings.deadLetterTopic();
+        }
+        String allowed = supervisor.get().deadLetterTopic(connector, record);
+        if (allowed == null) {
+            throw new BadRecordException(
+                    record,
+                    place + ": " + reason + "; fix it, or skip such records with " + Remedy.SET
+                            + keyPrefix + "errors.tolerance=all, and save them with " + Remedy.SET + keyPrefix
+                            + "errors.dead.letter.queue.topic.name=TOPIC");
+        }
+        return allowed;
+    }
+
+    private void write(
             Outputs outputs,
+            String topic,
             String place,
-            String reason,
             byte @Nullable [] key,
             byte @Nullable [] value,
             List<Header> headers,
             long timestampMs) {
-        if (!settings.skipsBadRecords()) {
-            throw new BadRecordException(place + ": " + reason + "; fix it, or skip such records with " + Remedy.SET
-                    + keyPrefix + "errors.tolerance=all, and save them with " + Remedy.SET + keyPrefix
-                    + "errors.dead.letter.queue.topic.name=TOPIC");
-        }
-        String topic = settings.deadLetterTopic();
-        if (topic == null) {
-            log.warn("Connector {} skips {}: {}", connector, place, reason);
-            return;
-        }
         Row row = Row.reusable();
         row.key().wrapBytes(key);
         row.value().wrapBytes(value);

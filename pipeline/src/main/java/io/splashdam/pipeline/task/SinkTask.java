@@ -109,7 +109,7 @@ public final class SinkTask extends ConnectorTask {
         this.system = connector.system();
         this.logClient = logClient;
         this.rowOrder = new RowOrderCheck(name, system, () -> new Withdrawal(logClient, applicationId));
-        this.deadLetters = new DeadLetters("sink", name, settings, clock);
+        this.deadLetters = new DeadLetters("sink", this);
         this.decoder = decoder;
         this.pending = new PendingRecords(settings.maxCommitBytes());
     }

@@ -94,7 +94,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         this.logClient = logClient;
         this.offsets = new SourceOffsets(applicationId, name);
         this.loads = new SourceLoads(new Load.Origin(applicationId, name), clock);
-        this.deadLetters = new DeadLetters("source", name, settings, clock);
+        this.deadLetters = new DeadLetters("source", this);
         this.reception = connector
                 .unwrap(Receiver.Factory.class)
                 .map(factory -> new Reception(factory, this, topic, logClient))

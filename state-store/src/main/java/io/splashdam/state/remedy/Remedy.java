@@ -33,6 +33,14 @@ public record Remedy(String tool, String program, String java) {
     public static final Remedy ACCEPT =
             new Remedy("`splashdam accept FILE`", "this program's `accept`", "`pipeline.accept()`");
 
+    /** Names the command that lets a paused part of a service try again. */
+    public static final Remedy RESUME =
+            new Remedy("`splashdam resume`", "this program's `resume`", "`pipeline.resume(part)`");
+
+    /** Names the command that moves the record of a paused part to the dead letters. */
+    public static final Remedy SKIP =
+            new Remedy("`splashdam resume --skip`", "this program's `resume --skip`", "`pipeline.skip(part)`");
+
     /** Asks for a run that follows its input. */
     public static final Remedy SERVE = new Remedy(
             "run without --exit-at-end", "use this program's `serve`", "call start() instead of a run to the end");

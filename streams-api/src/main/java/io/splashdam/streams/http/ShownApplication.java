@@ -56,9 +56,13 @@ final class ShownApplication implements ApplicationPages {
         return reporter.report();
     }
 
-    /** Returns the failure that has stopped an application, or else its stuck functions and its longest wait. */
+    /** Returns the failure that has stopped or paused an application, or else its stuck functions and its longest wait. */
     static List<String> problems(Lifecycle app) {
         Throwable failure = app.failure();
+        String causeOfPause = app.context().supervision().cause();
+        if (failure == null && !causeOfPause.isEmpty()) {
+            return List.of(causeOfPause);
+        }
         Optional<String> wait = app.context().metrics().meter().tasks().stream()
                 .map(task -> Map.entry(task.id(), task.waiting()))
                 .filter(task -> !task.getValue().cause().isEmpty())

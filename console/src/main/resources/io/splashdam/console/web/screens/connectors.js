@@ -7,7 +7,7 @@ import { Facts, Loaded, Title } from '../lib/parts.js'
 import { Listing, listParams } from '../lib/table.js'
 import { Chart } from '../lib/chart.js'
 
-const toneOf = ({ state, error }) => state === 'FAILED' ? 'bad' : error && 'slow'
+const toneOf = ({ state, error }) => error && (state === 'FAILED' || state === 'PAUSED') ? 'bad' : error && 'slow'
 
 const COLUMNS = [
   { title: 'Connector', sort: 'name', cell: row => html`<a href=${hrefWith({ id: row.id })}>${row.name}</a>` },

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  * @param threads the threads that run operators
  * @param settings a few settings without secrets, such as the guarantee and the dead letter topic. Also contains the
  *     {@link #differences}, because older nodes could not read a report with a further component
- * @param failure why the instance has stopped, or empty
+ * @param failure why the instance has stopped or is paused, or empty
  * @param operators by the names of their nodes
  */
 public record InstanceReport(

@@ -30,6 +30,7 @@ public final class Site {
     private final List<ReportSource> remotes = new CopyOnWriteArrayList<>();
     private final Map<String, ApplicationPages> applications = new ConcurrentSkipListMap<>();
     private final Map<String, ConnectorComponent> connectors = new ConcurrentSkipListMap<>();
+    private final List<PauseControl> pauseControls = new CopyOnWriteArrayList<>();
     private final SourceEndpoints sources = new SourceEndpoints();
 
     private volatile @Nullable WebConsole webConsole;
@@ -102,6 +103,17 @@ public final class Site {
     /** Lets a source receive requests. Returns an action that removes it. */
     public Runnable addSource(SourceEndpoint source) {
         return sources.add(source);
+    }
+
+    /** Adds the paused parts of a pipeline. Returns an action that removes them. */
+    public Runnable addPauseControl(PauseControl control) {
+        pauseControls.add(control);
+        return () -> pauseControls.remove(control);
+    }
+
+    /** Returns one control for each pipeline in this process. */
+    public List<PauseControl> pauseControls() {
+        return List.copyOf(pauseControls);
     }
 
     SourceEndpoints sources() {

@@ -47,7 +47,8 @@ public record InstanceContext(
         InstantSource clock,
         boolean waitsForCluster,
         AtomicReference<ExchangeMode> chosenExchange,
-        AtomicReference<List<Lifecycle>> pipeline) {
+        AtomicReference<List<Lifecycle>> pipeline,
+        Supervision supervision) {
     /** Returns the context of an instance that connects to {@code bootstrap.servers}. */
     public static InstanceContext connecting(
             AppSettings settings, @Nullable KafkaClientSupplier supplier, InstantSource clock) {
@@ -68,7 +69,8 @@ public record InstanceContext(
                 clock,
                 true,
                 new AtomicReference<>(),
-                new AtomicReference<>());
+                new AtomicReference<>(),
+                new Supervision());
     }
 
     /** Returns the context of an instance on a given log. It has built-in metrics only if its settings mention them. */
@@ -88,7 +90,8 @@ public record InstanceContext(
                 InstantSource.system(),
                 false,
                 new AtomicReference<>(),
-                new AtomicReference<>());
+                new AtomicReference<>(),
+                new Supervision());
     }
 
     /**
@@ -157,6 +160,7 @@ public record InstanceContext(
                 settings.number("repartition.purge.interval.ms"),
                 settings.serdes(),
                 settings.handlers(),
+                supervision.skips(),
                 metrics,
                 settings.offsetReset(),
                 cacheSize(threadCount),

@@ -44,9 +44,12 @@ public final class InstanceReporter {
         this.meter = context.metrics().meter();
     }
 
-    /** Returns the state of the instance, which is {@code STANDBY} while another one runs all tasks. */
+    /** Returns the state of the instance, which is {@code STANDBY} while another one runs all tasks, and {@code PAUSED} after a supervised failure. */
     public String state() {
         State state = app.state();
+        if (state.isRunningOrRebalancing() && !context.supervision().cause().isEmpty()) {
+            return "PAUSED";
+        }
         return state == State.RUNNING && app.started().activeServer() != null ? "STANDBY" : state.toString();
     }
 
@@ -67,7 +70,9 @@ public final class InstanceReporter {
                 System.currentTimeMillis(),
                 Math.max(app.aliveThreads(), busyThreads),
                 settings(),
-                failure == null ? "" : Objects.requireNonNullElse(failure.getMessage(), failure.toString()),
+                failure == null
+                        ? context.supervision().cause()
+                        : Objects.requireNonNullElse(failure.getMessage(), failure.toString()),
                 nodes,
                 operators(nodes),
                 InputLags.inputs(lags),

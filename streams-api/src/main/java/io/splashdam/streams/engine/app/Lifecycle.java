@@ -10,6 +10,7 @@ import io.splashdam.streams.engine.localstate.StateDirectory;
 import io.splashdam.streams.engine.log.HostBroker;
 import io.splashdam.streams.engine.metrics.ThreadState;
 import io.splashdam.streams.engine.monitor.StuckFunctions;
+import io.splashdam.streams.engine.operator.FailedRecord;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.runtime.ShutdownRequest;
 import io.splashdam.streams.engine.runtime.StreamThread;
@@ -311,6 +312,16 @@ public final class Lifecycle {
         @Override
         public boolean waitsForCluster() {
             return context.waitsForCluster() && !context.settings().given().containsKey("cluster.timeout.ms");
+        }
+
+        @Override
+        public boolean isSupervised(Throwable failure, @Nullable FailedRecord record) {
+            return threadFailures.isSupervised(failure, record);
+        }
+
+        @Override
+        public boolean isHeld() {
+            return context.supervision().isHeld();
         }
 
         @Override

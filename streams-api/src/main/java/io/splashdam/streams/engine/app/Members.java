@@ -32,7 +32,6 @@ final class Members {
     private final MemberSettings settings;
     private final AppSettings config;
     private final InstanceContext instance;
-    private final EngineConfig engineConfig;
     private final LogClient logClient;
     private final StateDirectory directory;
     private final AppStores opener;
@@ -45,7 +44,6 @@ final class Members {
         this.instance = instance;
         this.config = instance.settings();
         this.settings = config.ofMembers(topics.plan().topology());
-        this.engineConfig = instance.engineConfig("0", config.threads());
         this.logClient = instance.logClient();
         this.directory = directory;
         this.opener = opener;
@@ -62,7 +60,8 @@ final class Members {
         ProcessorTopology topology = plan.topology();
         TaskPlan taskPlan = plan.tasks();
         GroupLayout layout = plan.layout();
-        Context context = new Context(plan);
+        EngineConfig engineConfig = instance.engineConfig("0", config.threads());
+        Context context = new Context(plan, engineConfig);
         GroupMember member = logClient.member(config.applicationId(), number, config.guarantee(), context);
         TaskEngine engine = new TaskEngine(topology, taskPlan, engineConfig, logClient, opener, member.transaction());
         StateUpdater stateUpdater = new StateUpdater(
@@ -80,8 +79,10 @@ final class Members {
 
     private final class Context implements GroupMember.Context {
         private final TopicWatch.Plan plan;
+        private final EngineConfig engineConfig;
 
-        Context(TopicWatch.Plan plan) {
+        Context(TopicWatch.Plan plan, EngineConfig engineConfig) {
+            this.engineConfig = engineConfig;
             this.plan = plan;
         }
 

@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.app;
 
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.log.LogAccessFailure;
+import io.splashdam.streams.engine.operator.FailedRecord;
 import io.splashdam.streams.engine.runtime.ProcessingFailure;
 import io.splashdam.streams.errors.StreamsUncaughtExceptionHandler;
 import io.splashdam.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
@@ -30,16 +31,21 @@ final class ThreadFailures {
         uncaughtHandler = handler;
     }
 
-    /**
-     * Counts the failure of a thread, and returns true if the thread is to be replaced.
-     *
-     * @param stopAllInstances is run if the handler returns {@code SHUTDOWN_APPLICATION}
-     */
-    boolean shouldReplace(Throwable failure, Runnable stopAllInstances) {
+    /** Counts the failure of a thread, and returns true if a supervisor has accepted it. The user's handler takes precedence. */
+    boolean isSupervised(Throwable failure, @Nullable FailedRecord record) {
         failedThreads.incrementAndGet();
         if (failure instanceof ProcessingFailure processing) {
             context.metrics().meter().onFailure(processing.operator());
         }
+        return uncaughtHandler == null && context.supervision().onFailure(failure, record);
+    }
+
+    /**
+     * Returns true if a thread whose failure is not supervised is to be replaced.
+     *
+     * @param stopAllInstances is run if the handler returns {@code SHUTDOWN_APPLICATION}
+     */
+    boolean shouldReplace(Throwable failure, Runnable stopAllInstances) {
         // A log that was given to the instance has been closed, or has exceeded its timeout.
         return handle(failure, stopAllInstances)
                 && (context.waitsForCluster() || !(failure instanceof LogAccessFailure));

@@ -10,6 +10,7 @@ public final class OperatorFailure extends RuntimeException {
 
     private final String operator;
     private final @Nullable String record;
+    private transient @Nullable FailedRecord skippable;
 
     /** Creates a failure of the named operator. {@code origin} is null if no single input record has caused it. */
     public OperatorFailure(String operator, @Nullable Origin origin, Exception cause) {
@@ -20,6 +21,18 @@ public final class OperatorFailure extends RuntimeException {
                 ? null
                 : "Topic " + read.topic() + ", partition " + read.partition() + ", offset " + origin.readOffset()
                         + LineHeader.suffix(origin.line());
+    }
+
+    /** Returns a failure that does not occur again if the row is {@linkplain Skips skipped}, unless it has another cause. */
+    public static OperatorFailure ofRow(String operator, Row in, Exception cause) {
+        var failure = new OperatorFailure(operator, in.origin(), cause);
+        failure.skippable = OperatorFailureHandler.isOfEnvironment(cause) ? null : FailedRecord.of(operator, in);
+        return failure;
+    }
+
+    /** Returns the record that a user may skip, or null if there is none. */
+    public @Nullable FailedRecord skippable() {
+        return skippable;
     }
 
     /** Describes the position of the input record in the log. Null if it is unknown. */

@@ -34,15 +34,18 @@ public interface OperatorFailureHandler {
         return cause instanceof ClassCastException
                 || cause instanceof SerdeMismatch
                 || cause instanceof UnreadableRecord
-                || cause instanceof UnreadableState
-                || cause instanceof StateException
-                || SerdeOutage.in(cause) != null;
+                || isOfEnvironment(cause);
+    }
+
+    /** Returns true if a store or a schema registry has caused the exception, so that not even a user may skip the record. */
+    static boolean isOfEnvironment(Exception cause) {
+        return cause instanceof UnreadableState || cause instanceof StateException || SerdeOutage.in(cause) != null;
     }
 
     /** Passes an operator's exception to the handler, or stops the application if there is none. */
     static void handle(@Nullable OperatorFailureHandler handler, String operator, Row in, Exception cause) {
         if (handler == null) {
-            throw new OperatorFailure(operator, in.origin(), cause);
+            throw OperatorFailure.ofRow(operator, in, cause);
         }
         handler.handleFailure(operator, in, cause);
     }

@@ -5,6 +5,7 @@ import io.splashdam.state.StoreSpec;
 import io.splashdam.state.cache.CacheSize;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.metrics.AppMetrics;
+import io.splashdam.streams.engine.operator.Skips;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.errors.ExceptionHandlers;
@@ -31,6 +32,7 @@ public record EngineConfig(
         long purgeIntervalMs,
         DefaultSerdes serdes,
         ExceptionHandlers handlers,
+        Skips skips,
         AppMetrics metrics,
         OffsetReset offsetReset,
         CacheSize cache,
@@ -50,6 +52,7 @@ public record EngineConfig(
                 purgeIntervalMs,
                 serdes,
                 others,
+                skips,
                 metrics,
                 offsetReset,
                 cache,
@@ -66,6 +69,7 @@ public record EngineConfig(
                 purgeIntervalMs,
                 serdes,
                 handlers,
+                skips,
                 metrics,
                 offsetReset,
                 cache,
@@ -90,6 +94,7 @@ public record EngineConfig(
                 Long.MAX_VALUE,
                 serdes,
                 ExceptionHandlers.failing(),
+                Skips.NONE,
                 AppMetrics.unreported(true),
                 offsetReset,
                 CacheSize.fixed(maxCacheBytes),

@@ -15,6 +15,7 @@ import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.operator.OperatorFailure;
+import io.splashdam.streams.engine.operator.Skips;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.restore.StoreOpener;
 import io.splashdam.streams.engine.restore.TaskStores;
@@ -221,6 +222,7 @@ public final class GlobalStores implements AutoCloseable {
                     new GlobalOutputs(),
                     serdes,
                     handlers,
+                    Skips.NONE,
                     metrics,
                     false,
                     false,

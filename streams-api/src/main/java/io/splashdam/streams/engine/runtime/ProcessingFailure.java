@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.streams.engine.log.CommitFailure;
 import io.splashdam.streams.engine.log.LogAccessFailure;
+import io.splashdam.streams.engine.operator.FailedRecord;
 import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.operator.SerdeOutage;
 import io.splashdam.streams.engine.operator.UnreadableRecord;
@@ -23,6 +24,7 @@ public final class ProcessingFailure extends StreamsException {
     static final String IN_PUNCTUATION = "In a punctuation";
 
     private final String operator;
+    private transient @Nullable FailedRecord skippable;
 
     private ProcessingFailure(String operator, String message, @Nullable Throwable cause) {
         super(message, cause);
@@ -32,6 +34,12 @@ public final class ProcessingFailure extends StreamsException {
     /** Returns the name of the operator's node. */
     public String operator() {
         return operator;
+    }
+
+    /** Returns {@link OperatorFailure#skippable}. */
+    @Nullable
+    FailedRecord skippable() {
+        return skippable;
     }
 
     /**
@@ -62,9 +70,11 @@ public final class ProcessingFailure extends StreamsException {
         // The name of our own class would tell the reader nothing.
         Object text = cause instanceof UnreadableRecord ? cause.getMessage() : cause;
         String place = Objects.requireNonNullElse(failure.record(), otherwise);
-        return new ProcessingFailure(
+        var ofRecord = new ProcessingFailure(
                 failure.operator(),
                 place + ", operator " + topology.nodeLabel(failure.operator()) + ": " + text + hint,
                 cause);
+        ofRecord.skippable = failure.skippable();
+        return ofRecord;
     }
 }

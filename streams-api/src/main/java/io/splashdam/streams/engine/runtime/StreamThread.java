@@ -13,6 +13,7 @@ import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.engine.metrics.DropCounts;
 import io.splashdam.streams.engine.metrics.ThreadMetrics;
 import io.splashdam.streams.engine.metrics.ThreadState;
+import io.splashdam.streams.engine.operator.FailedRecord;
 import io.splashdam.streams.engine.task.MisplacedKey;
 import io.splashdam.streams.processor.TaskId;
 import java.time.InstantSource;
@@ -50,6 +51,10 @@ public final class StreamThread {
     private static final long MAX_CLOSING_REBALANCE_MS = 20_000;
 
     private static final long REPLACE_DELAY_NS = 100_000_000;
+
+    /** The delay of a thread that fails although it processes no records, for example in the {@code init} of a processor. */
+    private static final long HELD_REPLACE_DELAY_NS = 5_000_000_000L;
+
     private static final long MAX_ROUND_END_MS = 1_000;
 
     private final Supplier<ThreadTasks> taskFactory;
@@ -110,7 +115,22 @@ public final class StreamThread {
             return false;
         }
 
-        /** Called when the thread has failed. Returns true if processing is to continue with a new engine. */
+        /**
+         * Called when the thread has failed. Returns true if a supervisor has accepted the failure. The thread then starts again
+         * from its last commit, but processes nothing while it {@linkplain #isHeld is held}.
+         *
+         * @param record the record that can be skipped, or null
+         */
+        default boolean isSupervised(Throwable failure, @Nullable FailedRecord record) {
+            return false;
+        }
+
+        /** Returns true while a supervisor pauses the threads after a failure. */
+        default boolean isHeld() {
+            return false;
+        }
+
+        /** Called when the thread has failed without a supervisor. Returns true if processing is to continue with a new engine. */
         default boolean shouldReplace(Throwable failure) {
             return false;
         }
@@ -163,23 +183,7 @@ public final class StreamThread {
 
     private void run() {
         metrics = ThreadMetrics.of(appMetrics, name(), this::state);
-        Throwable failure = null;
-        boolean isContinuing = true;
-        while (isContinuing) {
-            isContinuing = false;
-            try {
-                if (failure != null) {
-                    replace(failure);
-                    failure = null;
-                }
-                while (!runUntilClosed()) {
-                    restart();
-                }
-            } catch (Exception | Error e) {
-                failure = e;
-                isContinuing = !isClosing && !(e instanceof ShutdownRequest) && listener.shouldReplace(e);
-            }
-        }
+        Throwable failure = runAndRecover();
         if (isClosingAllInstances) {
             requestShutdown();
         }
@@ -199,6 +203,43 @@ public final class StreamThread {
         } finally {
             ended.countDown();
         }
+    }
+
+    /** Returns the failure after which the thread does not continue, or null if it has been closed. */
+    private @Nullable Throwable runAndRecover() {
+        for (boolean hasFailed = false; ; hasFailed = true) {
+            try {
+                if (hasFailed) {
+                    restart();
+                }
+                while (!runUntilClosed()) {
+                    restart();
+                }
+                return null;
+            } catch (Exception | Error e) {
+                if (isClosing || e instanceof ShutdownRequest || !awaitRecovery(e)) {
+                    return e;
+                }
+            }
+        }
+    }
+
+    /** Returns true when the thread may start again. The delay limits the CPU time that is lost if it fails again at once. */
+    private boolean awaitRecovery(Throwable failure) {
+        long delayNs = listener.isHeld() ? HELD_REPLACE_DELAY_NS : REPLACE_DELAY_NS;
+        if (!listener.isSupervised(failure, engine.skippable(failure))) {
+            if (!listener.shouldReplace(failure)) {
+                return false;
+            }
+            log.error("{}: the thread failed; records since its last commit are processed again", name(), failure);
+        }
+        reportRebalancing();
+        LockSupport.parkNanos(this, delayNs);
+        return true;
+    }
+
+    private boolean isPaused() {
+        return isPaused || listener.isHeld();
     }
 
     /**
@@ -263,15 +304,6 @@ public final class StreamThread {
         }
     }
 
-    private void replace(Throwable failure) {
-        log.error(
-                "{}: the thread failed; records since its last commit are processed again", thread.getName(), failure);
-        reportRebalancing();
-        // The pause limits the CPU time that is lost if the thread fails again immediately each time.
-        LockSupport.parkNanos(this, REPLACE_DELAY_NS);
-        restart();
-    }
-
     private void restart() {
         tasks.onFailure();
         Throwable failure = closeResources(null);
@@ -302,12 +334,12 @@ public final class StreamThread {
             countTasks();
             logDrops(false);
             waitingResults.countIfDue(engine);
-            requests.run(tasks, isRunningAllTasks, () -> isPaused);
+            requests.run(tasks, isRunningAllTasks, this::isPaused);
             engine.forwardAsyncResults();
             if (tasks.isStandby()) {
                 standBy();
             } else {
-                pollLoop.run(() -> isPaused);
+                pollLoop.run(this::isPaused);
             }
         }
         finishRebalance(pollLoop);
@@ -341,7 +373,7 @@ public final class StreamThread {
     }
 
     private void startReadyTasks() {
-        boolean isSettledNow = tasks.startReadyTasks() && (isPaused || !engine.isFilling());
+        boolean isSettledNow = tasks.startReadyTasks() && (isPaused() || !engine.isFilling());
         if (isSettledNow != isRunningAllTasks) {
             isRunningAllTasks = isSettledNow;
             if (isSettledNow) {

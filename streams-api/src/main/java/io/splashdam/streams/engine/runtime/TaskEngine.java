@@ -15,6 +15,7 @@ import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.log.SourceBatch;
+import io.splashdam.streams.engine.operator.FailedRecord;
 import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.TaskPlan;
@@ -37,6 +38,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the tasks of the sub-topologies that commit together. The engine has no thread and no clock of its own: its
@@ -266,6 +268,13 @@ public final class TaskEngine implements AutoCloseable {
         committer.setTasks(upstreamFirst);
         filler.onTasksChanged();
         running = RunningTasks.of(upstreamFirst);
+    }
+
+    /** Returns the record that a user could skip to avoid a failure, or null. There is none if this engine should have skipped it. */
+    @Nullable
+    FailedRecord skippable(Throwable failure) {
+        FailedRecord record = failure instanceof ProcessingFailure processing ? processing.skippable() : null;
+        return record == null || config.skips().deadLetterTopic(record) != null ? null : record;
     }
 
     /** Returns true if {@link #fill} has to be called instead of {@link #processTimeSlice}. */

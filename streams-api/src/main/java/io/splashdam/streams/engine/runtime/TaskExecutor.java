@@ -93,7 +93,7 @@ final class TaskExecutor {
     /** See {@link TaskEngine#startWorkers}. */
     void startWorkers(int count) {
         // Other handlers may write dead letters.
-        if (count > 0 && config.handlers().failsAlways()) {
+        if (count > 0 && config.handlers().failsAlways() && !config.skips().arePossible()) {
             dispatcher.startWorkers(count);
         }
     }

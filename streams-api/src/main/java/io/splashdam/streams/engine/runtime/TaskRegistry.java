@@ -137,6 +137,7 @@ final class TaskRegistry {
                 outputs,
                 config.serdes(),
                 config.handlers(),
+                config.skips(),
                 config.metrics(),
                 config.isCaching(),
                 stores.isTemporary(),

@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.task;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.metrics.TaskMeter;
 import io.splashdam.streams.engine.operator.Drops;
+import io.splashdam.streams.engine.operator.FailedRecord;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFailure;
@@ -10,10 +11,12 @@ import io.splashdam.streams.engine.operator.OperatorFailureHandler;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.SerdeOutage;
+import io.splashdam.streams.engine.operator.Skips;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.UnreadableRecord;
 import io.splashdam.streams.engine.processor.TransformerContext;
 import io.splashdam.streams.engine.time.LineHeader;
+import io.splashdam.streams.errors.DeadLetter;
 import io.splashdam.streams.errors.DeserializationExceptionHandler;
 import io.splashdam.streams.errors.ErrorHandlerContext;
 import io.splashdam.streams.errors.ExceptionHandlers;
@@ -43,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * records are written in the same commit as all other outputs.
  *
  * <p>Exceptions that are {@linkplain OperatorFailureHandler#isFatal not caused by the record} always stop the
- * application.
+ * application. A record that a user has {@linkplain Skips allowed to be skipped} does not reach the handlers.
  *
  * <p>Owned by the task's thread.
  */
@@ -55,6 +58,7 @@ final class FailurePolicy implements OperatorFailureHandler {
     private final TaskProgress taskProgress;
     private final TaskMeter meter;
     private final ExceptionHandlers handlers;
+    private final Skips skips;
     private final Outputs outputs;
     private final Map<String, Outputs.TopicOutput> deadLetterTopics = new HashMap<>();
     private int partitionWithoutKey;
@@ -65,15 +69,15 @@ final class FailurePolicy implements OperatorFailureHandler {
             Function<String, Drops> drops,
             TaskProgress taskProgress,
             TaskMeter meter,
-            ExceptionHandlers handlers,
-            Outputs outputs) {
+            TaskBuilder.Environment environment) {
         this.taskId = taskId;
         this.labels = labels;
         this.drops = drops;
         this.taskProgress = taskProgress;
         this.meter = meter;
-        this.handlers = handlers;
-        this.outputs = outputs;
+        this.handlers = environment.handlers().forTask();
+        this.skips = environment.skips();
+        this.outputs = environment.outputs();
     }
 
     /**
@@ -84,10 +88,32 @@ final class FailurePolicy implements OperatorFailureHandler {
         return !handlers.failsReading() || hasDeadLettersOnFailure();
     }
 
+    /** Returns true if a user has allowed this record to be skipped, which must then be deserialized when it enters the task. */
+    boolean maySkip(String source, Row in) {
+        return skips.arePossible() && skips.deadLetterTopic(FailedRecord.of(source, in)) != null;
+    }
+
+    /** Returns {@link Skips#checksValues}. */
+    boolean checksValues() {
+        return skips.checksValues();
+    }
+
+    /** Writes the dead letter and returns true if a user has allowed that for this record. */
+    boolean skipIfAllowed(String node, Row in, Exception cause) {
+        if (!skips.arePossible() || OperatorFailureHandler.isOfEnvironment(cause)) {
+            return false;
+        }
+        String topic = skips.deadLetterTopic(FailedRecord.of(node, in));
+        if (topic != null) {
+            skip(node, in, cause, DeadLetter.of(topic, describe(node, in), cause));
+        }
+        return topic != null;
+    }
+
     /** Returns the handler for the exceptions of operators, or null if every exception stops the application. */
     @Nullable
     OperatorFailureHandler failureHandler() {
-        return handlers.failsProcessing() && !hasDeadLettersOnFailure() ? null : this;
+        return handlers.failsProcessing() && !hasDeadLettersOnFailure() && !skips.arePossible() ? null : this;
     }
 
     /** Returns true if the default handlers must be called too, because their dead letters would be written. */
@@ -107,6 +133,9 @@ final class FailurePolicy implements OperatorFailureHandler {
         }
         Exception reason = cause instanceof UnreadableRecord unreadable ? unreadable.failure() : cause;
         String source = node.name();
+        if (skipIfAllowed(source, in, reason)) {
+            return;
+        }
         ErrorHandlerContext context = describe(source, in, TransformerContext.at(node, in));
         byte[] key = context.sourceRawKey();
         byte[] value = context.sourceRawValue();
@@ -125,14 +154,16 @@ final class FailurePolicy implements OperatorFailureHandler {
         DeserializationExceptionHandler.Response response =
                 ask(source, in.origin(), cause, () -> handlers.deserialization().handleError(context, record, reason));
         if (response.result() == DeserializationExceptionHandler.Result.FAIL) {
-            throw stop(new OperatorFailure(source, in.origin(), cause), response.deadLetterQueueRecords());
+            throw stop(OperatorFailure.ofRow(source, in, cause), response.deadLetterQueueRecords());
         }
         skip(source, in, reason, response.deadLetterQueueRecords());
     }
 
     @Override
     public void handleFailure(String operator, Row in, Exception cause) {
-        callHandler(operator, in, describe(operator, in), cause, record(in));
+        if (!skipIfAllowed(operator, in, cause)) {
+            callHandler(operator, in, describe(operator, in), cause, record(in));
+        }
     }
 
     @Override
@@ -148,14 +179,18 @@ final class FailurePolicy implements OperatorFailureHandler {
             @Nullable Record<?, ?> record) {
         Origin origin = in == null ? null : in.origin();
         if (OperatorFailureHandler.isFatal(cause)) {
-            throw new OperatorFailure(operator, origin, cause);
+            throw failure(operator, in, cause);
         }
         ProcessingExceptionHandler.Response response =
                 ask(operator, origin, cause, () -> handlers.processing().handleError(context, record, cause));
         if (response.result() == ProcessingExceptionHandler.Result.FAIL) {
-            throw stop(new OperatorFailure(operator, origin, cause), response.deadLetterQueueRecords());
+            throw stop(failure(operator, in, cause), response.deadLetterQueueRecords());
         }
         skip(operator, in, cause, response.deadLetterQueueRecords());
+    }
+
+    private static OperatorFailure failure(String operator, @Nullable Row in, Exception cause) {
+        return in == null ? new OperatorFailure(operator, null, cause) : OperatorFailure.ofRow(operator, in, cause);
     }
 
     private static @Nullable Record<?, ?> record(Row in) {
@@ -194,7 +229,7 @@ final class FailurePolicy implements OperatorFailureHandler {
 
     /** Returns false if a record that is refused after it was sent stops the application, and has no dead letter. */
     boolean handlesRefusals() {
-        return !handlers.failsWriting() || hasDeadLettersOnFailure();
+        return !handlers.failsWriting() || hasDeadLettersOnFailure() || skips.arePossible();
     }
 
     /** Returns the handler for a record that is being sent. As in Kafka Streams, it does not keep the source record. */
@@ -214,10 +249,12 @@ final class FailurePolicy implements OperatorFailureHandler {
     }
 
     private void decide(String sink, Row in, Exception cause, Supplier<ProductionExceptionHandler.Response> handler) {
-        Origin origin = in.origin();
-        ProductionExceptionHandler.Response response = ask(sink, origin, cause, handler);
+        if (skipIfAllowed(sink, in, cause)) {
+            return;
+        }
+        ProductionExceptionHandler.Response response = ask(sink, in.origin(), cause, handler);
         if (response.result() != ProductionExceptionHandler.Result.RESUME) {
-            throw stop(new OperatorFailure(sink, origin, cause), response.deadLetterQueueRecords());
+            throw stop(OperatorFailure.ofRow(sink, in, cause), response.deadLetterQueueRecords());
         }
         skip(sink, in, cause, response.deadLetterQueueRecords());
     }

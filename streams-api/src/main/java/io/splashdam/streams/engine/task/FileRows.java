@@ -4,6 +4,7 @@ import io.splashdam.streams.engine.metrics.TaskMeter;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.operator.Origin;
+import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.UnreadableRecord;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.time.LineHeader;
@@ -24,14 +25,19 @@ final class FileRows {
         this.meter = meter;
     }
 
-    /** Called after the operators have processed a record, with the value as it was in the topic. */
-    void check(Field value, Codec<?> codec, Origin origin) {
-        Header line = origin.line();
-        if (line == null || !codec.readsJson() || value.isNull() || value.length() < 0) {
+    /**
+     * Called after the operators have processed a record, as it was in the topic.
+     *
+     * @param includesAll true if records that are not rows of files must be readable too
+     */
+    void check(Row record, Codec<?> codec, Origin origin, boolean includesAll) {
+        Field value = record.value();
+        Header line = codec.readsJson() ? origin.line() : null;
+        if ((line == null && !includesAll) || value.isNull() || value.length() < 0) {
             return;
         }
-        expectReadable(value, origin);
-        if (LineHeader.isFirstRow(line)) {
+        expectReadable(record);
+        if (line != null && LineHeader.isFirstRow(line)) {
             warnOfMissingColumns(codec.missingFields(value.bytes(), value.at(), value.length()), codec, line);
         }
     }
@@ -40,11 +46,11 @@ final class FileRows {
      * Deserializes a row that the operators have only copied, for example into the store of a table. Otherwise a bad row
      * would fail in a later lookup, which names another record. Reading it first would change the bytes that are copied.
      */
-    private void expectReadable(Field value, Origin origin) {
+    private void expectReadable(Row record) {
         try {
-            value.get();
+            record.value().get();
         } catch (UnreadableRecord e) {
-            throw new OperatorFailure(source, origin, e);
+            throw OperatorFailure.ofRow(source, record, e);
         }
     }
 

@@ -15,6 +15,7 @@ import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.PassThrough;
 import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.operator.Skips;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.TaskThread;
 import io.splashdam.streams.engine.stores.QuerySettings;
@@ -99,6 +100,7 @@ public final class TaskBuilder {
             Outputs outputs,
             DefaultSerdes serdes,
             ExceptionHandlers handlers,
+            Skips skips,
             AppMetrics metrics,
             boolean isCaching,
             boolean commitsEachRecord,

@@ -88,13 +88,7 @@ final class TaskContext {
                 part.nodes().stream().map(TopologyNode::name).toList(),
                 () -> taskProgress.operatorTimes().earliestMs(taskProgress.streamTimeMs()));
         this.policy = new FailurePolicy(
-                new TaskId(part.id(), partition),
-                topology::nodeLabel,
-                this::drops,
-                taskProgress,
-                meter,
-                environment.handlers().forTask(),
-                environment.outputs());
+                new TaskId(part.id(), partition), topology::nodeLabel, this::drops, taskProgress, meter, environment);
         this.punctuations = new Punctuations(policy.failureHandler(), meter);
         this.places = CallStore.count(topology) == 0 ? null : new WaitingPlaces(topology, part, partition, environment);
         for (TopologyNode topologyNode : part.nodes()) {

@@ -81,6 +81,9 @@ public final class TaskInput {
     /** Null if the records are not those of a source topic, or if another input deserializes them. */
     private final @Nullable FileRows fileRows;
 
+    /** See {@link Skips#checksValues}. */
+    private final boolean checksValues;
+
     /** The record that has been read, as it is in its batch. */
     private final Row raw = Row.reusable();
 
@@ -156,6 +159,7 @@ public final class TaskInput {
         this.rewritesKeys = hasSourceRecords && !Codecs.isStandard(format.key());
         this.isSender = node.route() instanceof KeyRoute.Sent;
         this.fileRows = hasSourceRecords && !isSender ? new FileRows(source.name(), taskMeter) : null;
+        this.checksValues = fileRows != null && policy.checksValues();
     }
 
     /** Gives each record an {@linkplain RecordIds id}. That of a repartitioned record comes from its writer. */
@@ -301,7 +305,7 @@ public final class TaskInput {
             return null;
         }
         Row row = format.hasChanges() ? ChangeCodec.decode(raw, format.value()) : raw;
-        row = isEager ? deserialize(row) : row;
+        row = isEager || policy.maySkip(source.name(), raw) ? deserialize(row) : row;
         if (rewritesKeys) {
             // A field that has been read is serialized again instead of copied.
             row.key().get();
@@ -426,7 +430,8 @@ public final class TaskInput {
             row = prepare();
         } catch (Exception e) {
             // A handler that continues has already seen the record, and must not write a second dead letter.
-            if (!policy.isDeserializingEagerly() || SerdeOutage.in(e) != null) {
+            boolean isHandled = policy.isDeserializingEagerly() || policy.maySkip(source.name(), raw);
+            if (!isHandled || SerdeOutage.in(e) != null) {
                 reject(e);
             }
             return;
@@ -478,7 +483,7 @@ public final class TaskInput {
             progress.advanceStreamTime(clock.timeOf(row.timestampMs()));
             output.forward(row);
             if (fileRows != null && format.hasValues()) {
-                fileRows.check(raw.value(), format.value(), origin);
+                fileRows.check(raw, format.value(), origin, checksValues);
             }
             return true;
         }
@@ -510,9 +515,10 @@ public final class TaskInput {
         // Kafka Streams has no handler for the exceptions of a timestamp extractor.
         boolean isOfExtractor =
                 extractor != null && !Profile.isKafkaStreams() && !OperatorFailureHandler.isFatal(cause);
-        if (!(cause instanceof UnreadableRecord) && !isOfExtractor) {
-            throw new OperatorFailure(source.name(), raw.origin(), cause);
+        if (cause instanceof UnreadableRecord || isOfExtractor) {
+            policy.handleUnreadable(source, raw, cause);
+        } else if (!policy.skipIfAllowed(source.name(), raw, cause)) {
+            throw OperatorFailure.ofRow(source.name(), raw, cause);
         }
-        policy.handleUnreadable(source, raw, cause);
     }
 }

@@ -13,6 +13,7 @@ import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.engine.metrics.ThreadMetrics;
+import io.splashdam.streams.engine.operator.Skips;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.GroupLayout;
@@ -105,6 +106,7 @@ public final class SimulatedThread {
                 PURGE_INTERVAL_MS,
                 application.serdes(),
                 ExceptionHandlers.failing(),
+                Skips.NONE,
                 AppMetrics.unreported(false),
                 OffsetReset.EARLIEST,
                 CacheSize.fixed(application.cacheBytes()),
@@ -208,6 +210,7 @@ public final class SimulatedThread {
                 outputs,
                 serdes,
                 config.handlers(),
+                Skips.NONE,
                 metrics,
                 false,
                 false,

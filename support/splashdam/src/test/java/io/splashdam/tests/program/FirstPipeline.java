@@ -79,7 +79,11 @@ final class FirstPipeline implements AutoCloseable {
     }
 
     Run finish(Process process) throws IOException, InterruptedException {
-        return new Run(process.waitFor(), out(), Files.readString(directory.resolve("err")));
+        return new Run(process.waitFor(), out(), err());
+    }
+
+    String err() throws IOException {
+        return Files.readString(directory.resolve("err"));
     }
 
     String out() throws IOException {

@@ -11,6 +11,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -148,6 +152,31 @@ class FirstPipelineIT {
         Run stopped = program.finish(service);
         assertThat(stopped.exitCode()).isZero();
         assertThat(stopped.out()).contains("source.orders: 5 read").endsWith("hook\n");
+    }
+
+    @Test
+    void serviceOutlastsABadRecordWhichOneCommandSkips() throws Exception {
+        program.compile(source -> source.replaceFirst("\\.source\\(\"orders\".*", ".topic(\"orders\", 4)"));
+        Process service = program.start("serve", "--listen", "0", "--console", "127.0.0.1:0");
+        await().atMost(SOON).until(() -> program.out().contains(" ms="));
+        String console = program.out().replaceAll("(?s).*console=(\\S+).*", "$1");
+        Map<String, Object> client =
+                Map.of("bootstrap.servers", program.out().replaceAll("(?s).*kafka=(\\S+).*", "$1"));
+
+        try (var producer = new KafkaProducer<>(client, new StringSerializer(), new StringSerializer())) {
+            producer.send(new ProducerRecord<>("orders", "hello")).get();
+            await().atMost(SOON).until(() -> program.err().contains("app.daily is paused"));
+            assertThat(program.err()).hasLineCount(1).contains("offset 0", "this program's `resume --skip`");
+            producer.send(new ProducerRecord<>("orders", "s2", "{\"placed\":\"2026-03-03T08:00:00Z\",\"cents\":70}"))
+                    .get();
+        }
+        Run skip = program.run("resume", "--skip", "--console", console);
+
+        assertThat(skip.exitCode()).as(skip.err()).isZero();
+        assertThat(skip.out()).contains("app.daily moves topic orders", "to topic revenue-dead-letters");
+        await().atMost(SOON).until(() -> program.rows().equals(List.of("2026-03-03|Bergen|70")));
+        service.destroy();
+        assertThat(service.waitFor()).isZero();
     }
 
     @Test

@@ -98,7 +98,13 @@ class PipelineIT extends WithPlugins {
         machine.start(RUN + " --exit-at-end").awaitExit(0);
         Files.writeString(machine.directory.resolve("input"), "c\n", StandardOpenOption.APPEND);
 
-        assertThat(machine.start(RUN + " --set sink.out.password=wrong").awaitExit(1))
+        var service = machine.start(RUN + " --set sink.out.password=wrong");
+        eventually(() -> assertThat(service.output()).contains("Connector p-out has failed"));
+        assertThat(command(0, "connectors --list --connect " + service.field("connect")))
+                .contains("FAILED");
+        service.stop();
+        assertThat(machine.start(RUN + " --exit-at-end --set sink.out.password=wrong")
+                        .awaitExit(1))
                 .contains("sink.out: Connection for [hidden] refused");
         machine.start(RUN + " --exit-at-end --set sink.out.file=other").awaitExit(0);
 

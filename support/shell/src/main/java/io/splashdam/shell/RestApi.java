@@ -1,12 +1,9 @@
-package io.splashdam.app.rest;
+package io.splashdam.shell;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.splashdam.http.HttpSender;
-import io.splashdam.shell.CommandFailure;
-import io.splashdam.shell.ExitCode;
-import io.splashdam.shell.Json;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;

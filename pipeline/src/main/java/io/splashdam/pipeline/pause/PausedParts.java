@@ -1,0 +1,273 @@
+package io.splashdam.pipeline.pause;
+
+import io.splashdam.broker.console.PauseControl;
+import io.splashdam.broker.console.PauseReport;
+import io.splashdam.pipeline.ConnectRunner;
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.definition.ConnectorDefinition;
+import io.splashdam.pipeline.definition.PipelineApplication;
+import io.splashdam.pipeline.task.ConnectorSupervisor;
+import io.splashdam.streams.engine.app.Supervision;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.operator.FailedRecord;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Supervises the parts of a pipeline in this process. Thread-safe. The lock is not held while the log is used.
+ *
+ * <p>A thread of its own retries temporary failures, and looks for the skips that users have allowed in other processes. It
+ * begins with the first pause.
+ */
+public final class PausedParts implements PauseControl, ConnectorSupervisor, AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(PausedParts.class);
+    private static final long CHECK_MS = 1_000;
+
+    private final String pipelineId;
+    private final SkipLog skips;
+    private final InstantSource clock;
+    private final Map<String, SupervisedPart> connectors = new ConcurrentHashMap<>();
+    private final Map<String, Pause> pauses = new TreeMap<>();
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private final Thread checker;
+    private volatile boolean isService;
+
+    /** Owned by the thread. */
+    private Check lastCheck = new Check(List.of(), -1);
+
+    /** Holds the pauses that have been compared with a {@linkplain SkipLog#version version} of the skips. */
+    private record Check(List<Pause> pauses, long version) {}
+
+    public PausedParts(String pipelineId, LogClient logClient, InstantSource clock) {
+        this.pipelineId = pipelineId;
+        this.skips = new SkipLog(logClient, pipelineId);
+        this.clock = clock;
+        this.checker = new Thread(this::checkUntilClosed, pipelineId + "-paused-parts");
+        checker.setDaemon(true);
+    }
+
+    /**
+     * Supervises an application that has not started.
+     *
+     * @param mayPause true if {@link #beginService} will be called
+     */
+    public void add(PipelineApplication app, Supervision supervision, boolean mayPause) {
+        var part = new SupervisedPart.Application(app.toString(), deadLetterTopic(app.deadLetterTopic()), supervision);
+        boolean hasStores = !app.topology().storeNames().isEmpty();
+        supervision.setSupervisor((failure, record) -> onFailure(part, failure, record), mayPause && hasStores);
+    }
+
+    /** Supervises a connector that has not started. */
+    public void add(ConnectorDefinition connector, ConnectRunner runner) {
+        String topic = deadLetterTopic(connector.settings().deadLetterTopic());
+        connectors.put(
+                connector.name(), new SupervisedPart.Connector(connector.toString(), topic, connector.name(), runner));
+    }
+
+    private String deadLetterTopic(@Nullable String own) {
+        return Objects.requireNonNullElse(own, pipelineId + "-dead-letters");
+    }
+
+    /** Lets later failures pause their parts. Until then, they stop the pipeline, unless their records may be skipped. */
+    public void beginService() {
+        isService = true;
+    }
+
+    // ---------------------------------------------------------------- called by the threads of the parts
+
+    private boolean onFailure(SupervisedPart part, Throwable failure, @Nullable FailedRecord record) {
+        if (record != null && isAllowed(part, record)) {
+            part.allowSkip(record);
+            return true;
+        }
+        if (isService) {
+            String cause = failure instanceof Error ? failure.toString() : String.valueOf(failure.getMessage());
+            pause(part, cause, failure, record, TemporaryFailures.includes(failure));
+        }
+        return isService;
+    }
+
+    /** If the log cannot be read, the part pauses, and the decision is found later. */
+    private boolean isAllowed(SupervisedPart part, FailedRecord record) {
+        try {
+            return skips.allows(part, record);
+        } catch (RuntimeException e) {
+            log.debug("The skips of {} cannot be read", part.name(), e);
+            return false;
+        }
+    }
+
+    @Override
+    public boolean pausesOnFailure(String connector) {
+        return isService && connectors.containsKey(connector);
+    }
+
+    @Override
+    public @Nullable String deadLetterTopic(String connector, FailedRecord record) {
+        SupervisedPart part = connectors.get(connector);
+        return part != null && isAllowed(part, record) ? part.deadLetterTopic() : null;
+    }
+
+    @Override
+    public void onPaused(String connector, String error, Throwable failure, @Nullable FailedRecord record) {
+        pause(Objects.requireNonNull(connectors.get(connector)), error, failure, record, false);
+    }
+
+    @Override
+    public synchronized void onRestarted(String connector) {
+        Optional.ofNullable(connectors.get(connector)).ifPresent(part -> pauses.remove(part.name()));
+    }
+
+    private synchronized void pause(
+            SupervisedPart part, String cause, Throwable failure, @Nullable FailedRecord record, boolean isTemporary) {
+        Pause earlier = pauses.get(part.name());
+        if (earlier != null && !earlier.isAttempting()) {
+            // Another thread of the part has failed first. This failure is repeated when the part continues.
+            return;
+        }
+        long nowMs = clock.millis();
+        boolean isRepeated = earlier != null && isTemporary;
+        long sinceMs = earlier != null && isRepeated ? earlier.sinceMs() : nowMs;
+        var pause = new Pause(part, cause, failure, record, isTemporary, sinceMs, nowMs, false);
+        pauses.put(part.name(), pause);
+        part.pause(cause);
+        if (!isRepeated) {
+            report(pause);
+        }
+        if (checker.getState() == Thread.State.NEW) {
+            checker.start();
+        }
+    }
+
+    private static void report(Pause pause) {
+        String line = pause.part().name() + " is paused: " + pause.cause().replaceFirst("\\.$", "") + ". "
+                + pause.remedy() + ".";
+        if (pause.record() != null || pause.failure() instanceof IOException) {
+            log.error(line);
+            log.debug("The stack of this failure", pause.failure());
+        } else {
+            log.error(line, pause.failure());
+        }
+    }
+
+    // ---------------------------------------------------------------- called by users
+
+    @Override
+    public synchronized List<PauseReport> pauses() {
+        return pauses.values().stream().map(pause -> pause.report(pipelineId)).toList();
+    }
+
+    /** Returns the failure of the first part that waits for a user, or null. */
+    public synchronized @Nullable PipelineException failure() {
+        return pauses.values().stream()
+                .filter(pause -> !pause.isTemporary())
+                .map(pause -> new PipelineException(
+                        PipelineException.Reason.FAILED, pause.part().name() + ": " + pause.cause(), pause.failure()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    @Override
+    public synchronized boolean resume(String part) {
+        Pause pause = pauses.remove(part);
+        if (pause != null) {
+            log.info("{} continues from its last commit", part);
+            pause.part().hideCause();
+            pause.part().resume();
+        }
+        return pause != null;
+    }
+
+    @Override
+    public boolean skip(String part, String recordName) {
+        Pause pause = find(part);
+        FailedRecord record = pause == null ? null : pause.record();
+        if (pause == null || record == null || !pause.recordName().equals(recordName)) {
+            return false;
+        }
+        skips.allow(pause.part(), record);
+        resumeWithout(pause.part(), record);
+        return true;
+    }
+
+    private synchronized @Nullable Pause find(String part) {
+        return pauses.get(part);
+    }
+
+    private synchronized void resumeWithout(SupervisedPart part, FailedRecord record) {
+        part.allowSkip(record);
+        Pause present = pauses.get(part.name());
+        if (present != null && record.equals(present.record())) {
+            resume(part.name());
+        }
+    }
+
+    // ---------------------------------------------------------------- the thread
+
+    private void checkUntilClosed() {
+        try {
+            while (!closed.await(CHECK_MS, TimeUnit.MILLISECONDS)) {
+                List<Pause> present = retryAndList();
+                try {
+                    followSkips(present);
+                } catch (RuntimeException e) {
+                    log.debug("The skips of pipeline {} cannot be read", pipelineId, e);
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void followSkips(List<Pause> present) {
+        Check check = new Check(present, present.isEmpty() ? -1 : skips.version());
+        if (check.equals(lastCheck)) {
+            return;
+        }
+        for (Pause pause : present) {
+            FailedRecord record = pause.record();
+            if (record != null && skips.allows(pause.part(), record)) {
+                resumeWithout(pause.part(), record);
+            }
+        }
+        lastCheck = check;
+    }
+
+    private synchronized List<Pause> retryAndList() {
+        long nowMs = clock.millis();
+        for (Pause pause : List.copyOf(pauses.values())) {
+            SupervisedPart part = pause.part();
+            if (pause.isOver(nowMs)) {
+                log.info("{} works again", part.name());
+                pauses.remove(part.name());
+                part.hideCause();
+            } else if (pause.isDue(nowMs)) {
+                pauses.put(part.name(), pause.attempting());
+                part.resume();
+            }
+        }
+        return List.copyOf(pauses.values());
+    }
+
+    /** Waits briefly for the thread, which would open the connections of the log client again. */
+    @Override
+    public void close() {
+        closed.countDown();
+        try {
+            checker.join(CHECK_MS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

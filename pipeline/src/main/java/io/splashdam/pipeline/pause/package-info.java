@@ -1,0 +1,15 @@
+/**
+ * Pauses the parts of a service that have failed, and lets them continue (ADR 192). The failed threads, the console and the
+ * user's program call it. The lock of {@code PausedParts} guards its state.
+ *
+ * <pre>
+ *   failure ─► has a user allowed to skip the record? ─ yes ─► dead letter
+ *                       │ no                                        ▲
+ *                       └─► paused ─ skip ─► SkipLog ───────────────┘
+ *                              └──── resume, or a temporary cause ─► again from the last commit
+ * </pre>
+ */
+@NullMarked
+package io.splashdam.pipeline.pause;
+
+import org.jspecify.annotations.NullMarked;

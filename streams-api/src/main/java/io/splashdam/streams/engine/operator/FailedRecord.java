@@ -1,0 +1,48 @@
+package io.splashdam.streams.engine.operator;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.record.RowBlock;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Identifies a record that has caused a failure. It is the same when the record is processed again.
+ *
+ * @param topic the topic that contains the record, or empty if there is none. Partition and offset are then -1
+ * @param detail distinguishes the records that have the same position or none; otherwise empty
+ */
+public record FailedRecord(String topic, int partition, long offset, String detail) {
+    /** Returns a record that no topic contains, such as a line of a file. Other bytes at the same place are another record. */
+    public static FailedRecord at(String place, byte @Nullable [] bytes) {
+        return new FailedRecord("", -1, -1, place + " (checksum " + Integer.toHexString(Arrays.hashCode(bytes)) + ")");
+    }
+
+    /** Returns the input record from which a row was derived, or else the row itself. */
+    public static FailedRecord of(String operator, Row row) {
+        Origin origin = row.origin();
+        TopicPartition read = origin == null ? null : origin.read();
+        if (origin == null || read == null) {
+            return at("the input of " + operator + " with timestamp " + row.timestampMs(), keyOf(row));
+        }
+        String detail = origin.isOfBlock() ? "row " + origin.offset() % RowBlock.MAX_ROWS : "";
+        return new FailedRecord(read.topic(), read.partition(), origin.readOffset(), detail);
+    }
+
+    private static byte @Nullable [] keyOf(Row row) {
+        try {
+            return row.key().copyOfBytes();
+        } catch (RuntimeException e) {
+            // The serde of the key may be the cause of the failure.
+            return null;
+        }
+    }
+
+    @Override
+    public String toString() {
+        if (topic.isEmpty()) {
+            return detail;
+        }
+        return "topic " + topic + ", partition " + partition + ", offset " + offset
+                + (detail.isEmpty() ? "" : ", " + detail);
+    }
+}
