@@ -42,6 +42,7 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread checker;
     private volatile boolean isService;
+    private volatile boolean isPausing;
 
     /** Owned by the thread. */
     private Check lastCheck = new Check(List.of(), -1);
@@ -57,15 +58,21 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
         checker.setDaemon(true);
     }
 
-    /**
-     * Supervises an application that has not started.
-     *
-     * @param mayPause true if {@link #beginService} will be called
-     */
-    public void add(PipelineApplication app, Supervision supervision, boolean mayPause) {
+    /** Declares whether the pipeline follows its input. Must be called before its parts are added. */
+    public void setService(boolean isOn) {
+        isService = isOn;
+    }
+
+    @Override
+    public boolean isService() {
+        return isService;
+    }
+
+    /** Supervises an application that has not started. */
+    public void add(PipelineApplication app, Supervision supervision) {
         var part = new SupervisedPart.Application(app.toString(), deadLetterTopic(app.deadLetterTopic()), supervision);
         boolean hasStores = !app.topology().storeNames().isEmpty();
-        supervision.setSupervisor((failure, record) -> onFailure(part, failure, record), mayPause && hasStores);
+        supervision.setSupervisor((failure, record) -> onFailure(part, failure, record), isService && hasStores);
     }
 
     /** Supervises a connector that has not started. */
@@ -79,9 +86,9 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
         return Objects.requireNonNullElse(own, pipelineId + "-dead-letters");
     }
 
-    /** Lets later failures pause their parts. Until then, they stop the pipeline, unless their records may be skipped. */
-    public void beginService() {
-        isService = true;
+    /** Lets later failures of a service pause their parts. Earlier ones stop the pipeline, unless their records may be skipped. */
+    public void onOpen() {
+        isPausing = isService;
     }
 
     // ---------------------------------------------------------------- called by the threads of the parts
@@ -91,11 +98,12 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
             part.allowSkip(record);
             return true;
         }
-        if (isService) {
+        boolean pauses = isPausing;
+        if (pauses) {
             String cause = failure instanceof Error ? failure.toString() : String.valueOf(failure.getMessage());
             pause(part, cause, failure, record, TemporaryFailures.includes(failure));
         }
-        return isService;
+        return pauses;
     }
 
     /** If the log cannot be read, the part pauses, and the decision is found later. */
@@ -110,7 +118,7 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
 
     @Override
     public boolean pausesOnFailure(String connector) {
-        return isService && connectors.containsKey(connector);
+        return isPausing && connectors.containsKey(connector);
     }
 
     @Override

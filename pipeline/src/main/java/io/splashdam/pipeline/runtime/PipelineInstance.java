@@ -138,10 +138,11 @@ public final class PipelineInstance implements AutoCloseable {
     }
 
     private void supervise(boolean isEnding) {
+        paused.setService(!isEnding);
         for (int i = 0; i < apps.size(); i++) {
             Supervision supervision =
                     apps.get(i).unwrap(Lifecycle.class).context().supervision();
-            paused.add(parts.applications().get(i), supervision, !isEnding);
+            paused.add(parts.applications().get(i), supervision);
         }
         parts.connectors().forEach(connector -> paused.add(connector, connectors));
         connectors.unwrap(ConnectorFailures.class).setSupervisor(paused);

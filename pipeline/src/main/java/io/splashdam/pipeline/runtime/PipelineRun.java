@@ -174,9 +174,7 @@ public final class PipelineRun implements AutoCloseable {
             startHeld(isEnding);
             steps.beforeRecords();
             awaitOpen();
-            if (!isEnding) {
-                instance.paused().beginService();
-            }
+            instance.paused().onOpen();
             launcher.onOpen(servers.addresses() + worker);
             PipelineLoad.run(parts, instance, this, isEnding);
             instance.release();

@@ -8,7 +8,12 @@ public interface ConnectorSupervisor {
     /** Lets each failure end its connector. */
     ConnectorSupervisor NONE = new ConnectorSupervisor() {};
 
-    /** Returns true if a failure only pauses the connector, and temporary failures are retried without a limit. */
+    /** Returns true if temporary failures are retried without a limit. */
+    default boolean isService() {
+        return false;
+    }
+
+    /** Returns true if a failure only pauses the connector. */
     default boolean pausesOnFailure(String connector) {
         return false;
     }

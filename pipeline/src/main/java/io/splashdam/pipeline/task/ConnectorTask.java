@@ -380,7 +380,7 @@ public abstract class ConnectorTask implements Runnable {
         }
         releaseIfOpen();
         long notBeforeMs = failure instanceof RetriableFailure retriable ? retriable.retryAfterMs() : 0;
-        long timeoutMs = supervisor().pausesOnFailure(name) ? -1 : settings.retryTimeoutMs();
+        long timeoutMs = supervisor().isService() ? -1 : settings.retryTimeoutMs();
         backoff.setTimeoutMs(timeoutMs);
         long delayMs = backoff.onFailure(clock.millis(), notBeforeMs);
         if (delayMs == Backoff.GIVE_UP) {
