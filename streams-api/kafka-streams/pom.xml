@@ -86,6 +86,8 @@
                     <include>io/splashdam/broker/config/Unit*</include>
                     <include>io/splashdam/broker/console/*Report*</include>
                     <include>io/splashdam/broker/console/WaitingResults*</include>
+                    <include>io/splashdam/broker/console/StepReason*</include>
+                    <include>io/splashdam/broker/console/WindowedKeys*</include>
                     <include>io/splashdam/broker/failure/**</include>
                     <include>io/splashdam/broker/graph/**</include>
                     <include>io/splashdam/broker/observe/EventLine*</include>

@@ -1,5 +1,6 @@
 package io.splashdam.console.messages;
 
+import io.splashdam.broker.console.WindowedKeys;
 import io.splashdam.broker.record.RecordView;
 import io.splashdam.broker.record.RowBlock;
 import io.splashdam.console.filter.Format;
@@ -10,6 +11,7 @@ import io.splashdam.console.schemas.Schemas;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param isCut whether the text is only its beginning
  * @param schema the id of its schema, or 0
  * @param problem why it is not decoded with that schema
+ * @param windowed the key and the time, if this is a binary key that looks like one with a window
  */
 public record Content(
         String format,
@@ -26,7 +29,8 @@ public record Content(
         int bytes,
         boolean isCut,
         int schema,
-        @Nullable String problem) {
+        @Nullable String problem,
+        @Nullable String windowed) {
     /** Holds a text that a user has entered. */
     public record Input(@Nullable String format, String text) {
         /** Returns the bytes, or refuses the request with a sentence about {@code part}. */
@@ -57,6 +61,14 @@ public record Content(
     }
 
     static @Nullable Content of(Decoder.Part part, int maxBytes) {
+        return of(part, maxBytes, false);
+    }
+
+    static @Nullable Content ofKey(Decoder.Part part, int maxBytes) {
+        return of(part, maxBytes, part.format() == Format.AUTO);
+    }
+
+    private static @Nullable Content of(Decoder.Part part, int maxBytes, boolean mayHaveWindow) {
         ByteBuffer buffer = part.bytes();
         if (buffer == null) {
             return null;
@@ -70,7 +82,10 @@ public record Content(
                 size,
                 size > maxBytes,
                 part.id(),
-                part.problem());
+                part.problem(),
+                mayHaveWindow && format == Format.HEX && size <= maxBytes
+                        ? WindowedKeys.describe(buffer.array(), from, from + size)
+                        : null);
     }
 
     /** Returns the value of a record. A block becomes a line for each row. */
@@ -85,11 +100,11 @@ public record Content(
                 .forEach(row -> text.append("\n" + Instant.ofEpochMilli(row.timestampMs()) + "  "
                         + text(row.key(), true, decoder, maxBytes) + "  "
                         + text(row.value(), false, decoder, maxBytes)));
-        return new Content("rows", text.toString(), record.valueBytes(), text.length() >= maxBytes, 0, null);
+        return new Content("rows", text.toString(), record.valueBytes(), text.length() >= maxBytes, 0, null, null);
     }
 
     private static String text(byte @Nullable [] bytes, boolean isKey, Decoder decoder, int maxBytes) {
-        Content content = bytes == null ? null : of(decoder.decode(ByteBuffer.wrap(bytes), isKey), maxBytes);
-        return content == null ? "null" : content.text;
+        Content content = bytes == null ? null : of(decoder.decode(ByteBuffer.wrap(bytes), isKey), maxBytes, isKey);
+        return content == null ? "null" : Objects.requireNonNullElse(content.windowed, content.text);
     }
 }

@@ -49,7 +49,7 @@ record Message(
                 record.timestampMs(),
                 record.sizeBytes(),
                 outcome,
-                Content.of(decoder.decode(record.key(), true), MAX_CONTENT_BYTES),
+                Content.ofKey(decoder.decode(record.key(), true), MAX_CONTENT_BYTES),
                 Content.ofValue(record, decoder, MAX_CONTENT_BYTES),
                 record.headerCount() > NewRecord.MAX_HEADERS
                         ? List.of()

@@ -112,7 +112,7 @@ final class Rows {
             names = value != null && value.format().equals("json") ? suggest(decoded) : List.of();
             columns = new Columns(names);
         }
-        Content key = Content.of(decoder.decode(record.key(), true), PREVIEW_BYTES);
+        Content key = Content.ofKey(decoder.decode(record.key(), true), PREVIEW_BYTES);
         return new Row(partition, record.offset(), record.timestampMs(), outcome, key, value, columns.of(decoded));
     }
 

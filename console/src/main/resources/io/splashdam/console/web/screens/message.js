@@ -17,7 +17,8 @@ const TRANSACTIONS = {
 /** Shows a key or a value in one line. Binary content is marked, because its format may be a guess. */
 export function preview(content) {
   if (!content?.text) return html`<span class="dim">${content ? 'empty' : 'null'}</span>`
-  const { format, text, isCut } = content
+  const { format, text, isCut, windowed } = content
+  if (windowed) return html`<span class="windowed" title="hex ${text}"><small class="dim">window </small>${windowed}</span>`
   return html`${!['text', 'json'].includes(format) && html`<small class="dim">${format} </small>`}${text}${isCut && '…'}`
 }
 

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.task;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.console.WindowedKeys;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.metrics.HotKey;
 import io.splashdam.streams.engine.metrics.OperatorMeter;
@@ -401,7 +402,8 @@ public final class TaskInput {
                 || (format.key().equals(StandardCodecs.INTEGER) && length == Integer.BYTES)) {
             return String.valueOf(key.get());
         }
-        String text = new String(key.bytes(), key.at(), length, StandardCharsets.UTF_8);
+        String windowed = WindowedKeys.describe(key.bytes(), key.at(), key.at() + length);
+        String text = windowed != null ? windowed : new String(key.bytes(), key.at(), length, StandardCharsets.UTF_8);
         return text.chars().anyMatch(Character::isISOControl)
                 ? "0x" + HexFormat.of().formatHex(key.bytes(), key.at(), key.at() + length)
                 : "'" + text + "'";
