@@ -94,6 +94,7 @@ class ForgedReportsIT {
                 List.of(nodes),
                 Map.of(),
                 List.of(),
+                List.of(),
                 List.of());
     }
 

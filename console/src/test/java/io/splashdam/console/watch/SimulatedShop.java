@@ -143,6 +143,7 @@ final class SimulatedShop {
                                 lateLoss,
                                 WaitingResults.NONE)),
                 List.of(new InstanceReport.Input("orders", 0, end - processed, lagMs)),
+                List.of(),
                 List.of());
         return new NodeReport(
                 second * 1_000,

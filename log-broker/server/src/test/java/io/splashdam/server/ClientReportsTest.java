@@ -142,7 +142,20 @@ class ClientReportsTest {
     private static byte[] metrics(String... parents) {
         var only = new Node("node", Kind.SINK, 0, List.of(parents), List.of(), List.of(), "", "", 0, "", "");
         var instance = new InstanceReport(
-                "app", "1", "", "", "RUNNING", 1, 1, Map.of(), "", List.of(only), Map.of(), List.of(), List.of());
+                "app",
+                "1",
+                "",
+                "",
+                "RUNNING",
+                1,
+                1,
+                Map.of(),
+                "",
+                List.of(only),
+                Map.of(),
+                List.of(),
+                List.of(),
+                List.of());
         var connector = new ConnectorReport(
                 "app", "in", "", true, "", List.of(), "", "", "RUNNING", 1, 0, 0, 0, 0, "", "", List.of(), "");
         MetricsData.Builder data = MetricsData.newBuilder();

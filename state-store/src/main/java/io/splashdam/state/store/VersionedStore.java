@@ -94,7 +94,7 @@ public final class VersionedStore {
      * Returns the key of a latest version in {@link #entries}. For null, returns the position before the latest
      * versions of all keys.
      */
-    static byte[] latestKey(byte @Nullable [] key) {
+    public static byte[] latestKey(byte @Nullable [] key) {
         byte[] stored = new byte[PREFIX_BYTES + (key == null ? 0 : key.length)];
         LONG.set(stored, 0, LATEST);
         if (key != null) {

@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
  *     {@link #differences}, because older nodes could not read a report with a further component
  * @param failure why the instance has stopped, or empty
  * @param operators by the names of their nodes
+ * @param steps the totals of the calls of the DSL. They contain keys of records
  */
 public record InstanceReport(
         String application,
@@ -34,12 +35,18 @@ public record InstanceReport(
         List<Node> topology,
         Map<String, Operator> operators,
         List<Input> inputs,
-        List<Task> tasks) {
+        List<Task> tasks,
+        List<StepReport> steps) {
     /** Stands for a number that is not reported. */
     public static final long UNKNOWN = -1;
 
     private static final String DIFFERENCE = "results.differ.";
     private static final int MAX_DIFFERENCES = 10;
+
+    /** The report of an older node has no steps. */
+    public InstanceReport {
+        steps = Objects.requireNonNullElse(steps, List.of());
+    }
 
     /** Returns the entries of {@link #settings} that contain the first ten of some {@link #differences}. */
     public static Map<String, String> entriesOf(List<String> differences) {

@@ -46,7 +46,8 @@ final class GroupReports {
                         .flatMap(member -> member.current().assigned().active().stream())
                         .sorted()
                         .map(GroupReports::task)
-                        .toList())));
+                        .toList(),
+                List.of())));
         return reports;
     }
 

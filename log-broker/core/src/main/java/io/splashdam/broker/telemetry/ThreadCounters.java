@@ -66,6 +66,7 @@ final class ThreadCounters {
                 List.of(),
                 operators,
                 List.of(),
+                List.of(),
                 List.of());
     }
 }

@@ -57,7 +57,17 @@ class PushedReportsTest {
                             0,
                             11,
                             List.of(new Store("store", 12, 13)),
-                            new Waiting(14, List.of(new AwaitedInput("topic", 15, "writer")), 16, "cause"))))),
+                            new Waiting(14, List.of(new AwaitedInput("topic", 15, "writer")), 16, "cause"))),
+                    List.of(new StepReport(
+                            "join",
+                            "join",
+                            "App.java:2",
+                            17,
+                            18,
+                            20,
+                            Map.of("late", 19L),
+                            Map.of("kept_no_partner", 1L),
+                            new JoinReport(21, 22, List.of("'a'"), List.of("'b'"), "'c'"))))),
             List.of(new ConnectorReport(
                     "pipeline",
                     "name",
@@ -85,6 +95,6 @@ class PushedReportsTest {
 
     @Test
     void anotherEncodingRequiresAnotherTag() {
-        assertThat(PushedReports.TAG + " " + REPORTS.encode().hashCode()).isEqualTo("reports11 -823402740");
+        assertThat(PushedReports.TAG + " " + REPORTS.encode().hashCode()).isEqualTo("reports12 152670412");
     }
 }

@@ -79,7 +79,7 @@ public final class AppThreads {
             StateRestoreListener restoreListener,
             String server,
             StuckFunctions stuck) {
-        this.monitor = new AppMonitor(context.applicationId(), context.metrics().meter(), stuck);
+        this.monitor = new AppMonitor(context.applicationId(), context.metrics().meter(), stuck, this::topology);
         this.topology = topology;
         this.planning = planning;
         this.context = context;

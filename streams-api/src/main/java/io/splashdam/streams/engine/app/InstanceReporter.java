@@ -14,6 +14,7 @@ import io.splashdam.streams.engine.metrics.AppMeter.Totals;
 import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.metrics.TaskMeter;
 import io.splashdam.streams.engine.metrics.ThisProcess;
+import io.splashdam.streams.engine.monitor.StepTotals;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -71,7 +72,8 @@ public final class InstanceReporter {
                 nodes,
                 operators(nodes),
                 InputLags.inputs(lags),
-                tasks.stream().map(InstanceReporter::task).toList());
+                tasks.stream().map(InstanceReporter::task).toList(),
+                StepTotals.of(app.topology(), meter));
     }
 
     /** The topology changes when a pattern matches other topics. */

@@ -94,8 +94,8 @@ record TableTableJoins<K, V, O, R>(Graph graph, DslTable<K, V> left, DslTable<K,
                 .distinct()
                 .toList();
         OperatorFactory side = context -> {
-            TableTableJoin operator =
-                    new TableTableJoin(context, other, join, isLeft, demand.isOldValueRequired(), !common.isEmpty());
+            TableTableJoin operator = new TableTableJoin(
+                    context, merge, other, join, isLeft, demand.isOldValueRequired(), !common.isEmpty());
             return !common.isEmpty() && !isStored && demand.isOldValueRequired() && context.isOrderOfTime()
                     ? context.shared(merge, () -> new RelatedChanges(context, common))
                             .addSide(context, operator)

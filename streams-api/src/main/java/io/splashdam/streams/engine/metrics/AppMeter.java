@@ -20,6 +20,7 @@ import java.util.function.UnaryOperator;
 public final class AppMeter {
     private final List<TaskMeter> tasks = new CopyOnWriteArrayList<>();
     private final Map<String, Totals> ofClosedTasks = new HashMap<>();
+    private final Map<String, NodeCounts> countsOfClosedTasks = new HashMap<>();
 
     /** The waiting results of the tasks that their threads ran when they were closed, by task id and node. */
     private final Map<String, Map<String, WaitingResults>> waitingAtClose = new HashMap<>();
@@ -52,6 +53,7 @@ public final class AppMeter {
     public synchronized void remove(TaskMeter task) {
         if (tasks.remove(task)) {
             addTo(ofClosedTasks, task, Calls::counters);
+            addCounts(countsOfClosedTasks, task);
         }
     }
 
@@ -104,6 +106,21 @@ public final class AppMeter {
                     each.name,
                     new Totals(each.records, each.busyNs, each.serdeNs, each.errors, kept.apply(each.calls())),
                     Totals::plus);
+        }
+    }
+
+    /** Returns what has become of the records, by the names of the nodes. */
+    public synchronized Map<String, NodeCounts> counts() {
+        Map<String, NodeCounts> all = new HashMap<>(countsOfClosedTasks);
+        tasks.forEach(task -> addCounts(all, task));
+        return all;
+    }
+
+    /** Reads children before their parents, for the reason of {@link OperatorMeter#counts}. */
+    private static void addCounts(Map<String, NodeCounts> sums, TaskMeter task) {
+        for (int i = task.operators().size() - 1; i >= 0; i--) {
+            OperatorMeter operator = task.operators().get(i);
+            sums.merge(operator.name, operator.counts(), NodeCounts::plus);
         }
     }
 

@@ -1,6 +1,10 @@
 package io.splashdam.streams.engine.metrics;
 
 import io.splashdam.broker.console.InstanceReport.Calls;
+import io.splashdam.broker.console.JoinReport;
+import io.splashdam.broker.console.StepReason;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * written for each record. Other threads may read values that are slightly out of date.
  */
 public final class OperatorMeter {
+    private static final StepReason[] REASONS = StepReason.values();
+
     final String name;
     long records;
     long errors;
@@ -27,6 +33,13 @@ public final class OperatorMeter {
     private final TaskMeter task;
     private final int index;
     private long otherCalls;
+    private long forwarded;
+
+    /** The records that were meant for the operator, but were merged or skipped on their way. */
+    private long undelivered;
+
+    private final long[] reasons = new long[REASONS.length];
+    private volatile Supplier<JoinReport> join = () -> JoinReport.NONE;
 
     OperatorMeter(TaskMeter task, int index, String name) {
         this.task = task;
@@ -85,6 +98,39 @@ public final class OperatorMeter {
     /** Counts an exception after which a handler has let the task continue. */
     public void onError() {
         errors++;
+    }
+
+    /** Counts a record that the operator forwards to its children. */
+    public void onForwarded() {
+        forwarded++;
+    }
+
+    /** Counts a record that the operator does not forward, or not in the usual form. */
+    public void count(StepReason reason) {
+        reasons[reason.ordinal()]++;
+    }
+
+    /** Counts a record as received although the operator is not called with it. The caller also counts its reason. */
+    public void onUndelivered() {
+        undelivered++;
+    }
+
+    /** Sets the source of the matches of a join. Other threads call it. */
+    public void setJoin(Supplier<JoinReport> report) {
+        join = report;
+    }
+
+    /** Reads the input last, so that a record in progress does not look like an added one. */
+    NodeCounts counts() {
+        long out = forwarded;
+        Map<StepReason, Long> counted = new EnumMap<>(StepReason.class);
+        for (StepReason reason : REASONS) {
+            if (reasons[reason.ordinal()] > 0) {
+                counted.put(reason, reasons[reason.ordinal()]);
+            }
+        }
+        JoinReport matches = join.get();
+        return new NodeCounts(records + undelivered, out, counted, matches);
     }
 
     /** Returns a number that changes with each call of the operator. */

@@ -1,8 +1,10 @@
 package io.splashdam.streams.engine.monitor;
 
 import io.splashdam.streams.engine.metrics.AppMeter;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 /**
  * Runs the thread that looks at the tasks of an instance. Its samples give the busy time of operators, and find stuck
@@ -18,10 +20,13 @@ public final class AppMonitor {
     private final AppMeter meter;
     private final StuckFunctions stuck;
     private final SlowFrames frames;
+    private final EmptyJoins joins;
     private final Thread thread;
     private volatile boolean isClosing;
 
-    public AppMonitor(String applicationId, AppMeter meter, StuckFunctions stuck) {
+    public AppMonitor(
+            String applicationId, AppMeter meter, StuckFunctions stuck, Supplier<ProcessorTopology> topology) {
+        this.joins = new EmptyJoins(applicationId, () -> StepTotals.of(topology.get(), meter), System.nanoTime());
         this.meter = meter;
         this.stuck = stuck;
         this.frames = new SlowFrames(meter, System.nanoTime());
@@ -58,9 +63,11 @@ public final class AppMonitor {
                 progress = meter.progress();
                 busyNs = progress == before ? busyNs : nowNs;
                 stuck.check(nowNs);
+                joins.check(nowNs, false);
             }
         }
         stuck.check(System.nanoTime());
+        joins.check(System.nanoTime(), true);
     }
 
     /** The interval varies, so that the samples do not fall in step with commits or punctuations. */

@@ -1,5 +1,6 @@
 /**
- * Samples the tasks of an instance, to find slow operators and stuck functions (ADR 73).
+ * Samples the tasks of an instance, to find slow operators and stuck functions (ADR 73). {@link StepTotals} reads
+ * their counters (ADR 193).
  *
  * <p>The thread of {@link AppMonitor} takes the samples. Any thread may read the results.
  */

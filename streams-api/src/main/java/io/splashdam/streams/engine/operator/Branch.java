@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.operator;
 
+import io.splashdam.broker.console.StepReason;
+import io.splashdam.streams.engine.metrics.OperatorMeter;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -11,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Branch implements StatelessOperator {
     private final Output output;
+    private final OperatorMeter meter;
     private final List<BiPredicate<@Nullable Object, @Nullable Object>> predicates;
     private final List<String> names;
     private final @Nullable String defaultName;
@@ -28,8 +31,9 @@ public final class Branch implements StatelessOperator {
         String defaultName();
     }
 
-    private Branch(Output output, Branches branches) {
-        this.output = output;
+    private Branch(OperatorContext context, Branches branches) {
+        this.output = context.output();
+        this.meter = context.meter();
         this.predicates = branches.predicates();
         this.names = branches.names();
         this.defaultName = branches.defaultName();
@@ -37,7 +41,7 @@ public final class Branch implements StatelessOperator {
 
     /** Returns a factory for the operator. {@code branches} is read when a task is built. */
     public static OperatorFactory of(Branches branches) {
-        OperatorFactory plain = context -> new Branch(context.output(), branches);
+        OperatorFactory plain = context -> new Branch(context, branches);
         return plain.as(OperatorKind.BRANCH);
     }
 
@@ -46,6 +50,8 @@ public final class Branch implements StatelessOperator {
         String branch = branch(in.key().get(), in.value().get());
         if (branch != null) {
             output.forward(in, output.indexOf(branch));
+        } else {
+            meter.count(StepReason.NO_BRANCH);
         }
     }
 

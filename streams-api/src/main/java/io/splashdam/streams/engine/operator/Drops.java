@@ -1,8 +1,10 @@
 package io.splashdam.streams.engine.operator;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.console.StepReason;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.metrics.DropCounts;
+import io.splashdam.streams.engine.metrics.OperatorMeter;
 import io.splashdam.streams.engine.time.LineHeader;
 import java.util.EnumMap;
 import java.util.Map;
@@ -19,11 +21,13 @@ public final class Drops {
     private final String node;
     private final String label;
     private final TaskProgress progress;
+    private final OperatorMeter meter;
     private final DropCounts counts;
     private final Map<Cause, Runnable> counters = new EnumMap<>(Cause.class);
 
     /** Creates the counters of a node, which messages name with {@code label}. */
-    public Drops(String node, String label, TaskProgress progress, DropCounts counts) {
+    public Drops(String node, String label, TaskProgress progress, OperatorMeter meter, DropCounts counts) {
+        this.meter = meter;
         this.node = node;
         this.label = label;
         this.progress = progress;
@@ -110,6 +114,25 @@ public final class Drops {
             counters.put(cause, counter);
         }
         counter.run();
+        StepReason reason = reasonOf(cause);
+        if (reason != null) {
+            meter.count(reason);
+        }
+    }
+
+    /** Returns null if the record has a result, is counted as one without a partner, or has never been read. */
+    private static @Nullable StepReason reasonOf(Cause cause) {
+        return switch (cause) {
+            case LATE, LATE_PARTITION_BEHIND -> StepReason.LATE;
+            case SAVED_LATE -> StepReason.SAVED_LATE;
+            case NULL_KEY -> StepReason.NULL_KEY;
+            case NULL_VALUE -> StepReason.NULL_VALUE;
+            case NULL_FOREIGN_KEY -> StepReason.NULL_FOREIGN_KEY;
+            case INVALID_TIMESTAMP -> StepReason.INVALID_TIMESTAMP;
+            case HANDLER -> StepReason.SKIPPED;
+            case DEAD_LETTER -> StepReason.DEAD_LETTER;
+            case LATE_FOR_SOME_WINDOWS, LATE_FOR_TABLE, BEFORE_TABLE, DELETED -> null;
+        };
     }
 
     /** Notes the grace period that a dropped record would have needed. */

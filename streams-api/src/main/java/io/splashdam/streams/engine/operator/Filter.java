@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.operator;
 
+import io.splashdam.broker.console.StepReason;
+import io.splashdam.streams.engine.metrics.OperatorMeter;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
@@ -7,14 +9,16 @@ import org.jspecify.annotations.Nullable;
 /** Forwards the records that match a predicate. */
 public final class Filter implements StatelessOperator {
     private final Output output;
+    private final OperatorMeter meter;
     private final BiPredicate<@Nullable Object, @Nullable Object> predicate;
     private final boolean kept;
 
     /** The records that were forwarded since the last {@link #readAhead}, minus those that were dropped. */
     private long forwardedSurplus;
 
-    private Filter(Output output, BiPredicate<@Nullable Object, @Nullable Object> predicate, boolean kept) {
-        this.output = output;
+    private Filter(OperatorContext context, BiPredicate<@Nullable Object, @Nullable Object> predicate, boolean kept) {
+        this.output = context.output();
+        this.meter = context.meter();
         this.predicate = predicate;
         this.kept = kept;
     }
@@ -25,7 +29,7 @@ public final class Filter implements StatelessOperator {
      * @param kept true to forward the records that match, false to forward all others
      */
     public static OperatorFactory of(BiPredicate<@Nullable Object, @Nullable Object> predicate, boolean kept) {
-        OperatorFactory plain = context -> new Filter(context.output(), predicate, kept);
+        OperatorFactory plain = context -> new Filter(context, predicate, kept);
         return plain.as(OperatorKind.FILTER);
     }
 
@@ -36,6 +40,7 @@ public final class Filter implements StatelessOperator {
             output.forward(in);
         } else {
             forwardedSurplus--;
+            meter.count(StepReason.FILTERED);
         }
     }
 

@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.operator;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.engine.metrics.CallMeter;
+import io.splashdam.streams.engine.metrics.OperatorMeter;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.time.EventClock;
@@ -87,6 +88,9 @@ public interface OperatorContext {
 
     /** Returns the counters of the records that this operator drops. */
     Drops drops();
+
+    /** Returns the meter in which this operator counts the records that it leaves out on purpose, such as filtered ones. */
+    OperatorMeter meter();
 
     /** Creates the meter for the asynchronous calls or the retries of this operator. */
     CallMeter callMeter();

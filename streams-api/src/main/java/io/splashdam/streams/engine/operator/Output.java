@@ -16,6 +16,7 @@ public final class Output {
     /** Stands for all children in the place of an index. */
     public static final int ALL_CHILDREN = Integer.MIN_VALUE;
 
+    private final OperatorMeter meter;
     private Child[] children = {};
     private @Nullable OperatorFailureHandler failureHandler;
     private @Nullable String excludedName;
@@ -50,9 +51,11 @@ public final class Output {
     /**
      * Creates an output without children.
      *
+     * @param meter the meter of the node that forwards the records
      * @param failureHandler handles the exceptions of operators; null if such an exception stops the application
      */
-    public Output(@Nullable OperatorFailureHandler failureHandler) {
+    public Output(OperatorMeter meter, @Nullable OperatorFailureHandler failureHandler) {
+        this.meter = meter;
         this.failureHandler = failureHandler;
     }
 
@@ -62,12 +65,12 @@ public final class Output {
      * @param isGuarded true if the operator runs the user's code, whose exceptions go to the failure handler
      * @param edge null if the child receives each record at once and unchanged
      */
-    public void add(String name, Operator operator, OperatorMeter meter, boolean isGuarded, @Nullable Edge edge) {
+    public void add(String name, Operator operator, OperatorMeter childMeter, boolean isGuarded, @Nullable Edge edge) {
         if (name.equals(excludedName)) {
             excludedChild = children.length;
         }
         children = Arrays.copyOf(children, children.length + 1);
-        children[children.length - 1] = new Child(name, operator, meter, isGuarded, edge);
+        children[children.length - 1] = new Child(name, operator, childMeter, isGuarded, edge);
     }
 
     /**
@@ -163,6 +166,7 @@ public final class Output {
      */
     public void forward(Row row) {
         if (children.length == 1 && excludedChild < 0 && interceptor == null) {
+            meter.onForwarded();
             deliver(row, children[0]);
         } else {
             forward(row, ALL_CHILDREN);
@@ -185,6 +189,9 @@ public final class Output {
 
     /** Forwards a record like {@link #forward(Row, int)}, but not to the interceptor. */
     public void deliver(Row row, int child) {
+        if (child != excludedChild) {
+            meter.onForwarded();
+        }
         if (child != ALL_CHILDREN) {
             deliver(row, children[child]);
             return;

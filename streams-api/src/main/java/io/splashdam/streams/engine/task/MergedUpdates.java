@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.task;
 
+import io.splashdam.broker.console.StepReason;
 import io.splashdam.streams.engine.metrics.OperatorMeter;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Output;
@@ -87,6 +88,7 @@ final class MergedUpdates implements Output.Edge {
         boolean isSample = entry == null || (entry.updates > 2 && Integer.bitCount(entry.updates) == 1);
         Row record = sink.prepare(update, !isSample);
         if (record == null) {
+            meter.onUndelivered();
             return;
         }
         long size = ENTRY_BYTES + 2 * TopicLimits.batchBytes(record);
@@ -98,6 +100,9 @@ final class MergedUpdates implements Output.Edge {
             entry = new Entry(record, entry == null ? 0 : entry.updates);
             entries.add(entry);
             lastOfRow.put(source.row, entry);
+        } else {
+            meter.onUndelivered();
+            meter.count(StepReason.MERGED);
         }
         bytes += size - entry.bytes;
         entry.bytes = size;

@@ -4,6 +4,7 @@ import io.splashdam.state.store.RawStore;
 import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.engine.metrics.CallMeter;
+import io.splashdam.streams.engine.metrics.OperatorMeter;
 import io.splashdam.streams.engine.metrics.TaskMeter;
 import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -98,7 +99,7 @@ final class TaskContext {
         this.punctuations = new Punctuations(policy.failureHandler(), meter);
         this.places = CallStore.count(topology) == 0 ? null : new WaitingPlaces(topology, part, partition, environment);
         for (TopologyNode topologyNode : part.nodes()) {
-            outputs.put(topologyNode.name(), new Output(policy.failureHandler()));
+            outputs.put(topologyNode.name(), new Output(meter.of(topologyNode.name()), policy.failureHandler()));
         }
     }
 
@@ -114,6 +115,7 @@ final class TaskContext {
                         node,
                         topology.nodeLabel(node),
                         taskProgress,
+                        meter.of(node),
                         environment.metrics().drops()));
     }
 
@@ -211,6 +213,11 @@ final class TaskContext {
         @Override
         public Drops drops() {
             return TaskContext.this.drops(node.name());
+        }
+
+        @Override
+        public OperatorMeter meter() {
+            return meter.of(node.name());
         }
 
         @Override

@@ -1,8 +1,11 @@
 package io.splashdam.streams.engine.operator.foreignkey;
 
+import io.splashdam.broker.console.StepReason;
 import io.splashdam.state.ByteSink;
+import io.splashdam.streams.engine.metrics.OperatorMeter;
 import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.JoinMatches;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;
@@ -16,6 +19,8 @@ import io.splashdam.streams.engine.serde.Codec;
  */
 public final class ForeignTableJoin implements Operator {
     private final Output output;
+    private final OperatorMeter meter;
+    private final JoinMatches matches;
     private final Drops drops;
     private final SubscriptionStore subscriptions;
     private final Codec<?> keySerde;
@@ -28,6 +33,8 @@ public final class ForeignTableJoin implements Operator {
         this.isForward = isForward;
         this.foreignKeySerde = join.foreignKeyCodec(context);
         this.output = context.output();
+        this.meter = context.meter();
+        this.matches = JoinMatches.of(context, join.store());
         this.drops = context.drops();
         this.subscriptions = new SubscriptionStore(context, join);
         this.keySerde = join.leftKeyCodec(context);
@@ -47,11 +54,18 @@ public final class ForeignTableJoin implements Operator {
         }
         byte[] value = in.value().isNull() ? null : in.value().toArray(foreignValueSerde, bytes);
         byte[] foreignKey = in.key().toArray(foreignKeySerde, bytes);
+        boolean hasSubscriber = false;
         for (SubscriptionMessage subscription : subscriptions.of(in.key())) {
+            hasSubscriber = true;
             Object response = isForward
                     ? ResultMessage.response(ResultMessage.Kind.PARTNER, subscription, foreignKey, value)
                     : new SubscriptionResponse(subscription.hash(), value, subscription.primaryPartition());
             output.forward(in.with(Field.of(subscription.primaryKey(), keySerde), Field.of(response)));
+        }
+        if (value != null && hasSubscriber) {
+            matches.onMatch(in.key());
+        } else if (value != null) {
+            meter.count(StepReason.RIGHT_NO_PARTNER_ON_ARRIVAL);
         }
     }
 }

@@ -1,7 +1,10 @@
 package io.splashdam.streams.engine.operator.foreignkey;
 
+import io.splashdam.broker.console.StepReason;
 import io.splashdam.state.ByteSink;
+import io.splashdam.streams.engine.metrics.OperatorMeter;
 import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.JoinMatches;
 import io.splashdam.streams.engine.operator.NextKeys;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -18,17 +21,23 @@ import io.splashdam.streams.engine.serde.Codec;
  */
 public final class SubscriptionJoin implements Operator {
     private final Output output;
+    private final OperatorMeter meter;
+    private final JoinMatches matches;
     private final TableView.Lookup table;
     private final Codec<?> keySerde;
     private final Codec<?> foreignValueSerde;
     private final Codec<?> foreignKeySerde;
     private final boolean isForward;
+    private final StepReason reasonOfMiss;
     private final ByteSink bytes = new ByteSink(256);
 
     private SubscriptionJoin(OperatorContext context, ForeignKeyJoin join, TableView table, boolean isForward) {
         this.isForward = isForward;
+        this.reasonOfMiss = join.isLeft() ? StepReason.KEPT_NO_PARTNER : StepReason.LEFT_NO_PARTNER_ON_ARRIVAL;
         this.foreignKeySerde = join.foreignKeyCodec(context);
         this.output = context.output();
+        this.meter = context.meter();
+        this.matches = JoinMatches.of(context, join.store());
         this.table = ForeignKeyJoin.open(table, context);
         this.keySerde = join.leftKeyCodec(context);
         this.foreignValueSerde = join.foreignValueCodec(context);
@@ -52,6 +61,10 @@ public final class SubscriptionJoin implements Operator {
         TableView.Found found = in.key().isNull() ? TableView.Found.NOTHING : table.findLatest(in.key());
         // A store that was restored from its source topic may have bytes that stand for null.
         boolean isFound = found.value().get() != null;
+        // In a left join, the deletion of a row can be a subscription without a hash.
+        if (!subscription.instruction().isDeletion() && subscription.hash() != null) {
+            count(in.key(), isFound);
+        }
         boolean isAnswered = switch (subscription.instruction()) {
             case DELETE_KEY_NO_PROPAGATE -> false;
             case DELETE_KEY_AND_PROPAGATE, PROPAGATE_NULL_IF_NO_FK_VAL_AVAILABLE -> true;
@@ -76,6 +89,20 @@ public final class SubscriptionJoin implements Operator {
                     in.headers(),
                     in.origin()));
         }
+    }
+
+    private void count(Field foreignKey, boolean isFound) {
+        if (isFound) {
+            matches.onMatch();
+        } else {
+            matches.onMiss(true, foreignKey);
+            meter.count(reasonOfMiss);
+        }
+    }
+
+    @Override
+    public void flush() {
+        matches.sampleTable(table::anyKey);
     }
 
     @Override

@@ -2,7 +2,9 @@ package io.splashdam.streams.engine.operator.join;
 
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.store.RawWindowStore;
+import io.splashdam.streams.engine.metrics.OperatorMeter;
 import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.JoinMatches;
 import io.splashdam.streams.engine.operator.LateRecords;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -23,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JoinBuffer implements Operator {
     private final Output output;
+    private final OperatorMeter meter;
+    private final JoinMatches matches;
     private final RawWindowStore store;
     private final TaskProgress taskProgress;
     private final EventClock clock;
@@ -51,6 +55,8 @@ public final class JoinBuffer implements Operator {
         Side side = plan.mine();
         this.plan = plan;
         this.output = context.output();
+        this.meter = context.meter();
+        this.matches = JoinMatches.of(context, plan.left().store());
         this.store = new RawWindowStore(context.store(side.store()));
         this.taskProgress = context.progress();
         this.isExact = plan.isExact(taskProgress, store);
@@ -95,13 +101,19 @@ public final class JoinBuffer implements Operator {
         long lateUpToMs = isExact
                 ? time.lateUpToMs(plan.afterMs(), plan.windows().gracePeriodMs())
                 : Math.max(store.streamTimeMs(), timestampMs) - retentionMs;
-        long matches = time.matches();
+        long pairs = time.matches();
+        long misses = matches.misses();
         output.forward(in);
         boolean isLate = timestampMs <= lateUpToMs;
         boolean isAwaited = !plan.isOuter() && timestampMs > lateUpToMs - plan.beforeMs();
-        boolean isTaken = !isLate || (isExact && (isAwaited || time.matches() > matches));
+        boolean isTaken = !isLate || (isExact && (isAwaited || time.matches() > pairs));
         if (isTaken || !plan.isLateKept()) {
             put(in);
+        }
+        // Only this node knows whether a record counts as late instead. The record of an outer side waits for its
+        // result.
+        if (isTaken && !plan.isOuter() && matches.misses() > misses) {
+            meter.count(JoinMatches.onArrival(plan.isLeft()));
         }
         if (isLate) {
             late.addMissedWindow(timestampMs, timestampMs);

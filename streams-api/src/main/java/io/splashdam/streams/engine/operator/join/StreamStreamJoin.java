@@ -1,11 +1,14 @@
 package io.splashdam.streams.engine.operator.join;
 
+import io.splashdam.broker.console.StepReason;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.index.SlotList;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.state.store.RawWindowStore;
+import io.splashdam.streams.engine.metrics.OperatorMeter;
 import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.JoinMatches;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;
@@ -36,6 +39,8 @@ public final class StreamStreamJoin implements Operator {
     public static final KeyLayout WAITING_KEYS = KeyLayout.between(WaitingRecords.KEY_AT, 0);
 
     private final Output output;
+    private final OperatorMeter meter;
+    private final JoinMatches matches;
     private final TaskProgress taskProgress;
     private final EventClock clock;
     private final List<EventClock> clocksOfSides;
@@ -119,6 +124,8 @@ public final class StreamStreamJoin implements Operator {
 
     private StreamStreamJoin(OperatorContext context, SideConfig plan) {
         this.output = context.output();
+        this.meter = context.meter();
+        this.matches = JoinMatches.of(context, plan.left().store());
         this.taskProgress = context.progress();
         this.clock = context.clock();
         this.drops = context.drops();
@@ -278,7 +285,12 @@ public final class StreamStreamJoin implements Operator {
                 emit(in, otherValues.get(slot), Math.max(timestampMs, found.timeMs(i)));
             }
         }
-        if (!hasMatched && plan.isOuter()) {
+        if (hasMatched) {
+            matches.onMatch(in.key());
+            return;
+        }
+        matches.onMiss(plan.isLeft(), in.key());
+        if (plan.isOuter()) {
             await(in);
         }
     }
@@ -304,6 +316,9 @@ public final class StreamStreamJoin implements Operator {
 
     private void emit(Row in, @Nullable Object other, long timestampMs) {
         Field joined = Field.of(joined(in, plan.isLeft(), other));
+        if (other == null) {
+            meter.count(StepReason.KEPT_NO_PARTNER);
+        }
         output.forward(new Row(in.key(), joined, timestampMs, in.headers(), in.origin()));
     }
 
@@ -391,6 +406,7 @@ public final class StreamStreamJoin implements Operator {
                 OperatorFailureHandler.handle(operatorFailureHandler, name, row, e);
                 continue;
             }
+            meter.count(StepReason.KEPT_NO_PARTNER);
             output.forward((in == null ? row : in.withTimestamp(waited.timestampMs())).with(waitedKey, joined));
         }
     }

@@ -1,8 +1,11 @@
 package io.splashdam.streams.engine.operator.join;
 
+import io.splashdam.broker.console.StepReason;
 import io.splashdam.state.store.RawStore;
+import io.splashdam.streams.engine.metrics.OperatorMeter;
 import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.JoinMatches;
 import io.splashdam.streams.engine.operator.NextKeys;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -26,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StreamTableJoin implements Operator {
     private final Output output;
+    private final OperatorMeter meter;
+    private final JoinMatches matches;
     private final Drops drops;
     private final TableView.Lookup table;
     private final @Nullable BiFunction<@Nullable Object, @Nullable Object, @Nullable Object> keyOf;
@@ -54,6 +59,8 @@ public final class StreamTableJoin implements Operator {
             boolean isLeft,
             Joiner joiner) {
         this.output = context.output();
+        this.meter = context.meter();
+        this.matches = JoinMatches.of(context, context.name());
         this.drops = context.drops();
         this.table = table.open(context);
         // A global table is filled before the first record.
@@ -109,12 +116,28 @@ public final class StreamTableJoin implements Operator {
         }
         if (other == null && !key.isNull() && isBeforeHistory(in.timestampMs())) {
             drops.addBeforeHistory(in);
-        } else if (other != null || isLeft) {
-            output.forward(in.withValue(
-                    joiner.apply(in.key().get(), key.get(), in.value().get(), other)));
+        } else if (other != null) {
+            matches.onMatch();
+            output.forward(joined(in, key, other));
         } else {
+            onMiss(in, key);
+        }
+    }
+
+    private void onMiss(Row in, Field key) {
+        matches.onMiss(true, key);
+        if (isLeft) {
+            Row joined = joined(in, key, null);
+            meter.count(StepReason.KEPT_NO_PARTNER);
+            output.forward(joined);
+        } else {
+            meter.count(StepReason.NO_PARTNER);
             early.onMiss(in);
         }
+    }
+
+    private Row joined(Row in, Field key, @Nullable Object other) {
+        return in.withValue(joiner.apply(in.key().get(), key.get(), in.value().get(), other));
     }
 
     private void reportIfOlder(Row in, TableView.Found row) {
@@ -135,6 +158,7 @@ public final class StreamTableJoin implements Operator {
     @Override
     public void flush() {
         early.report();
+        matches.sampleTable(table::anyKey);
     }
 
     private Field lookupKey(Row in) {

@@ -1,7 +1,10 @@
 package io.splashdam.streams.engine.operator.join;
 
+import io.splashdam.broker.console.StepReason;
+import io.splashdam.streams.engine.metrics.OperatorMeter;
 import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.JoinMatches;
 import io.splashdam.streams.engine.operator.NextKeys;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -22,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TableTableJoin implements Operator {
     private final Output output;
+    private final OperatorMeter meter;
+    private final JoinMatches matches;
     private final Drops drops;
     private final TableView.Lookup other;
     private final Join join;
@@ -56,17 +61,21 @@ public final class TableTableJoin implements Operator {
     /**
      * Creates one side of a join.
      *
+     * @param name identifies the join, and is the same for both sides
      * @param isLeft true for the table on which the join was called
      * @param areRelated true if one change reaches both sides, as with a table and its filter
      */
     public TableTableJoin(
             OperatorContext context,
+            String name,
             TableView other,
             Join join,
             boolean isLeft,
             boolean isOldValueSent,
             boolean areRelated) {
         this.output = context.output();
+        this.meter = context.meter();
+        this.matches = JoinMatches.of(context, name);
         this.drops = context.drops();
         this.other = other.open(context);
         this.join = join;
@@ -92,6 +101,9 @@ public final class TableTableJoin implements Operator {
         Object otherValue = found.value().get();
         Object value = in.value().get();
         Object oldValue = in.oldObject();
+        if (value != null) {
+            count(in.key(), otherValue != null);
+        }
         boolean isAbsent = otherValue == null && (!isKept() || (value == null && oldValue == null));
         if (isAbsent && !(value == null && isOtherAhead)) {
             return;
@@ -102,8 +114,20 @@ public final class TableTableJoin implements Operator {
         output.forward(in.withChange(joined, old).withTimestamp(timestampMs));
     }
 
+    private void count(Field key, boolean hasPartner) {
+        if (hasPartner) {
+            matches.onMatch(key);
+            return;
+        }
+        matches.onMiss(isLeft, key);
+        meter.count(isKept() ? StepReason.KEPT_NO_PARTNER : JoinMatches.onArrival(isLeft));
+    }
+
     /** Joins a change of this side with a simultaneous change of the other side. Both must have old values. */
     void joinChanges(Row in, Row ofOther) {
+        if (!in.value().isNull() && !ofOther.value().isNull()) {
+            matches.onMatch(in.key());
+        }
         Object key = in.key().get();
         Field joined = Field.of(joined(key, in.value().get(), ofOther.value().get()));
         Field old = Field.of(joined(key, in.oldObject(), ofOther.oldObject()));
@@ -117,6 +141,13 @@ public final class TableTableJoin implements Operator {
             output.forward(in.withChange(Field.NULL, null));
         } else {
             drops.addExpiredWindow(in);
+        }
+    }
+
+    @Override
+    public void flush() {
+        if (isLeft) {
+            matches.sampleTable(other::anyKey);
         }
     }
 
@@ -177,6 +208,11 @@ public final class TableTableJoin implements Operator {
         public void advance(long timestampMs) {
             left.advance(timestampMs);
             right.advance(timestampMs);
+        }
+
+        @Override
+        public Field anyKey() {
+            return left.anyKey();
         }
 
         @Override

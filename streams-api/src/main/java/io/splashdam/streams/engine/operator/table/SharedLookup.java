@@ -27,4 +27,9 @@ final class SharedLookup implements TableView.Lookup {
         byte[] value = shared.<byte @Nullable []>read(store -> store.get(wanted));
         return value == null ? TableView.Found.NOTHING : TableView.Found.in(value, 0, value.length, valueSerde);
     }
+
+    @Override
+    public Field anyKey() {
+        return shared.read(store -> StoredFields.firstKey(store, new byte[0], keySerde));
+    }
 }

@@ -1,10 +1,12 @@
 package io.splashdam.streams.engine.operator.table;
 
 import io.splashdam.state.ByteSink;
+import io.splashdam.state.StateCursor;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.StoreValues;
 import org.jspecify.annotations.Nullable;
 
@@ -58,5 +60,19 @@ public final class StoredFields {
                         values.codec(),
                         store.sourceObject(slot));
         output.forward(isOldValueSent ? row.withChange(row.value(), of(values, store.committedValue(slot))) : row);
+    }
+
+    /** Returns the first key after a prefix, or {@link Field#NULL}. A store of the application is not read, because it would see the call. */
+    static Field firstKey(RawStore store, byte[] prefix, Codec<?> codec) {
+        if (store.external() != null) {
+            return Field.NULL;
+        }
+        try (StateCursor entries = store.range(prefix.length == 0 ? null : prefix, null)) {
+            if (!entries.next()) {
+                return Field.NULL;
+            }
+            byte[] key = entries.key();
+            return Field.copyOf(key, prefix.length, key.length - prefix.length, codec);
+        }
     }
 }

@@ -1,8 +1,11 @@
 package io.splashdam.streams.engine.operator.table;
 
+import io.splashdam.broker.console.StepReason;
+import io.splashdam.streams.engine.metrics.OperatorMeter;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.NextKeys;
 import io.splashdam.streams.engine.operator.Operator;
+import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
@@ -15,16 +18,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TableMap implements Operator {
     private final Output output;
+    private final OperatorMeter meter;
     private final BiFunction<@Nullable Object, Object, @Nullable Object> mapper;
     private final boolean isFilter;
     private final boolean isOldValueSent;
 
     private TableMap(
-            Output output,
+            OperatorContext context,
             BiFunction<@Nullable Object, Object, @Nullable Object> mapper,
             boolean isFilter,
             boolean isOldValueSent) {
-        this.output = output;
+        this.output = context.output();
+        this.meter = context.meter();
         this.mapper = mapper;
         this.isFilter = isFilter;
         this.isOldValueSent = isOldValueSent;
@@ -41,7 +46,7 @@ public final class TableMap implements Operator {
             BiFunction<@Nullable Object, Object, @Nullable Object> mapper,
             boolean isFilter,
             TableRequirements requirements) {
-        return context -> new TableMap(context.output(), mapper, isFilter, requirements.isOldValueRequired());
+        return context -> new TableMap(context, mapper, isFilter, requirements.isOldValueRequired());
     }
 
     /** Returns a factory like {@link #of}, but keeps the mapped table in a store of its own. */
@@ -51,7 +56,11 @@ public final class TableMap implements Operator {
             boolean isFilter,
             TableRequirements requirements) {
         return context -> new MaterializedMap(
-                new TableState(context, store, requirements), mapper, isFilter && requirements.isOldValueRequired());
+                new TableState(context, store, requirements),
+                context.meter(),
+                mapper,
+                isFilter,
+                isFilter && requirements.isOldValueRequired());
     }
 
     @Override
@@ -59,9 +68,14 @@ public final class TableMap implements Operator {
         Object key = in.key().get();
         Object value = map(mapper, key, in.value().get());
         Object replaced = isOldValueSent ? map(mapper, key, in.oldObject()) : null;
-        if (!isFilter || !isOldValueSent || value != null || replaced != null) {
-            output.forward(in.withChange(Field.of(value), isOldValueSent ? Field.of(replaced) : null));
+        if (isFilter && isOldValueSent && value == null && replaced == null) {
+            meter.count(StepReason.FILTERED);
+            return;
         }
+        if (isFilter && value == null && !in.value().isNull()) {
+            meter.count(StepReason.FILTERED_AS_DELETION);
+        }
+        output.forward(in.withChange(Field.of(value), isOldValueSent ? Field.of(replaced) : null));
     }
 
     @Override
@@ -80,12 +94,18 @@ public final class TableMap implements Operator {
     private static final class MaterializedMap implements Operator {
         private final TableState state;
         private final BiFunction<@Nullable Object, Object, @Nullable Object> mapper;
+        private final OperatorMeter meter;
+        private final boolean isFilter;
         private final boolean isNothingDropped;
 
         MaterializedMap(
                 TableState state,
+                OperatorMeter meter,
                 BiFunction<@Nullable Object, Object, @Nullable Object> mapper,
+                boolean isFilter,
                 boolean isNothingDropped) {
+            this.meter = meter;
+            this.isFilter = isFilter;
             this.state = state;
             this.mapper = mapper;
             this.isNothingDropped = isNothingDropped;
@@ -98,9 +118,18 @@ public final class TableMap implements Operator {
                 return;
             }
             Object value = map(mapper, in.key().get(), in.value().get());
+            if (isFilter && value == null && !in.value().isNull()) {
+                countFiltered(slot);
+            }
             if (!isNothingDropped || value != null || state.store().isPresent(slot)) {
                 state.update(slot, in, Field.of(value), state.oldValue(slot, null), in.timestampMs());
             }
+        }
+
+        /** A cache does not forward the deletion of a row that the table has never had. */
+        private void countFiltered(int slot) {
+            boolean isForwarded = state.store().isPresent(slot) || !(isNothingDropped || state.isCaching());
+            meter.count(isForwarded ? StepReason.FILTERED_AS_DELETION : StepReason.FILTERED);
         }
 
         @Override

@@ -1,7 +1,10 @@
 package io.splashdam.streams.engine.operator.table;
 
+import io.splashdam.broker.console.StepReason;
+import io.splashdam.streams.engine.metrics.OperatorMeter;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Operator;
+import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
@@ -20,10 +23,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TableRegroup implements Operator {
     private final Output output;
+    private final OperatorMeter meter;
     private final BiFunction<Object, Object, ? extends Map.Entry<?, ?>> selector;
 
-    private TableRegroup(Output output, BiFunction<Object, Object, ? extends Map.Entry<?, ?>> selector) {
-        this.output = output;
+    private TableRegroup(OperatorContext context, BiFunction<Object, Object, ? extends Map.Entry<?, ?>> selector) {
+        this.output = context.output();
+        this.meter = context.meter();
         this.selector = selector;
     }
 
@@ -33,7 +38,7 @@ public final class TableRegroup implements Operator {
      * @param selector returns the group and the value of a row; a row belongs to no group if either of them is null
      */
     public static OperatorFactory of(BiFunction<Object, Object, ? extends Map.Entry<?, ?>> selector) {
-        return context -> new TableRegroup(context.output(), selector);
+        return context -> new TableRegroup(context, selector);
     }
 
     @Override
@@ -61,6 +66,9 @@ public final class TableRegroup implements Operator {
         if (old != null && now != null && old.getKey().equals(now.getKey())) {
             forward(in, now.getKey(), old.getValue(), now.getValue());
             return;
+        }
+        if (old == null && now == null && !in.value().isNull()) {
+            meter.count(StepReason.NULL_KEY);
         }
         if (old != null) {
             forward(in, old.getKey(), old.getValue(), null);

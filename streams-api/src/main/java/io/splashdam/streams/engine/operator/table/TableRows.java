@@ -1,7 +1,10 @@
 package io.splashdam.streams.engine.operator.table;
 
+import io.splashdam.broker.console.StepReason;
+import io.splashdam.streams.engine.metrics.OperatorMeter;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Operator;
+import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
@@ -20,20 +23,22 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TableRows implements Operator {
     private final Output output;
+    private final OperatorMeter meter;
     private final Mapper mapper;
 
     /** Returns the keys and values of the rows for a key and a value of the table. */
     @FunctionalInterface
     public interface Mapper extends BiFunction<Object, Object, Iterable<? extends Map.Entry<?, ?>>> {}
 
-    private TableRows(Output output, Mapper mapper) {
-        this.output = output;
+    private TableRows(OperatorContext context, Mapper mapper) {
+        this.output = context.output();
+        this.meter = context.meter();
         this.mapper = mapper;
     }
 
     /** Returns a factory for the operator, whose table must provide the replaced values. */
     public static OperatorFactory of(Mapper mapper) {
-        return context -> new TableRows(context.output(), mapper);
+        return context -> new TableRows(context, mapper);
     }
 
     @Override
@@ -44,10 +49,14 @@ public final class TableRows implements Operator {
         }
         Object key = in.key().get();
         if (key == null || in.isSuperseded()) {
+            meter.count(key == null ? StepReason.NULL_KEY : StepReason.MERGED);
             return;
         }
         Map<Object, @Nullable Object> oldRows = rows(key, in.oldObject());
         Map<Object, @Nullable Object> newRows = rows(key, in.value().get());
+        if (oldRows.isEmpty() && newRows.isEmpty()) {
+            meter.count(StepReason.NO_RESULT);
+        }
         for (Object oldKey : oldRows.keySet()) {
             if (!newRows.containsKey(oldKey)) {
                 output.forward(in.with(Field.of(oldKey), Field.NULL));

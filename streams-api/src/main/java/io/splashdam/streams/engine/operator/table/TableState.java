@@ -117,6 +117,10 @@ public final class TableState {
         return store;
     }
 
+    boolean isCaching() {
+        return isCaching;
+    }
+
     /** Implements {@link Operator#readAhead}. */
     void readAhead(NextKeys keys) {
         keys.load(store, keySerde);

@@ -93,6 +93,11 @@ public interface TableView {
         /** Advances the time of the table's store to the timestamp of a record that is about to be joined. */
         default void advance(long timestampMs) {}
 
+        /** Returns any key of the table's store as an example, or {@link Field#NULL} if none is known. */
+        default Field anyKey() {
+            return Field.NULL;
+        }
+
         /** Implements {@link Operator#readAhead}. */
         default void readAhead(NextKeys keys) {}
     }
@@ -220,6 +225,11 @@ public interface TableView {
         }
 
         @Override
+        public Field anyKey() {
+            return StoredFields.firstKey(store, new byte[0], keySerde);
+        }
+
+        @Override
         public void readAhead(NextKeys keys) {
             keys.load(store, keySerde);
         }
@@ -243,6 +253,11 @@ public interface TableView {
         @Override
         public void advance(long timestampMs) {
             upstream.advance(timestampMs);
+        }
+
+        @Override
+        public Field anyKey() {
+            return upstream.anyKey();
         }
 
         @Override

@@ -35,4 +35,9 @@ final class VersionedLookup implements TableView.Lookup {
                 ? TableView.Found.NOTHING
                 : new TableView.Found(Field.of(ended.value(), values.codec()), ended.validFromMs());
     }
+
+    @Override
+    public Field anyKey() {
+        return StoredFields.firstKey(store, VersionedStore.latestKey(null), keySerde);
+    }
 }

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.operator.window;
 
+import io.splashdam.broker.console.StepReason;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.index.SlotList;
 import io.splashdam.state.store.RawWindowStore;
@@ -44,6 +45,8 @@ public final class Deduplicate implements Operator {
     public void process(Row in) {
         if (in.key().isNull() || isFirst(in.key().toArray(keys, buffer), in.timestampMs())) {
             context.output().forward(in);
+        } else {
+            context.meter().count(StepReason.DUPLICATE);
         }
     }
 

@@ -1,0 +1,142 @@
+package io.splashdam.streams.engine.monitor;
+
+import io.splashdam.streams.engine.topology.CallSite;
+import io.splashdam.streams.engine.topology.KeyRoute;
+import io.splashdam.streams.engine.topology.OperatorKind;
+import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.TopologyNode;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Holds the nodes that one call of the DSL has added. The core nodes do its work. The others only carry records to or from the core,
+ * possibly in another process, so only their losses count.
+ *
+ * <pre>
+ *   count:   drop null keys ─► sink ══► source ─► count
+ *            └───── others ───────┘     └─── core ────┘
+ * </pre>
+ */
+record StepNodes(CallSite call, TopologyNode main, List<TopologyNode> core, List<TopologyNode> others) {
+    private static final CallSite UNKNOWN = new CallSite("", "", 0);
+    private static final Pattern GENERATED = Pattern.compile("\\d{10}");
+    private static final Pattern SUFFIX = Pattern.compile("(-cogroup)?-(merge|result)$");
+
+    /** Returns the steps in the order of their calls. */
+    static List<StepNodes> of(ProcessorTopology topology) {
+        Map<Object, List<TopologyNode>> byCall = new LinkedHashMap<>();
+        Stream.concat(topology.subTopologies().stream(), topology.globals().stream())
+                .flatMap(part -> part.nodes().stream())
+                .forEach(node -> {
+                    int number = callOf(topology, node).number();
+                    byCall.computeIfAbsent(number > 0 ? number : node.name(), any -> new ArrayList<>())
+                            .add(node);
+                });
+        return byCall.values().stream()
+                .map(nodes -> of(topology, nodes))
+                .sorted(Comparator.comparingInt(step -> step.call.number()))
+                .toList();
+    }
+
+    private static CallSite callOf(ProcessorTopology topology, TopologyNode node) {
+        return topology.nodeCallSite(node.name()).orElse(UNKNOWN);
+    }
+
+    private static StepNodes of(ProcessorTopology topology, List<TopologyNode> nodes) {
+        TopologyNode main = Collections.max(nodes, Comparator.comparingInt(node -> rank(topology, node)));
+        List<TopologyNode> core = coreOf(main, nodes);
+        return new StepNodes(
+                callOf(topology, main),
+                main,
+                core,
+                nodes.stream().filter(node -> !core.contains(node)).toList());
+    }
+
+    /** The messages inside a foreign-key join are not its records, so its core spans its topics. */
+    private static List<TopologyNode> coreOf(TopologyNode main, List<TopologyNode> nodes) {
+        if (nodes.stream().anyMatch(OperatorKind.FOREIGN_KEY_JOIN::is)) {
+            return nodes;
+        }
+        List<TopologyNode> core = new ArrayList<>(List.of(main));
+        for (int i = 0; i < core.size(); i++) {
+            TopologyNode known = core.get(i);
+            nodes.stream()
+                    .filter(node -> !(node instanceof SinkNode) && areNeighbors(node, known) && !core.contains(node))
+                    .forEach(core::add);
+        }
+        return core;
+    }
+
+    private static boolean areNeighbors(TopologyNode one, TopologyNode other) {
+        return one.parents().contains(other.name()) || other.parents().contains(one.name());
+    }
+
+    /** Prefers, in this order: a node with a store, another operator, one that only passes records on, a source, and a sink. */
+    private static int rank(ProcessorTopology topology, TopologyNode node) {
+        if (node instanceof ProcessorNode processor) {
+            return !processor.stores().isEmpty() ? 5 : OperatorKind.PASS.is(node) ? 3 : 4;
+        }
+        if (node instanceof SourceNode source) {
+            // A sender only passes its input on to the source that deserializes it.
+            boolean isInner = source.route() instanceof KeyRoute.Sent
+                    || source.asDeclared().topics().stream().anyMatch(topology::isRepartition);
+            return isInner ? 1 : 2;
+        }
+        return 0;
+    }
+
+    /** Returns the nodes that receive the input of the step. */
+    Stream<TopologyNode> entries() {
+        return core.stream().filter(node -> core.stream().noneMatch(other -> feeds(other, node)));
+    }
+
+    /** Returns the nodes that forward its output. */
+    Stream<TopologyNode> exits() {
+        return core.stream().filter(node -> core.stream().noneMatch(other -> feeds(node, other)));
+    }
+
+    private static boolean feeds(TopologyNode from, TopologyNode to) {
+        return to.parents().contains(from.name())
+                || (from instanceof SinkNode sink
+                        && to instanceof SourceNode source
+                        && source.topics().contains(sink.topic()));
+    }
+
+    /** Returns the method, followed by the topic or by a name that the application has chosen. */
+    String name(ProcessorTopology topology) {
+        Stream<String> topics =
+                core.stream().flatMap(StepNodes::topicsOf).filter(topic -> !topology.isRepartition(topic));
+        Stream<String> nodes = core.stream()
+                .filter(node -> node instanceof ProcessorNode || call.method().isEmpty())
+                .map(node -> SUFFIX.matcher(node.name()).replaceFirst(""))
+                .sorted(Comparator.comparingInt(String::length))
+                .limit(1);
+        Stream<String> stores =
+                main instanceof ProcessorNode node && node.operator().kind().isAggregation()
+                        ? node.stores().stream()
+                        : Stream.empty();
+        String given = Stream.of(topics, nodes, stores)
+                .flatMap(names -> names)
+                .filter(name -> !name.isEmpty()
+                        && (call.method().isEmpty() || !GENERATED.matcher(name).find()))
+                .findFirst()
+                .orElse("");
+        return (call.method() + " " + given).strip();
+    }
+
+    private static Stream<String> topicsOf(TopologyNode node) {
+        if (node instanceof SourceNode source) {
+            return Stream.of(String.join(", ", source.asDeclared().topicsOrPattern()));
+        }
+        return node instanceof SinkNode sink ? Stream.of(sink.topic()) : Stream.empty();
+    }
+}
