@@ -31,6 +31,7 @@ import io.splashdam.console.schemas.Schemas;
 import io.splashdam.console.schemas.SchemasApi;
 import io.splashdam.console.snapshot.Observer;
 import io.splashdam.console.streams.ApplicationCheck;
+import io.splashdam.console.streams.JoinCheck;
 import io.splashdam.console.streams.Stores;
 import io.splashdam.console.streams.StreamsApi;
 import io.splashdam.console.topics.TopicsApi;
@@ -73,6 +74,7 @@ final class Screens implements AutoCloseable {
         new OverviewApi(monitor, broker != null, () -> schemas != null && schemas.exists()).addTo(routes);
         new StreamsApi(monitor, new Stores(site, calls)).addTo(routes);
         monitor.add(new ApplicationCheck(monitor.history()));
+        monitor.add(new JoinCheck());
         new ConnectorsApi(monitor).addTo(routes);
         monitor.add(new ConnectorCheck());
         if (broker != null && schemas != null) {

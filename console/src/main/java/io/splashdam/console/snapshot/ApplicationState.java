@@ -2,7 +2,9 @@ package io.splashdam.console.snapshot;
 
 import io.splashdam.broker.console.InstanceReport;
 import io.splashdam.broker.console.InstanceReport.Input;
+import io.splashdam.broker.console.StepReport;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -78,6 +80,15 @@ public record ApplicationState(
 
     public Stream<InstanceReport> reports() {
         return instances.stream().map(Instance::report);
+    }
+
+    /** Returns the totals of each step in all instances. They contain keys of records. */
+    public List<StepReport> totals() {
+        Map<String, StepReport> byNode = new LinkedHashMap<>();
+        reports()
+                .flatMap(report -> report.steps().stream())
+                .forEach(step -> byNode.merge(step.node(), step, StepReport::plus));
+        return List.copyOf(byNode.values());
     }
 
     /** Returns the records that the application reads from outside. */

@@ -68,6 +68,16 @@ public final class Stores {
         throw refusal;
     }
 
+    /** Returns true if the user may see data of an application, by the rules for its stores. */
+    boolean isReader(Call call, String application) {
+        try {
+            requireReader(call, application);
+            return true;
+        } catch (Refusal refused) {
+            return false;
+        }
+    }
+
     /** Applies the rules of the pages of the application, which in a process without a broker are the only ones. */
     private void requireReader(Call call, String application) {
         if (call.user().isReadOnly() && !site.monitors().isSecured()) {

@@ -1,5 +1,7 @@
 package io.splashdam.console.streams;
 
+import io.splashdam.broker.cluster.security.AclOperation;
+import io.splashdam.broker.cluster.security.ResourceType;
 import io.splashdam.broker.console.InstanceReport;
 import io.splashdam.console.diagram.Layouts;
 import io.splashdam.console.http.Call;
@@ -9,6 +11,7 @@ import io.splashdam.console.http.Refusal;
 import io.splashdam.console.http.Routes;
 import io.splashdam.console.snapshot.ApplicationState;
 import io.splashdam.console.snapshot.Step;
+import io.splashdam.console.snapshot.TopicState;
 import io.splashdam.console.watch.Change;
 import io.splashdam.console.watch.Finding;
 import io.splashdam.console.watch.History;
@@ -89,6 +92,9 @@ public final class StreamsApi {
 
     record StoreList(Row application, List<StoreRow> stores, List<Integer> nodes) {}
 
+    /** @param showsKeys false if the user may not see examples of keys */
+    record Totals(Row application, List<TotalsRow> steps, boolean showsKeys) {}
+
     public StreamsApi(Monitor monitor, Stores stores) {
         this.monitor = monitor;
         this.stores = stores;
@@ -98,6 +104,7 @@ public final class StreamsApi {
     public void addTo(Routes routes) {
         routes.get("streams", this::list);
         routes.get("streams/{id}", this::live);
+        routes.get("streams/{id}/totals", this::totals);
         routes.get("streams/{id}/tasks", this::tasks);
         routes.get("streams/{id}/stores", this::storeList);
         routes.get("streams/{id}/stores/{store}", call -> stores.read(call, application(call)));
@@ -113,7 +120,7 @@ public final class StreamsApi {
 
     private Row row(ApplicationState application) {
         InstanceReport any = application.instances().get(0).report();
-        String link = Subject.ofApplication(application.id()).link() + "?";
+        String link = Subject.ofApplication(application.id()).link();
         return new Row(
                 application.id(),
                 application.state(),
@@ -127,7 +134,8 @@ public final class StreamsApi {
                 application.lagMs(),
                 application.growth(),
                 monitor.findings().stream()
-                        .filter(finding -> (finding.subject().link() + "?").startsWith(link))
+                        .filter(finding -> (finding.subject().link() + "?").startsWith(link + "?")
+                                || finding.subject().link().startsWith(link + "/"))
                         .findFirst()
                         .orElse(null));
     }
@@ -157,6 +165,23 @@ public final class StreamsApi {
                         .filter(change -> change.subject().equals(subject))
                         .limit(MAX_CHANGES)
                         .toList());
+    }
+
+    private Totals totals(Call call) {
+        ApplicationState application = application(call);
+        boolean showsKeys = mayReadInputs(call, application) && stores.isReader(call, application.id());
+        return new Totals(row(application), TotalsRow.of(application, showsKeys), showsKeys);
+    }
+
+    /** The key of a join can be computed from the values of any input. */
+    private static boolean mayReadInputs(Call call, ApplicationState application) {
+        return application
+                .reports()
+                .flatMap(report -> report.topology().stream())
+                .filter(node -> node.kind() == InstanceReport.Kind.SOURCE && !node.hasInnerTopic())
+                .flatMap(node -> node.topics().stream())
+                .filter(topic -> !(topic.startsWith(application.id() + "-") && topic.endsWith(TopicState.REPARTITION)))
+                .allMatch(topic -> call.user().allows(AclOperation.READ, ResourceType.TOPIC, topic));
     }
 
     private Tasks tasks(Call call) {

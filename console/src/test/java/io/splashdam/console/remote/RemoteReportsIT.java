@@ -103,6 +103,7 @@ class RemoteReportsIT {
                     .see("tally", ".map")
                     .checkAccessibility();
             browser.go("streams/own?step=node:split").see("flatMapValues at OwnWordCount.java:");
+            browser.go("streams/own/totals").see("2 added");
             browser.go("connectors").see("file text");
         }
     }

@@ -6,6 +6,7 @@ import { bytes, count, duration, number, rate, rough, timestamp, words } from '.
 import { Facts, Loaded, Title } from '../lib/parts.js'
 import { Listing, listParams, Table } from '../lib/table.js'
 import { Topology } from './topology.js'
+import { Totals } from './totals.js'
 
 export default ({ path: [id, view], params }) => id ? html`<${Application} id=${id} view=${view} params=${params}/>` : html`<${List}/>`
 
@@ -31,14 +32,16 @@ function List() {
 function Application({ id, view, params }) {
   const base = path`streams/${id}`
   const [View, resource, query] = view === 'tasks' ? [Tasks, `${base}/tasks`, listParams()]
+    : view === 'totals' ? [Totals, `${base}/totals`]
     : view === 'stores' ? [Stores, `${base}/stores`] : [Topology, base, params]
   const poll = usePoll(resource, query)
   const app = poll.data?.application
   const { hasBroker } = useSession()
   const facts = app && [words(app.state), count(app.instances, 'instance'), count(app.tasks, 'task'),
     app.guarantee.replace('_v2', '').replaceAll('_', '-'), app.library]
-  const tabs = [['Topology', href(base), View === Topology], ['Tasks', href(`${base}/tasks`), View === Tasks],
-    ['Stores', href(`${base}/stores`), View === Stores], hasBroker && app?.deadLetterTopic && ['Errors', href(path`errors/${app.deadLetterTopic}`)]]
+  const tabs = [['Topology', href(base), View === Topology], ['Totals', href(`${base}/totals`), View === Totals],
+    ['Tasks', href(`${base}/tasks`), View === Tasks], ['Stores', href(`${base}/stores`), View === Stores],
+    hasBroker && app?.deadLetterTopic && ['Errors', href(path`errors/${app.deadLetterTopic}`)]]
   return html`<${Title} name=${id} facts=${facts} tabs=${tabs}/>
     <${Loaded} poll=${poll}>${data => html`<${View} key=${id} ...${data} params=${params}/>`}<//>`
 }
