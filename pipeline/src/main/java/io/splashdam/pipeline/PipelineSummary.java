@@ -2,11 +2,13 @@ package io.splashdam.pipeline;
 
 import io.splashdam.streams.KafkaStreams;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
  * Counts what a pipeline has done in this process since its start. Its text has a line for each part. Immutable.
  *
+ * @param steps the totals of each step of the applications. The text omits the steps that have forwarded each record once
  * @param losses describes the input that was deleted before it was read, each operator that has dropped more than
  *     {@code late.records.max.percent} of its records, and each sink with a {@link ConnectorStatus#rowConflict}
  * @param waiting has an element for each operator in which results wait for event time. While the pipeline runs, it can
@@ -20,7 +22,8 @@ public record PipelineSummary(
         List<String> losses,
         List<Waiting> waiting,
         Recalculation recalculation,
-        List<Difference> differences) {
+        List<Difference> differences,
+        List<Step> steps) {
     /**
      * Counts the records of an application, without those of its internal topics.
      *
@@ -46,6 +49,33 @@ public record PipelineSummary(
         }
     }
 
+    /**
+     * Counts the records of one call of the DSL. {@code in + added} equals {@code out} plus the sum of {@code reasons}. A record
+     * that is processed again after a failure is counted again.
+     *
+     * @param application the name of the application
+     * @param name the method, followed by the topic or the name that the application has given, such as {@code count visits}
+     * @param line the file and line of the call, such as {@code Trips.java:21}
+     * @param added the outputs beyond one for each record, for example those of {@code flatMap}
+     * @param reasons the records without an output, for example by {@code filtered}, {@code no_partner} or {@code late}
+     * @param notes the parts of {@code out} that are {@code kept_no_partner} or {@code filtered_as_deletion}
+     * @param unmatchedLeftKeys up to three keys of the left side of a join that have no partner. Text is in single quotes
+     * @param unmatchedRightKeys the same for the right side of a join of two streams, or of two tables by their keys
+     * @param warning says that a join has matched nothing, with a key from each side; otherwise empty
+     */
+    public record Step(
+            String application,
+            String name,
+            String line,
+            long in,
+            long out,
+            long added,
+            Map<String, Long> reasons,
+            Map<String, Long> notes,
+            List<String> unmatchedLeftKeys,
+            List<String> unmatchedRightKeys,
+            String warning) {}
+
     /** Returns the counts of the application with this name, or throws an {@link IllegalArgumentException}. */
     public Counts application(String name) {
         return applications.stream()
@@ -66,7 +96,13 @@ public record PipelineSummary(
                 + ofApplications
                 + lines(false, "sink.%s: %s written, %s rejected\n")
                 + waiting.stream().map(each -> each + "\n").collect(Collectors.joining())
-                + differences.stream().map(each -> each + "\n").collect(Collectors.joining());
+                + differences.stream().map(each -> each + "\n").collect(Collectors.joining())
+                + stepTable();
+    }
+
+    /** Returns a table of the steps whose output differs from their input, or an empty text if there are none. */
+    public String stepTable() {
+        return StepTable.of(steps, applications.size() > 1);
     }
 
     /** Returns a line with the recalculated parts and the reasons, or an empty text. */

@@ -138,8 +138,11 @@ final class Runner {
         return output.toString(UTF_8);
     }
 
+    /** Also removes the lines of code that a summary names, because the source of an example is generated. */
     private static List<String> unaligned(String text) {
-        return text.lines().map(line -> line.strip().replaceAll(" +", " ")).toList();
+        return text.lines()
+                .map(line -> line.strip().replaceAll(" +", " ").replaceAll("\\(\\w+\\.java:\\d+\\)", "()"))
+                .toList();
     }
 
     private static File[] workingFiles() {

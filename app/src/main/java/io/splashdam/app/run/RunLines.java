@@ -30,6 +30,7 @@ record RunLines(PrintStream out, boolean isEnding) implements RunReport {
         }
         result.summary().waiting().forEach(each -> print(each.toString()));
         result.summary().differences().forEach(each -> print(each.toString()));
+        result.summary().stepTable().lines().forEach(this::print);
         result.dropped().forEach(this::print);
         Optional.ofNullable(result.rates()).ifPresent(this::print);
     }

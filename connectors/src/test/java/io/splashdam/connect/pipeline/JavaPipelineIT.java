@@ -147,7 +147,7 @@ class JavaPipelineIT {
                     .allMatch(state -> state.outcome().equals("new"));
             assertThat(splashdam.client().partitionCount("orders")).isNegative();
 
-            assertThat(pipeline.runToEnd()).hasToString("""
+            assertThat(pipeline.runToEnd().toString()).startsWith("""
                     source.orders: 120 read, 0 rejected
                     source.shops: 2 read, 0 rejected
                     app.locate: 120 read, 120 written, 0 saved, 0 dropped
@@ -289,7 +289,7 @@ class JavaPipelineIT {
         });
         assertThat(summary.toString())
                 .contains("\napp.hours: 2 final results wait in count (JavaPipelineIT.java:")
-                .endsWith(") for a record at 1970-01-01T02:00:00Z or later\n");
+                .contains(") for a record at 1970-01-01T02:00:00Z or later\n", " 2 waiting\n");
         assertThat(pipeline.summary().waiting()).isEqualTo(summary.waiting());
     }
 

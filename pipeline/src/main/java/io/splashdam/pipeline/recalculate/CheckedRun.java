@@ -275,7 +275,13 @@ public final class CheckedRun implements AutoCloseable {
                         .toList()
                 : own.losses();
         return new PipelineSummary(
-                own.applications(), own.connectors(), allLosses, own.waiting(), recalculation, differences);
+                own.applications(),
+                own.connectors(),
+                allLosses,
+                own.waiting(),
+                recalculation,
+                differences,
+                own.steps());
     }
 
     private ProvenanceLog provenanceLog() {

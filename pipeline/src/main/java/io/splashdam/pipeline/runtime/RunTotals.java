@@ -5,6 +5,7 @@ import io.splashdam.broker.console.WaitingResults;
 import io.splashdam.pipeline.ConnectorStatus;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.PipelineSummary.Counts;
+import io.splashdam.pipeline.PipelineSummary.Step;
 import io.splashdam.pipeline.PipelineSummary.Waiting;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.definition.PipelineParts;
@@ -14,6 +15,7 @@ import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.metrics.AppMeter.Totals;
 import io.splashdam.streams.engine.metrics.DropCounts.LateLoss;
+import io.splashdam.streams.engine.monitor.StepTotals;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
@@ -44,8 +46,28 @@ final class RunTotals {
                 .boxed()
                 .flatMap(i -> waiting(counts.get(i).name(), apps.get(i).unwrap(Lifecycle.class)))
                 .toList();
+        List<Step> steps = IntStream.range(0, apps.size())
+                .boxed()
+                .flatMap(i -> steps(counts.get(i).name(), apps.get(i).unwrap(Lifecycle.class)))
+                .toList();
         return new PipelineSummary(
-                counts, connectors, losses(apps, connectors), waiting, Recalculation.NONE, List.of());
+                counts, connectors, losses(apps, connectors), waiting, Recalculation.NONE, List.of(), steps);
+    }
+
+    private static Stream<Step> steps(String name, Lifecycle app) {
+        return StepTotals.of(app.topology(), app.context().metrics().meter()).stream()
+                .map(step -> new Step(
+                        name,
+                        step.name(),
+                        step.line(),
+                        step.in(),
+                        step.out(),
+                        step.added(),
+                        step.reasons(),
+                        step.notes(),
+                        step.join().leftKeys(),
+                        step.join().rightKeys(),
+                        step.join().warning()));
     }
 
     /** Lets the threads count their waiting results now. A thread that is slow or has ended keeps its last count. */

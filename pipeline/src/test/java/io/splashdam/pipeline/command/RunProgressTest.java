@@ -23,7 +23,7 @@ class RunProgressTest {
 
     private static Supplier<PipelineSummary> totals(long read, long bad, long written) {
         return () -> new PipelineSummary(
-                List.of(), done(read, bad, written), List.of(), List.of(), Recalculation.NONE, List.of());
+                List.of(), done(read, bad, written), List.of(), List.of(), Recalculation.NONE, List.of(), List.of());
     }
 
     @Test
@@ -33,7 +33,13 @@ class RunProgressTest {
 
         assertThat(progress.line(
                         () -> new PipelineSummary(
-                                List.of(daily), List.of(standby), List.of(), List.of(), Recalculation.NONE, List.of()),
+                                List.of(daily),
+                                List.of(standby),
+                                List.of(),
+                                List.of(),
+                                Recalculation.NONE,
+                                List.of(),
+                                List.of()),
                         10 * SECOND_NS))
                 .isEqualTo("10 s: orders runs in another process; app.daily 1,200 read");
     }

@@ -46,12 +46,12 @@ class FirstPipelineIT {
         Run first = program.run();
 
         assertThat(first.exitCode()).as(first.err()).isZero();
-        // A commit between the two orders of one row writes that row twice.
-        String printed =
-                first.out().replace("4 written", "3 written") + first.err() + String.join("\n", program.rows()) + "\n";
+        String printed = first.out() + first.err() + String.join("\n", program.rows()) + "\n";
         for (Path page : List.of(README, FirstPipeline.PAGE)) {
+            String shown = FirstPipeline.blocks(page, "console").get(0).replaceAll("(?m)^\\$ .*\n", "");
+            // A commit between the two orders of one row writes that row twice, so that nothing is merged.
             assertThat(printed)
-                    .isEqualTo(FirstPipeline.blocks(page, "console").get(0).replaceAll("(?m)^\\$ .*\n", ""));
+                    .isIn(shown, shown.replace("3 written", "4 written").replaceFirst("STEP .*\n.*\n", ""));
         }
 
         program.appendOrder("s3,2026-03-03T08:00:00Z,40");

@@ -1,0 +1,53 @@
+package io.splashdam.pipeline;
+
+import io.splashdam.broker.console.StepReport;
+import io.splashdam.pipeline.PipelineSummary.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Formats the steps of a {@link PipelineSummary} for people. */
+final class StepTable {
+    private StepTable() {}
+
+    static String of(List<Step> steps, boolean namesApplications) {
+        List<List<String>> rows = new ArrayList<>();
+        StringBuilder notes = new StringBuilder();
+        for (Step step : steps) {
+            String label =
+                    (namesApplications ? step.application() + ": " : "") + StepReport.label(step.name(), step.line());
+            String why = StepReport.explain(step.added(), step.reasons(), step.notes());
+            if (!why.isEmpty()) {
+                rows.add(List.of(label, Long.toString(step.in()), Long.toString(step.out()), why));
+                notes.append(note(label, step));
+            }
+        }
+        if (rows.isEmpty()) {
+            return "";
+        }
+        rows.add(0, List.of("STEP", "IN", "OUT", "WHY"));
+        return aligned(rows) + notes;
+    }
+
+    private static String aligned(List<List<String>> rows) {
+        String format = "%-" + width(rows, 0) + "s  %" + width(rows, 1) + "s  %" + width(rows, 2) + "s  %s\n";
+        return rows.stream().map(row -> format.formatted(row.toArray())).collect(Collectors.joining());
+    }
+
+    private static int width(List<List<String>> rows, int column) {
+        return rows.stream().mapToInt(row -> row.get(column).length()).max().orElseThrow();
+    }
+
+    private static String note(String label, Step step) {
+        if (!step.warning().isEmpty()) {
+            return "warning: " + label + " " + step.warning() + "\n";
+        }
+        return examples(label, "left", step.unmatchedLeftKeys()) + examples(label, "right", step.unmatchedRightKeys());
+    }
+
+    private static String examples(String label, String side, List<String> keys) {
+        return keys.isEmpty()
+                ? ""
+                : label + " has " + side + " keys without a partner, such as " + String.join(", ", keys) + "\n";
+    }
+}
