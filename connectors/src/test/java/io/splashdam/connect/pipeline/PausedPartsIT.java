@@ -287,15 +287,16 @@ class PausedPartsIT {
     }
 
     @Test
-    void aRecordThatASinkRejectsCanBeSkipped() throws Exception {
+    void eachRecordThatASinkRejectsBecomesOneDeadLetter() throws Exception {
         try (Pipeline pipeline = started(shop("a"))) {
-            write("clicks", "page", "too long", "short");
+            write("clicks", "page", "too long", "too long", "short");
             PausedPart part = awaitPaused(pipeline);
             assertThat(part.record()).startsWith("topic copies");
 
             pipeline.skip(part);
+            pipeline.skip(awaitPaused(pipeline));
             awaitRow("page", "short");
-            assertThat(read("shop-dead-letters")).containsExactly("too long");
+            assertThat(read("shop-dead-letters")).containsExactly("too long", "too long");
         }
     }
 

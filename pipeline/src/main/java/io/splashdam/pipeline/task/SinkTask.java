@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * consumer group {@code application.id-name}. For targets that do not store offsets, these committed offsets are the
  * start position. For the others they only show the progress.
  *
- * <p>Dead letters are committed before the remaining records are written. If the process is killed between these steps,
+ * <p>Dead letters are committed before the remaining records are written. If the process ends between these steps,
  * they are written again, with the same headers.
  */
 public final class SinkTask extends ConnectorTask {
@@ -61,6 +62,9 @@ public final class SinkTask extends ConnectorTask {
     private final RowOrderCheck rowOrder;
     private final InputLags lags = new InputLags();
     private final PendingRecords pending;
+    /** The records whose dead letters are committed, but whose offsets are not. They are read again after a failure. */
+    private final Set<Place> lettered = new HashSet<>();
+
     private @Nullable OutputTransaction transaction;
     private @Nullable Sink sink;
     private volatile @Nullable RecordSource recordSource;
@@ -90,6 +94,12 @@ public final class SinkTask extends ConnectorTask {
     private long firstPendingMs;
     private volatile boolean isComplete = true;
     private volatile boolean isCompletionRequested;
+
+    private record Place(String topicId, TopicPartition partition, long offset) {
+        static Place of(SinkRecord record) {
+            return new Place(record.topicId(), record.partition(), record.offset());
+        }
+    }
 
     public SinkTask(
             String applicationId,
@@ -416,6 +426,7 @@ public final class SinkTask extends ConnectorTask {
             open(progress).commit(next, commit);
         }
         next.forEach((partition, offset) -> lags.advance(partition, offset, InputLags.UNKNOWN_TIME));
+        lettered.removeIf(place -> place.offset < next.getOrDefault(place.partition, 0L));
         records.add(left.size());
         pending.clear();
         onCommitted();
@@ -439,12 +450,14 @@ public final class SinkTask extends ConnectorTask {
     }
 
     private void reject(RejectedRecords failure, OutputTransaction commit, List<SinkRecord> left) {
-        int count = 0;
+        List<Place> written = new ArrayList<>();
         for (SinkRecord record : left) {
-            String reason = failure.reasons().get(record);
+            String reason = lettered.contains(Place.of(record))
+                    ? null
+                    : failure.reasons().get(record);
             if (reason != null && !withdrawal().includes(record)) {
                 deadLetters.reject(commit, record, LineHeader.find(pending.allHeaders(record)), reason);
-                count++;
+                written.add(Place.of(record));
             } else if (reason != null && Withdrawal.undoneValue(record.headers()) != null) {
                 log.warn(
                         "{} keeps a row that an undone version has written, unless a new result replaces it: {}",
@@ -457,7 +470,8 @@ public final class SinkTask extends ConnectorTask {
                     + failure.reasons().size() + " others");
         }
         commit.commit();
-        rejected.add(count);
+        lettered.addAll(written);
+        rejected.add(written.size());
     }
 
     @Override
