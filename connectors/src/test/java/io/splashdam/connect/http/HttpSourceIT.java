@@ -187,6 +187,24 @@ class HttpSourceIT {
         }
     }
 
+    @Test
+    void requestsAreWrittenWhileAStartWaitsForAPausedPart() throws Exception {
+        DataFiles shops = shops();
+        Files.writeString(directory.resolve("shops.csv"), "id,city\ns0,Bergen,Norway\ns1,Oslo\n");
+        try (var log = Splashdam.inMemory();
+                var pipeline = revenue(shops, HttpSource.of("shop"), 1).build(Embedded.on(log))) {
+            var start = CompletableFuture.runAsync(pipeline::start);
+            await().atMost(PATIENCE).until(() -> !pipeline.paused().isEmpty());
+
+            assertThat(hook.post("{\"shop\":\"s1\",\"cents\":7}")).startsWith("200 ");
+
+            pipeline.skip(pipeline.paused().get(0));
+            start.join();
+            assertThat(pipeline.awaitCaughtUp(PATIENCE)).isTrue();
+            assertThat(pipeline.app().store("sums").get("s1")).isEqualTo(7L);
+        }
+    }
+
     /** Returns a source that reads nothing until the flag is set. */
     private static SourceConnector gated(SourceConnector connector, AtomicBoolean isOpen) {
         return committed -> {

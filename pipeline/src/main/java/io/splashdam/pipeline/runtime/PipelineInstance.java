@@ -162,7 +162,23 @@ public final class PipelineInstance implements AutoCloseable {
     /** Returns true if all stores have been restored, and all connectors have been opened or wait to be. */
     boolean isOpen() {
         return connectors.unwrap(ConnectorHold.class).isOpen()
-                && apps.stream().allMatch(app -> app.state() == KafkaStreams.State.RUNNING);
+                && apps.stream().allMatch(PipelineInstance::isRunningOrPaused);
+    }
+
+    private static boolean isRunningOrPaused(KafkaStreams app) {
+        return app.state() == KafkaStreams.State.RUNNING
+                || !supervisionOf(app).cause().isEmpty();
+    }
+
+    private static Supervision supervisionOf(KafkaStreams app) {
+        return app.unwrap(Lifecycle.class).context().supervision();
+    }
+
+    /** Returns true if a part is paused after a failure, or a source retries. */
+    boolean hasFailingPart() {
+        return !paused.pauses().isEmpty()
+                || connectors.status().stream()
+                        .anyMatch(each -> each.isSource() && each.state() == ConnectorState.RETRYING);
     }
 
     /** Returns true if the sources have copied the data that existed at their start, also in other processes. */

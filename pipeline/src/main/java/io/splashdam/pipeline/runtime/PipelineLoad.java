@@ -162,7 +162,7 @@ final class PipelineLoad {
         Map<String, SourceWait> waits = sources.stream()
                 .collect(Collectors.toMap(
                         ConnectorDefinition::name, source -> new SourceWait(fillsNewTable(source.topic()), nowMs())));
-        for (long reportS = FIRST_REPORT_S; ; run.pause()) {
+        for (long reportS = FIRST_REPORT_S; ; run.pauseInLoad()) {
             List<String> awaited = new ArrayList<>();
             for (ConnectorDefinition source : sources) {
                 if (hold.isLoaded(source.name())

@@ -339,6 +339,14 @@ public final class PipelineRun implements AutoCloseable {
         Thread.sleep(STEP_CHECK_MS);
     }
 
+    /** Waits like {@link #pause}. A failure can prolong a load without a limit, so requests then no longer wait for its end. */
+    void pauseInLoad() throws InterruptedException {
+        if (instance.hasFailingPart()) {
+            instance.connectors().unwrap(ConnectorHold.class).releaseReceivers();
+        }
+        pause();
+    }
+
     private void expectRunning() throws InterruptedException {
         if (!keepsRunning()) {
             awaitTermination();

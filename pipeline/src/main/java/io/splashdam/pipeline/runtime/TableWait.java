@@ -147,7 +147,7 @@ final class TableWait {
                         LoadState.MAX_STALL_MS / 1_000);
                 return;
             }
-            run.pause();
+            run.pauseInLoad();
         }
     }
 

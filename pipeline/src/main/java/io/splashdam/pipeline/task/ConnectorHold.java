@@ -55,6 +55,13 @@ public final class ConnectorHold {
         task(name).setHeld(false);
     }
 
+    /** Ends a {@link #hold} for the sources to which clients send their records. */
+    public void releaseReceivers() {
+        tasks.stream()
+                .filter(task -> task instanceof SourceTask source && source.reception != null)
+                .forEach(task -> task.setHeld(false));
+    }
+
     /**
      * Declares that a held source copies rows.
      *
