@@ -22,8 +22,12 @@ import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
 import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
+import io.splashdam.streams.kstream.Async;
+import io.splashdam.streams.kstream.AsyncMapper;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.processor.StreamPartitioner;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -39,6 +43,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -191,6 +196,28 @@ class PausedPartsIT {
     }
 
     @Test
+    void aRecordWhoseTopicOrPartitionCannotBeChosenCanBeSkipped() {
+        StreamPartitioner<String, String> byNumber =
+                (topic, key, value, count) -> Optional.of(Set.of(Integer.parseInt(value.substring(6))));
+        var routing = Pipeline.builder("shop")
+                .topic("clicks", 1)
+                .application(
+                        "route",
+                        builder -> builder.stream("clicks", Consumed.of(String.class))
+                                .to(
+                                        (key, value, context) -> value.substring(0, 6),
+                                        Produced.streamPartitioner(byNumber)))
+                .set("console", "off")
+                .set("state.dir", temp);
+        try (Pipeline pipeline = started(routing)) {
+            write("clicks", "page", "short", "clicks?");
+            pipeline.skip(awaitPaused(pipeline));
+            pipeline.skip(awaitPaused(pipeline));
+            await().atMost(SOON).until(() -> read("shop-dead-letters").equals(List.of("short", "clicks?")));
+        }
+    }
+
+    @Test
     void anUnreadableRowDoesNotEnterItsTable() throws Exception {
         var lookups = Pipeline.builder("shop")
                 .topic("prices", 1)
@@ -261,6 +288,49 @@ class PausedPartsIT {
 
             functionFailure = null;
             awaitRow("all", "13");
+        }
+    }
+
+    private PipelineBuilder calling(AsyncMapper<String, String, String> service, Async how) {
+        return Pipeline.builder("shop")
+                .topic("clicks", 1)
+                .application(
+                        "calls",
+                        builder -> builder.stream("clicks", Consumed.of(String.class))
+                                .mapAsync(service, how)
+                                .to("answers", Produced.valueSerde(Serdes.String())))
+                .sink("table", "answers", context -> new TableSink())
+                .set("console", "off")
+                .set("state.dir", temp);
+    }
+
+    @Test
+    void aCallWithoutAnAnswerIsRetried() {
+        Async how = Async.perKey().withTimeout(Duration.ofMillis(1)).withRetries(1);
+        try (Pipeline pipeline = started(calling((key, value, call) -> new CompletableFuture<>(), how))) {
+            write("clicks", "page", "slow");
+            assertThat(awaitPaused(pipeline).isRetrying()).isTrue();
+        }
+    }
+
+    @Test
+    void aStoredCallThatFailsDoesNotEndTheNextStart() {
+        var answer = new CompletableFuture<String>();
+        var calls = calling(
+                (key, value, call) -> value.equals("bad") ? answer : CompletableFuture.completedFuture(value),
+                Async.unordered().withTimeout(SOON));
+        try (Pipeline pipeline = started(calls)) {
+            write("clicks", "page", "bad", "good");
+            // The commit of this result has stored the open call.
+            awaitRow("page", "good");
+            answer.completeExceptionally(new ArithmeticException("bad"));
+            awaitPaused(pipeline);
+        }
+        try (Pipeline pipeline = started(calls)) {
+            pipeline.skip(awaitPaused(pipeline));
+            write("clicks", "page", "later");
+            awaitRow("page", "later");
+            assertThat(read("shop-dead-letters")).containsExactly("bad");
         }
     }
 

@@ -65,7 +65,8 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
     public void add(PipelineApplication app, Supervision supervision, boolean mayPause) {
         var part = new SupervisedPart.Application(app.toString(), deadLetterTopic(app.deadLetterTopic()), supervision);
         boolean hasStores = !app.topology().storeNames().isEmpty();
-        supervision.setSupervisor((failure, record) -> onFailure(part, failure, record), mayPause && hasStores);
+        supervision.setSupervisor(
+                (failure, record) -> onFailure(part, failure, record, mayPause), mayPause && hasStores);
     }
 
     /** Supervises a connector that has not started. */
@@ -79,23 +80,25 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
         return Objects.requireNonNullElse(own, pipelineId + "-dead-letters");
     }
 
-    /** Lets later failures pause their parts. Until then, they stop the pipeline, unless their records may be skipped. */
+    /** Lets later failures pause their parts. Until then, only the failure of a record in an application does so. */
     public void beginService() {
         isService = true;
     }
 
     // ---------------------------------------------------------------- called by the threads of the parts
 
-    private boolean onFailure(SupervisedPart part, Throwable failure, @Nullable FailedRecord record) {
+    private boolean onFailure(SupervisedPart part, Throwable failure, @Nullable FailedRecord record, boolean mayPause) {
         if (record != null && isAllowed(part, record)) {
             part.allowSkip(record);
             return true;
         }
-        if (isService) {
+        // The stored calls of mapAsync begin with their tasks, so a record can fail before all parts are open.
+        boolean pauses = isService || (mayPause && record != null);
+        if (pauses) {
             String cause = failure instanceof Error ? failure.toString() : String.valueOf(failure.getMessage());
             pause(part, cause, failure, record, TemporaryFailures.includes(failure));
         }
-        return isService;
+        return pauses;
     }
 
     /** If the log cannot be read, the part pauses, and the decision is found later. */

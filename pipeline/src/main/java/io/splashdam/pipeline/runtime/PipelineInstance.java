@@ -139,9 +139,7 @@ public final class PipelineInstance implements AutoCloseable {
 
     private void supervise(boolean isEnding) {
         for (int i = 0; i < apps.size(); i++) {
-            Supervision supervision =
-                    apps.get(i).unwrap(Lifecycle.class).context().supervision();
-            paused.add(parts.applications().get(i), supervision, !isEnding);
+            paused.add(parts.applications().get(i), supervisionOf(apps.get(i)), !isEnding);
         }
         parts.connectors().forEach(connector -> paused.add(connector, connectors));
         connectors.unwrap(ConnectorFailures.class).setSupervisor(paused);

@@ -27,6 +27,7 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -244,7 +245,8 @@ public final class AsyncOperator implements DeferringOperator {
             if (attempt.deadlineMs > nowMs) {
                 return;
             }
-            if (attempt.timesOut(new AsyncFailure("no answer within " + config.timeoutMs() + " ms", null))) {
+            String text = "no answer within " + config.timeoutMs() + " ms";
+            if (attempt.timesOut(new AsyncFailure(text, new TimeoutException(text)))) {
                 oldest.remove();
                 ended(attempt);
             }
@@ -286,7 +288,8 @@ public final class AsyncOperator implements DeferringOperator {
         String tries = attempts == 1 ? "" : ", at the last of " + attempts + " attempts";
         boolean isAsyncFailure = failure instanceof AsyncFailure;
         return new AsyncFailure(
-                (isAsyncFailure ? failure.getMessage() : failure.toString()) + tries, isAsyncFailure ? null : failure);
+                (isAsyncFailure ? failure.getMessage() : failure.toString()) + tries,
+                isAsyncFailure ? failure.getCause() : failure);
     }
 
     private void finish(Call call) {

@@ -52,8 +52,8 @@ public final class StreamThread {
 
     private static final long REPLACE_DELAY_NS = 100_000_000;
 
-    /** The delay of a thread that fails although it processes no records, for example in the {@code init} of a processor. */
-    private static final long HELD_REPLACE_DELAY_NS = 5_000_000_000L;
+    /** The number of further delays of a thread that fails while it is held, for example in a stored call of {@code mapAsync}. */
+    private static final int MAX_HELD_DELAYS = 50;
 
     private static final long MAX_ROUND_END_MS = 1_000;
 
@@ -226,7 +226,7 @@ public final class StreamThread {
 
     /** Returns true when the thread may start again. The delay limits the CPU time that is lost if it fails again at once. */
     private boolean awaitRecovery(Throwable failure) {
-        long delayNs = listener.isHeld() ? HELD_REPLACE_DELAY_NS : REPLACE_DELAY_NS;
+        int heldDelays = listener.isHeld() ? MAX_HELD_DELAYS : 0;
         if (!listener.isSupervised(failure, engine.skippable(failure))) {
             if (!listener.shouldReplace(failure)) {
                 return false;
@@ -234,7 +234,9 @@ public final class StreamThread {
             log.error("{}: the thread failed; records since its last commit are processed again", name(), failure);
         }
         reportRebalancing();
-        LockSupport.parkNanos(this, delayNs);
+        do {
+            LockSupport.parkNanos(this, REPLACE_DELAY_NS);
+        } while (heldDelays-- > 0 && listener.isHeld() && !isClosing);
         return true;
     }
 

@@ -99,7 +99,7 @@ final class FailurePolicy implements OperatorFailureHandler {
     }
 
     /** Writes the dead letter and returns true if a user has allowed that for this record. */
-    boolean skipIfAllowed(String node, Row in, Exception cause) {
+    private boolean skipIfAllowed(String node, Row in, Exception cause) {
         if (!skips.arePossible() || OperatorFailureHandler.isOfEnvironment(cause)) {
             return false;
         }
@@ -108,6 +108,13 @@ final class FailurePolicy implements OperatorFailureHandler {
             skip(node, in, cause, DeadLetter.of(topic, describe(node, in), cause));
         }
         return topic != null;
+    }
+
+    /** Handles an exception for which there is no handler. Returns normally if a user has allowed the record to be skipped. */
+    void skipOrFail(String node, Row in, Exception cause) {
+        if (!skipIfAllowed(node, in, cause)) {
+            throw OperatorFailure.ofRow(node, in, cause);
+        }
     }
 
     /** Returns the handler for the exceptions of operators, or null if every exception stops the application. */

@@ -55,7 +55,7 @@ final class SinkBuilder {
         if (sink.topicExtractor() instanceof RowTopicExtractor topics) {
             Serde<?> keySerde = serdes.outputKey(RequiredSerdes.user(topology, sink.name()), sink.keySerde());
             Serde<?> valueSerde = serdes.outputValue(RequiredSerdes.user(topology, sink.name()), sink.valueSerde());
-            return new DynamicTopicSink(topics, topic -> {
+            return new DynamicTopicSink(sink.name(), context.policy, topics, topic -> {
                 RecordFormat format = formats.ofOutput(topic, keySerde, valueSerde);
                 return new TopicSink(
                         sink, topic, environment.outputs().topic(topic), format, context.policy, partition);

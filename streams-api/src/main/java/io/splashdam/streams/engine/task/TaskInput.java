@@ -517,8 +517,8 @@ public final class TaskInput {
                 extractor != null && !Profile.isKafkaStreams() && !OperatorFailureHandler.isFatal(cause);
         if (cause instanceof UnreadableRecord || isOfExtractor) {
             policy.handleUnreadable(source, raw, cause);
-        } else if (!policy.skipIfAllowed(source.name(), raw, cause)) {
-            throw OperatorFailure.ofRow(source.name(), raw, cause);
+        } else {
+            policy.skipOrFail(source.name(), raw, cause);
         }
     }
 }

@@ -215,7 +215,7 @@ final class TopicSink implements Operator {
         if (!isAccepted(in, out)) {
             return;
         }
-        int[] chosen = partitioner == null ? null : partitioner.partitions(topic, in, partitionCount());
+        int[] chosen = partitioner == null ? null : choosePartitions(partitioner, in);
         if (chosen == null) {
             append(owner == null ? partition(out) : owner.of(in.key(), taskPartition), in, out);
             return;
@@ -223,6 +223,17 @@ final class TopicSink implements Operator {
         for (int partition : chosen) {
             append(partition, in, out);
             advancePosition();
+        }
+    }
+
+    /** Returns no partitions for a record that is skipped. */
+    private int @Nullable [] choosePartitions(RowPartitioner chooser, Row in) {
+        int count = partitionCount();
+        try {
+            return chooser.partitions(topic, in, count);
+        } catch (Exception e) {
+            policy.skipOrFail(node.name(), in, e);
+            return new int[0];
         }
     }
 
