@@ -86,7 +86,7 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
         return Objects.requireNonNullElse(own, pipelineId + "-dead-letters");
     }
 
-    /** Lets later failures of a service pause their parts. Earlier ones stop the pipeline, unless their records may be skipped. */
+    /** Lets later failures of a service pause their parts. Until then, only the failure of a record in an application does so. */
     public void onOpen() {
         isPausing = isService;
     }
@@ -98,7 +98,8 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
             part.allowSkip(record);
             return true;
         }
-        boolean pauses = isPausing;
+        // The stored calls of mapAsync begin with their tasks, so a record can fail before all parts are open.
+        boolean pauses = isPausing || (isService && record != null);
         if (pauses) {
             String cause = failure instanceof Error ? failure.toString() : String.valueOf(failure.getMessage());
             pause(part, cause, failure, record, TemporaryFailures.includes(failure));

@@ -5,6 +5,7 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelinePlan;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.Recalculation;
+import io.splashdam.pipeline.Recalculation.Obstacle;
 import io.splashdam.pipeline.definition.RecalculationKeys;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.ProvenanceLog;
@@ -52,6 +53,9 @@ public final class CheckedRun implements AutoCloseable {
     private boolean isAsked;
 
     private Set<String> allowed;
+
+    /** The obstacles of a recalculation that was wanted at the end of the run. */
+    private List<Obstacle> obstaclesAtEnd = List.of();
 
     /** @param runs returns a new run that has not started, each time for the same pipeline */
     public CheckedRun(Supplier<PipelineRun> runs) {
@@ -231,7 +235,7 @@ public final class CheckedRun implements AutoCloseable {
         }
         PipelineSummary summary = summary();
         if (!summary.losses().isEmpty()) {
-            throw Refusals.incomplete(summary.losses());
+            throw Refusals.incomplete(summary.losses(), obstaclesAtEnd);
         }
         return summary;
     }
@@ -247,6 +251,7 @@ public final class CheckedRun implements AutoCloseable {
             }
             Recalculation next =
                     reviewer.planOnChange(review, Occasion.RUN_TO_END, allowed).describe(allowed);
+            obstaclesAtEnd = next.obstacles();
             return !next.steps().isEmpty() && next.obstacles().isEmpty();
         });
     }

@@ -35,9 +35,13 @@ public final class Refusals {
         return (refused.differences().isEmpty()
                         ? ""
                         : "the results differ from those of a fresh run:\n" + reasons(refused.differences()))
-                + "Nothing has been recalculated, because of:\n"
-                + refused.obstacles().stream().map(each -> "  " + each + "\n").collect(Collectors.joining())
+                + describe(refused.obstacles())
                 + answers(refused.obstacles());
+    }
+
+    private static String describe(List<Obstacle> obstacles) {
+        return "Nothing has been recalculated, because of:\n"
+                + obstacles.stream().map(each -> "  " + each + "\n").collect(Collectors.joining());
     }
 
     /** Returns the answers for a recalculation that may have obstacles, without a final period. */
@@ -51,11 +55,13 @@ public final class Refusals {
                 + "To keep the present results, use " + Remedy.ACCEPT;
     }
 
-    static PipelineException incomplete(List<String> losses) {
+    /** @param obstacles those that have prevented a recalculation at the end of the run */
+    static PipelineException incomplete(List<String> losses, List<Obstacle> obstacles) {
         return new PipelineException(
                 PipelineException.Reason.INCOMPLETE,
-                "the results are incomplete. " + String.join(".\n", losses)
-                        + ".\nEach run to the end fails until you decide. " + answers());
+                "the results are incomplete. " + String.join(".\n", losses) + ".\n"
+                        + (obstacles.isEmpty() ? "" : describe(obstacles))
+                        + "Each run to the end fails until you decide. " + answers(obstacles));
     }
 
     private static String reasons(List<Difference> differences) {

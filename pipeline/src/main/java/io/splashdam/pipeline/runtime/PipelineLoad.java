@@ -159,10 +159,9 @@ final class PipelineLoad {
     /** Reports each source as soon as it is loaded, because another process may be waiting for it and run the next one. */
     private void awaitLoaded(List<ConnectorDefinition> sources) throws InterruptedException {
         long startNs = System.nanoTime();
-        Map<String, SourceWait> waits = sources.stream()
-                .collect(Collectors.toMap(
-                        ConnectorDefinition::name, source -> new SourceWait(fillsNewTable(source.topic()), nowMs())));
-        for (long reportS = FIRST_REPORT_S; ; run.pause()) {
+        Map<String, SourceWait> waits =
+                sources.stream().collect(Collectors.toMap(ConnectorDefinition::name, this::newWait));
+        for (long reportS = FIRST_REPORT_S; ; run.pauseInLoad()) {
             List<String> awaited = new ArrayList<>();
             for (ConnectorDefinition source : sources) {
                 if (hold.isLoaded(source.name())
@@ -203,8 +202,9 @@ final class PipelineLoad {
         return result != SourceWait.Result.WAIT;
     }
 
-    private boolean fillsNewTable(String topic) {
-        return plan.tables.contains(topic) && times.firstLoads().contains(topic);
+    private SourceWait newWait(ConnectorDefinition source) {
+        boolean fillsTable = plan.tables.contains(source.topic());
+        return new SourceWait(fillsTable, fillsTable && times.firstLoads().contains(source.topic()), nowMs());
     }
 
     private ConnectorState state(ConnectorDefinition source) {

@@ -17,12 +17,15 @@ final class SourceWait {
         STALLED
     }
 
+    private final boolean fillsTable;
     private final long maxBusyMs;
     private final long startMs;
     private long progressMs;
     private long records;
 
-    SourceWait(boolean fillsNewTable, long nowMs) {
+    /** @param fillsTable true if joins would miss its rows. Such a source is awaited for as long as it retries */
+    SourceWait(boolean fillsTable, boolean fillsNewTable, long nowMs) {
+        this.fillsTable = fillsTable;
         this.maxBusyMs = fillsNewTable ? LoadState.MAX_STALL_MS : MAX_BUSY_MS;
         this.startMs = nowMs;
         this.progressMs = nowMs;
@@ -30,8 +33,7 @@ final class SourceWait {
 
     /** @param committedRecords the number of records that the source has copied or rejected in this process */
     Result next(ConnectorState state, StartLoad load, long committedRecords, long nowMs) {
-        // The process that runs the source decides for all, and a user decides for a paused source.
-        if (committedRecords != records || state == ConnectorState.STANDBY || state == ConnectorState.PAUSED) {
+        if (committedRecords != records || hasNoLimit(state)) {
             records = committedRecords;
             progressMs = nowMs;
         }
@@ -40,5 +42,12 @@ final class SourceWait {
             case OPEN -> nowMs - progressMs >= LoadState.MAX_STALL_MS ? Result.STALLED : Result.WAIT;
             case UNREPORTED -> nowMs - startMs >= maxBusyMs ? Result.COPIED : Result.WAIT;
         };
+    }
+
+    /** The process that runs the source decides for all, and a user decides for a paused source. */
+    private boolean hasNoLimit(ConnectorState state) {
+        return state == ConnectorState.STANDBY
+                || state == ConnectorState.PAUSED
+                || (state == ConnectorState.RETRYING && fillsTable);
     }
 }
