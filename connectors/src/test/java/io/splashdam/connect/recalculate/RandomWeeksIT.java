@@ -23,6 +23,12 @@ class RandomWeeksIT {
         assertThat(run(0, 4)).containsKeys("continued", "recalculated");
     }
 
+    /** In this week, late orders follow the deletion of a file whose records have expired. */
+    @Test
+    void aRunThatCannotRecalculateForLateRecordsNamesTheObstacle() throws Exception {
+        assertThat(run(2018, 1)).containsKey("history missing");
+    }
+
     @Test
     @Tag("soak")
     void manyWeeks() throws Exception {

@@ -251,7 +251,9 @@ public final class CheckedRun implements AutoCloseable {
             }
             Recalculation next =
                     reviewer.planOnChange(review, Occasion.RUN_TO_END, allowed).describe(allowed);
-            obstaclesAtEnd = next.obstacles();
+            obstaclesAtEnd = RecalculationPlan.of(review, Occasion.RUN_TO_END.isCause)
+                    .describe(allowed)
+                    .obstacles();
             return !next.steps().isEmpty() && next.obstacles().isEmpty();
         });
     }
