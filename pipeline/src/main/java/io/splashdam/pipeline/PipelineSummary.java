@@ -50,8 +50,8 @@ public record PipelineSummary(
     }
 
     /**
-     * Counts the records of one call of the DSL. {@code in + added} equals {@code out} plus the sum of {@code reasons}. A record
-     * that is processed again after a failure is counted again.
+     * Counts the records of one call of the DSL. {@code in + added} equals {@code out} plus the sum of {@code reasons}. When a
+     * thread starts again from its last commit, the counts return to that commit.
      *
      * @param application the name of the application
      * @param name the method, followed by the topic or the name that the application has given, such as {@code count visits}

@@ -572,8 +572,8 @@ public class KafkaStreams implements AutoCloseable {
 
     /**
      * Returns the records that this instance has dropped since its start, by operator and cause. Records that {@code
-     * withLateRecords} has saved are not included. A record counts again if it is processed again after a failed
-     * commit. Does not wait, and can also be called after the end.
+     * withLateRecords} has saved are not included. When a thread starts again from its last commit, the counts
+     * return to that commit. Does not wait, and can also be called after the end.
      */
     public List<DroppedRecords> droppedRecords() {
         return counted(false);

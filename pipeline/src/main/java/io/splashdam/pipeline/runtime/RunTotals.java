@@ -132,7 +132,7 @@ final class RunTotals {
             totals(app)
                     .forEach((node, sums) -> app.unwrap(Lifecycle.class)
                             .context()
-                            .lateLoss(node, sums.records())
+                            .lateLoss(node, sums.netRecords())
                             .ifPresent(loss -> countsByAdvice
                                     .computeIfAbsent(loss.advice(), any -> new ArrayList<>())
                                     .add(id(app) + ": " + loss.count())));
@@ -157,7 +157,7 @@ final class RunTotals {
         return app.unwrap(Lifecycle.class).topology().subTopologies().stream()
                 .flatMap(part -> part.nodes().stream())
                 .filter(isCounted)
-                .mapToLong(node -> totals.getOrDefault(node.name(), Totals.NONE).records())
+                .mapToLong(node -> totals.getOrDefault(node.name(), Totals.NONE).netRecords())
                 .sum();
     }
 

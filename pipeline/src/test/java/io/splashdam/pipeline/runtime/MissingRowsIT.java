@@ -1,22 +1,16 @@
 package io.splashdam.pipeline.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.broker.console.StepReport;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.PipelineSummary.Step;
-import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.LogCapture;
 import io.splashdam.streams.StreamsBuilder;
-import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicWriter;
-import io.splashdam.streams.engine.app.Lifecycle;
-import io.splashdam.streams.engine.monitor.StepTotals;
-import io.splashdam.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
-import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.KStream;
@@ -30,9 +24,10 @@ import io.splashdam.streams.state.KeyValueStore;
 import io.splashdam.streams.state.Stores;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.serialization.Serdes;
@@ -182,35 +177,33 @@ class MissingRowsIT {
     }
 
     @Test
-    void recordsOfAnAbortedTransactionAreCountedAgain() throws Exception {
-        write("in", 1, "a=x@1", "a=skip@2", "a=fail@3");
-        var hasFailed = new AtomicBoolean();
-        StreamsBuilder builder = new StreamsBuilder();
-        builder.stream("in", Consumed.with(Serdes.String(), Serdes.String()))
-                .filter((key, value) -> !value.equals("skip"))
-                .foreach((key, value) -> {
-                    if (value.equals("fail") && !hasFailed.getAndSet(true)) {
-                        throw new IllegalStateException("once");
-                    }
-                });
-        var config = StreamsConfig.of("retried").with("state.dir", temp);
+    void recordsThatAreProcessedAgainAfterSkipsCountOnce() throws Exception {
+        write("in", 1, "a=x@1", "a=other@2", "=x@3", "a=bad@4", "a=bad@5", "a=bad@6", "a=x@7");
+        Consumer<StreamsBuilder> topology = builder -> builder.<String, String>stream("in")
+                .filter((key, value) -> !value.equals("other"))
+                .peek((key, value) -> refuseIfBad(value))
+                .groupByKey()
+                .count();
 
-        try (var app = new KafkaStreams(builder.build(), config, Embedded.on(splashdam))) {
-            app.setUncaughtExceptionHandler(failure -> StreamThreadExceptionResponse.REPLACE_THREAD);
-            app.start();
-            assertThat(app.awaitCaughtUp(Duration.ofSeconds(30))).isTrue();
+        try (Pipeline pipeline = pipeline(topology)) {
+            pipeline.start();
+            Set<String> skipped = new HashSet<>();
+            await().until(() -> {
+                pipeline.paused().stream().filter(pipeline::skip).forEach(part -> skipped.add(part.record()));
+                return skipped.size() == 3 && pipeline.paused().isEmpty();
+            });
+            assertThat(pipeline.awaitCaughtUp(Duration.ofSeconds(30))).isTrue();
 
-            Lifecycle running = app.unwrap(Lifecycle.class);
-            List<StepReport> steps = StepTotals.of(
-                    running.topology(), running.context().metrics().meter());
-            StepReport filter = steps.get(1);
-            assertThat(filter.in())
-                    .isGreaterThan(3)
-                    .isEqualTo(filter.out() + filter.reasons().get("filtered"));
-            assertThat(steps.get(2).in())
-                    .isEqualTo(filter.out())
-                    .isEqualTo(steps.get(2).out() + 1);
-            assertThat(steps.get(2).reasons()).isEqualTo(Map.of("unfinished", 1L));
+            PipelineSummary summary = pipeline.summary();
+            assertThat(summary.toString()).startsWith("app.main: 7 read, 0 written, 3 saved, 1 dropped");
+            assertThat(describe(summary, "filter")).isEqualTo("7 in, 6 out, {filtered=1} {} [] []");
+            assertThat(describe(summary, "peek")).isEqualTo("6 in, 3 out, {dead_letter=3} {} [] []");
+        }
+    }
+
+    private static void refuseIfBad(String value) {
+        if (value.equals("bad")) {
+            throw new IllegalArgumentException(value);
         }
     }
 
@@ -249,14 +242,18 @@ class MissingRowsIT {
     }
 
     private PipelineSummary run(Consumer<StreamsBuilder> topology) throws InterruptedException {
-        try (Pipeline pipeline = Pipeline.builder("rows")
+        try (Pipeline pipeline = pipeline(topology)) {
+            return pipeline.runToEndKeepingWindows();
+        }
+    }
+
+    private Pipeline pipeline(Consumer<StreamsBuilder> topology) {
+        return Pipeline.builder("rows")
                 .application("main", topology::accept)
                 .set("default.key.serde", Serdes.StringSerde.class)
                 .set("default.value.serde", Serdes.StringSerde.class)
                 .set("late.records.max.percent", 100)
                 .set("state.dir", temp)
-                .build(Embedded.on(splashdam))) {
-            return pipeline.runToEndKeepingWindows();
-        }
+                .build(Embedded.on(splashdam));
     }
 }

@@ -51,7 +51,7 @@ final class ApplicationMetrics {
                 "Records that the operator has dropped. The log has the first example.");
         Family saved = page.counter(
                 "splashdam_operator_saved_records_total", "Late records that withLateRecords has received.");
-        for (DroppedRecords each : app.context().metrics().drops().all()) {
+        for (DroppedRecords each : app.context().metrics().drops().withRolledBack()) {
             if (each.cause() == DroppedRecords.Cause.SAVED_LATE) {
                 saved.add(each.count(), labels("operator", each.operator()));
             } else {

@@ -134,7 +134,7 @@ public final class InstanceReporter {
                             dropped.getOrDefault(name, Map.of()),
                             frames.getOrDefault(name, Map.of()),
                             stuck.getOrDefault(name, ""),
-                            context.lateLoss(name, sums.records())
+                            context.lateLoss(name, sums.netRecords())
                                     .map(String::valueOf)
                                     .orElse(""),
                             waiting.getOrDefault(name, WaitingResults.NONE)));

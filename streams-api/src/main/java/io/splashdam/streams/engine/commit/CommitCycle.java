@@ -129,6 +129,7 @@ public final class CommitCycle {
         pending = transaction.beginCommit(onCompletion);
         for (Task task : tasks) {
             task.onCommitBegun();
+            task.meter().onCommitBegun();
         }
         return changes;
     }
@@ -140,7 +141,7 @@ public final class CommitCycle {
             return;
         }
         pending = null;
-        Map<TopicPartition, Long> written = begun.await();
+        Map<TopicPartition, Long> written = await(begun);
         meter.onCommitted(System.nanoTime() - begunNs);
         for (Task task : tasks) {
             task.onCommitted(positions(task, written), nowMs);
@@ -163,11 +164,17 @@ public final class CommitCycle {
         pending = null;
         if (begun != null) {
             try {
-                begun.await();
+                await(begun);
             } catch (RuntimeException e) {
                 log.warn("A pending commit failed while its engine was closed: {}", e.getMessage());
             }
         }
+    }
+
+    private Map<TopicPartition, Long> await(OutputTransaction.PendingCommit begun) {
+        Map<TopicPartition, Long> written = begun.await();
+        tasks.forEach(task -> task.meter().onCommitted());
+        return written;
     }
 
     private Map<String, Long> positions(Task task, Map<TopicPartition, Long> written) {

@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.UnaryOperator;
 
 /**
- * Sums up the meters of the tasks of an instance. The sums include tasks that have been closed, so that they never
- * decrease.
+ * Sums up the meters of the tasks of an instance. The sums include tasks that have been closed, so that {@link #totals}
+ * never decrease. {@link #counts} omit the work that a restart has rolled back.
  *
  * <p>Thread-safe. The lock keeps a task from being counted twice while it is closed.
  */
@@ -25,23 +25,38 @@ public final class AppMeter {
     /** The waiting results of the tasks that their threads ran when they were closed, by task id and node. */
     private final Map<String, Map<String, WaitingResults>> waitingAtClose = new HashMap<>();
 
+    private final DropCounts drops;
     private final InputLags lags = new InputLags();
     private final LongAdder commits = new LongAdder();
     private final LongAdder commitNs = new LongAdder();
 
-    /** Holds the sums of one operator. */
-    public record Totals(long records, long busyNs, long serdeNs, long errors, Calls calls) {
+    /**
+     * Holds the sums of one operator.
+     *
+     * @param rolledBack the part of {@code records} that a restart has discarded
+     */
+    public record Totals(long records, long rolledBack, long busyNs, long serdeNs, long errors, Calls calls) {
         /** The sums of an operator that has done nothing. */
-        public static final Totals NONE = new Totals(0, 0, 0, 0, Calls.NONE);
+        public static final Totals NONE = new Totals(0, 0, 0, 0, 0, Calls.NONE);
+
+        /** Returns the records without those that were rolled back, so that each counts once. */
+        public long netRecords() {
+            return records - rolledBack;
+        }
 
         Totals plus(Totals other) {
             return new Totals(
                     records + other.records,
+                    rolledBack + other.rolledBack,
                     busyNs + other.busyNs,
                     serdeNs + other.serdeNs,
                     errors + other.errors,
                     calls.plus(other.calls));
         }
+    }
+
+    AppMeter(DropCounts drops) {
+        this.drops = drops;
     }
 
     /** Called before the operators of a task are created. */
@@ -51,10 +66,22 @@ public final class AppMeter {
 
     /** Called when a task has been closed. */
     public synchronized void remove(TaskMeter task) {
-        if (tasks.remove(task)) {
-            addTo(ofClosedTasks, task, Calls::counters);
+        if (!tasks.remove(task)) {
+            return;
+        }
+        addTo(ofClosedTasks, task, Calls::counters);
+        if (task.isRestarted()) {
+            task.operators().forEach(this::addCommitted);
+        } else {
             addCounts(countsOfClosedTasks, task);
         }
+    }
+
+    private void addCommitted(OperatorMeter operator) {
+        countsOfClosedTasks.merge(operator.name, operator.committedCounts(), NodeCounts::plus);
+        ofClosedTasks.merge(
+                operator.name, new Totals(0, operator.uncommittedRecords(), 0, 0, 0, Calls.NONE), Totals::plus);
+        operator.rollBack(drops);
     }
 
     /** Keeps the waiting results of a task, so that they can be read when the instance has been closed. */
@@ -64,7 +91,7 @@ public final class AppMeter {
 
     /** Counts an exception of an operator that has stopped a thread. */
     public synchronized void onFailure(String operator) {
-        ofClosedTasks.merge(operator, new Totals(0, 0, 0, 1, Calls.NONE), Totals::plus);
+        ofClosedTasks.merge(operator, new Totals(0, 0, 0, 0, 1, Calls.NONE), Totals::plus);
     }
 
     /** Counts a successful commit with the time from its beginning. */
@@ -104,7 +131,7 @@ public final class AppMeter {
         for (OperatorMeter each : task.operators()) {
             sums.merge(
                     each.name,
-                    new Totals(each.records, each.busyNs, each.serdeNs, each.errors, kept.apply(each.calls())),
+                    new Totals(each.records, 0, each.busyNs, each.serdeNs, each.errors, kept.apply(each.calls())),
                     Totals::plus);
         }
     }

@@ -21,7 +21,7 @@ public final class AppMetrics implements StreamsMetrics, AutoCloseable {
     private final Supplier<Metrics> factory;
     private final boolean hasBuiltIn;
     private final DropCounts drops = new DropCounts();
-    private final AppMeter meter = new AppMeter();
+    private final AppMeter meter = new AppMeter(drops);
     private @Nullable Metrics registry;
 
     /** @param hasBuiltIn false if only the sensors of the application's own code are recorded */

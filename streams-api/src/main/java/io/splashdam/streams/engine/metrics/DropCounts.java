@@ -51,6 +51,7 @@ public final class DropCounts {
     private static final class Entry {
         final DroppedRecords first;
         final LongAdder count = new LongAdder();
+        final LongAdder rolledBack = new LongAdder();
         long reportedCount;
         long reportedMs;
 
@@ -58,9 +59,16 @@ public final class DropCounts {
             this.first = first;
         }
 
+        long netCount() {
+            return count.sum() - rolledBack.sum();
+        }
+
         DroppedRecords current() {
-            return new DroppedRecords(
-                    first.operator(), first.label(), first.cause(), count.sum(), first.firstExample());
+            return with(netCount());
+        }
+
+        DroppedRecords with(long records) {
+            return new DroppedRecords(first.operator(), first.label(), first.cause(), records, first.firstExample());
         }
     }
 
@@ -96,6 +104,20 @@ public final class DropCounts {
         firstDropListener.accept(added.first);
         entries.add(added);
         return added;
+    }
+
+    /** Subtracts records that will be processed again. */
+    void rollBack(String operator, Cause cause, long records) {
+        for (Entry entry : entries) {
+            if (entry.first.operator().equals(operator) && entry.first.cause() == cause) {
+                entry.rolledBack.add(records);
+            }
+        }
+    }
+
+    /** Returns the counts like {@link #all}, but with the records that were rolled back, because a metric must not decrease. */
+    public List<DroppedRecords> withRolledBack() {
+        return entries.stream().map(entry -> entry.with(entry.count.sum())).toList();
     }
 
     /** Returns the counts in the order of their first records. Does not wait. */
@@ -157,7 +179,7 @@ public final class DropCounts {
                 boolean isDue = needsTotals
                         || entry.reportedCount == 0
                         || Math.abs(nowMs - entry.reportedMs) >= REPORT_INTERVAL_MS;
-                if (isDue && entry.count.sum() > entry.reportedCount) {
+                if (isDue && entry.netCount() > entry.reportedCount) {
                     DroppedRecords current = entry.current();
                     due.add(current);
                     entry.reportedCount = current.count();

@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.metrics;
 import io.splashdam.broker.console.InstanceReport.Calls;
 import io.splashdam.broker.console.JoinReport;
 import io.splashdam.broker.console.StepReason;
+import io.splashdam.streams.DroppedRecords.Cause;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OperatorMeter {
     private static final StepReason[] REASONS = StepReason.values();
+    private static final Cause[] CAUSES = Cause.values();
 
     final String name;
     long records;
@@ -39,7 +41,14 @@ public final class OperatorMeter {
     private long undelivered;
 
     private final long[] reasons = new long[REASONS.length];
+    private final long[] drops = new long[CAUSES.length];
     private volatile Supplier<JoinReport> join = () -> JoinReport.NONE;
+    private Checkpoint committed = new Checkpoint(0, NodeCounts.NONE, drops.clone());
+    private Checkpoint committing = committed;
+
+    /** Holds the counts at the beginning of a commit. The array is never changed or compared. */
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Checkpoint(long records, NodeCounts counts, long[] drops) {}
 
     OperatorMeter(TaskMeter task, int index, String name) {
         this.task = task;
@@ -110,6 +119,11 @@ public final class OperatorMeter {
         reasons[reason.ordinal()]++;
     }
 
+    /** Notes a record that {@link DropCounts} has counted, so that it can be {@linkplain #rollBack rolled back}. */
+    public void onDropped(Cause cause) {
+        drops[cause.ordinal()]++;
+    }
+
     /** Counts a record as received although the operator is not called with it. The caller also counts its reason. */
     public void onUndelivered() {
         undelivered++;
@@ -131,6 +145,29 @@ public final class OperatorMeter {
         }
         JoinReport matches = join.get();
         return new NodeCounts(records + undelivered, out, counted, matches);
+    }
+
+    void onCommitBegun() {
+        committing = new Checkpoint(records, counts(), drops.clone());
+    }
+
+    void onCommitted() {
+        committed = committing;
+    }
+
+    NodeCounts committedCounts() {
+        return committed.counts();
+    }
+
+    long uncommittedRecords() {
+        return records - committed.records();
+    }
+
+    /** Subtracts the records that the operator has dropped since the last commit. */
+    void rollBack(DropCounts counts) {
+        for (Cause cause : CAUSES) {
+            counts.rollBack(name, cause, drops[cause.ordinal()] - committed.drops()[cause.ordinal()]);
+        }
     }
 
     /** Returns a number that changes with each call of the operator. */

@@ -36,6 +36,7 @@ public final class TaskMeter {
     private long stragglers;
     private long overtaken;
     private boolean hasMisplacedRecords;
+    private boolean isRestarted;
 
     /** An index instead of a reference, because the garbage collector has to track each write of a reference. */
     private int running = IDLE;
@@ -78,6 +79,25 @@ public final class TaskMeter {
     /** Returns a number that changes with each call of a node. */
     public long calls() {
         return operators.stream().mapToLong(OperatorMeter::callNumber).sum();
+    }
+
+    /** Called when a commit of everything processed so far has begun. */
+    public void onCommitBegun() {
+        operators.forEach(OperatorMeter::onCommitBegun);
+    }
+
+    /** Called when that commit has succeeded. */
+    public void onCommitted() {
+        operators.forEach(OperatorMeter::onCommitted);
+    }
+
+    /** Called before the task is closed, if the records since its last commit will be processed and counted again. */
+    public void onRestart() {
+        isRestarted = true;
+    }
+
+    boolean isRestarted() {
+        return isRestarted;
     }
 
     public void setWaitingResults(Map<String, WaitingResults> byNode) {

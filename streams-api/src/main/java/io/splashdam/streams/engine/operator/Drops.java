@@ -114,6 +114,7 @@ public final class Drops {
             counters.put(cause, counter);
         }
         counter.run();
+        meter.onDropped(cause);
         StepReason reason = reasonOf(cause);
         if (reason != null) {
             meter.count(reason);

@@ -305,6 +305,7 @@ public final class StreamThread {
     }
 
     private void restart() {
+        engine.committer().tasks().forEach(task -> task.meter().onRestart());
         tasks.onFailure();
         Throwable failure = closeResources(null);
         if (failure != null) {
