@@ -168,6 +168,25 @@ public final class KeyReader {
         }
     }
 
+    /**
+     * Returns any key that is not less than {@code from}, or null if there is none. The key may have been deleted recently.
+     * A range query would sort and copy all changed entries, and would make the next writes to the backend small.
+     */
+    public byte @Nullable [] anyKey(byte[] from) {
+        synchronized (cache) {
+            for (int i = 0; i < cache.unwrittenCount(); i++) {
+                int slot = cache.unwrittenSlot(i);
+                byte[] key = cache.key(slot);
+                if (Arrays.compareUnsigned(key, from) >= 0 && copyOfValue(slot) != null) {
+                    return key;
+                }
+            }
+        }
+        try (StateCursor entries = backend.range(index, from.length == 0 ? null : from, null)) {
+            return entries.next() ? entries.key() : null;
+        }
+    }
+
     boolean wasPresent(int slot) {
         int length = cache.isDirty(slot) ? cache.committedLength(slot) : cache.valueLength(slot);
         return length == StoreCache.UNKNOWN ? lookup.backendValue(slot) != null : length >= 0;

@@ -64,6 +64,25 @@ class KeyLookupTest {
     }
 
     @Test
+    void anyKeyFindsAKeyOnTheHeapOrInTheBackend() {
+        List<StoreSpec> specs = List.of(new StoreSpec("s", ValueLayout.PLAIN, true));
+        MemoryBackend backend = new MemoryBackend(1);
+        StateStores stores = new StateStores(specs, backend, 1 << 20);
+        RawStore store = stores.store("s");
+        store.delete(new byte[] {3});
+        store.put(new byte[] {1}, new byte[1]);
+        assertThat(store.reader().anyKey(new byte[] {2})).isNull();
+
+        store.put(new byte[] {4}, new byte[1]);
+        assertThat(store.reader().anyKey(new byte[] {2})).containsExactly(4);
+
+        stores.commit(Map.of());
+        stores.write(0);
+        RawStore reopened = new StateStores(specs, backend, 1 << 20).store("s");
+        assertThat(reopened.reader().anyKey(new byte[] {2})).containsExactly(4);
+    }
+
+    @Test
     void largeValuesAreReadAheadOnlyAsFarAsTheyFitIntoTheCache() {
         List<StoreSpec> specs = List.of(new StoreSpec("s", ValueLayout.PLAIN, true));
         MemoryBackend backend = new MemoryBackend(1);

@@ -30,6 +30,6 @@ final class SharedLookup implements TableView.Lookup {
 
     @Override
     public Field anyKey() {
-        return shared.read(store -> StoredFields.firstKey(store, new byte[0], keySerde));
+        return shared.read(store -> StoredFields.anyKey(store, new byte[0], keySerde));
     }
 }

@@ -1,7 +1,6 @@
 package io.splashdam.streams.engine.operator.table;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.StateCursor;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Output;
@@ -62,17 +61,9 @@ public final class StoredFields {
         output.forward(isOldValueSent ? row.withChange(row.value(), of(values, store.committedValue(slot))) : row);
     }
 
-    /** Returns the first key after a prefix, or {@link Field#NULL}. A store of the application is not read, because it would see the call. */
-    static Field firstKey(RawStore store, byte[] prefix, Codec<?> codec) {
-        if (store.external() != null) {
-            return Field.NULL;
-        }
-        try (StateCursor entries = store.range(prefix.length == 0 ? null : prefix, null)) {
-            if (!entries.next()) {
-                return Field.NULL;
-            }
-            byte[] key = entries.key();
-            return Field.copyOf(key, prefix.length, key.length - prefix.length, codec);
-        }
+    /** Returns any key after a prefix, or {@link Field#NULL}. A store of the application is not read, because it would see the call. */
+    static Field anyKey(RawStore store, byte[] prefix, Codec<?> codec) {
+        byte[] key = store.external() == null ? store.reader().anyKey(prefix) : null;
+        return key == null ? Field.NULL : Field.of(key, prefix.length, key.length - prefix.length, codec);
     }
 }

@@ -226,7 +226,7 @@ public interface TableView {
 
         @Override
         public Field anyKey() {
-            return StoredFields.firstKey(store, new byte[0], keySerde);
+            return StoredFields.anyKey(store, new byte[0], keySerde);
         }
 
         @Override

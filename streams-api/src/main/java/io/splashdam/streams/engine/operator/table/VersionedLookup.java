@@ -38,6 +38,6 @@ final class VersionedLookup implements TableView.Lookup {
 
     @Override
     public Field anyKey() {
-        return StoredFields.firstKey(store, VersionedStore.latestKey(null), keySerde);
+        return StoredFields.anyKey(store, VersionedStore.latestKey(null), keySerde);
     }
 }
