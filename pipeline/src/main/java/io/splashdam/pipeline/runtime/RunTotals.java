@@ -67,7 +67,7 @@ final class RunTotals {
                         step.notes(),
                         step.join().leftKeys(),
                         step.join().rightKeys(),
-                        step.join().warning()));
+                        step.warning(true)));
     }
 
     /** Lets the threads count their waiting results now. A thread that is slow or has ended keeps its last count. */

@@ -102,6 +102,17 @@ class MissingRowsIT {
         assertThat(summary.toString()).contains("warning: join (MissingRowsIT.java:");
     }
 
+    @Test
+    void anEmptyRightSideIsAWarningOnlyIfRecordsAreDiscarded() throws Exception {
+        List.of("stream", "table").forEach(topic -> write(topic, 1, "S1=S1@5"));
+        List.of("other-stream", "other-table", "versioned", "global").forEach(topic -> write(topic, 1));
+
+        assertThat(run(MissingRowsIT::allJoins).steps())
+                .filteredOn(step -> !step.warning().isEmpty())
+                .hasSize(3)
+                .allMatch(step -> step.reasons().equals(Map.of("no_partner", 1L)));
+    }
+
     private static void allJoins(StreamsBuilder builder) {
         KStream<String, String> stream = builder.stream("stream");
         KTable<String, String> table = builder.table("table");

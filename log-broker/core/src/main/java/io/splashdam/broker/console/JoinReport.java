@@ -41,12 +41,14 @@ public record JoinReport(long matched, long unmatched, List<String> leftKeys, Li
         return new JoinReport(matched, unmatched, List.of(), List.of(), "");
     }
 
-    /** Returns a text such as "has found no partner for any record ...", or an empty text if the join has matched a record. */
-    public String warning() {
-        if (matched > 0 || unmatched == 0) {
-            return "";
-        }
-        String right = rightKeys.isEmpty() ? tableKey : rightKeys.get(0);
+    /** Returns a key of the right side, or an empty text if none is known. */
+    String rightKey() {
+        return rightKeys.isEmpty() ? tableKey : rightKeys.get(0);
+    }
+
+    /** Returns the text of {@link StepReport#warning}. */
+    String describeMisses() {
+        String right = rightKey();
         return "has matched nothing: " + unmatched + (unmatched == 1 ? " record has" : " records have")
                 + " found no partner."
                 + (leftKeys.isEmpty() ? "" : " The left side has the key " + leftKeys.get(0) + ".")

@@ -44,6 +44,20 @@ public record StepReport(
         return sum;
     }
 
+    /**
+     * Returns a text such as "has matched nothing: ...", or an empty text if the step is no such join. An empty right side is normal
+     * for a left join and before the first partner arrives, so it causes a warning only if the join has discarded records.
+     *
+     * @param showsKeys true to add a key from each side
+     */
+    public String warning(boolean showsKeys) {
+        boolean isSuspicious = !join.rightKey().isEmpty() || reasons.containsKey(StepReason.NO_PARTNER.id());
+        if (join.matched() > 0 || join.unmatched() == 0 || !isSuspicious) {
+            return "";
+        }
+        return (showsKeys ? join : join.withoutKeys()).describeMisses();
+    }
+
     /** Returns a text such as {@code join (Trips.java:21)}. */
     public String label() {
         return label(name, line);

@@ -34,7 +34,7 @@ final class EmptyJoins {
         }
         checkedNs = nowNs;
         for (StepReport step : steps.get()) {
-            String warning = step.join().warning();
+            String warning = step.warning(true);
             if (!warning.isEmpty() && (!suspected.add(step.node()) || isLast) && reported.add(step.node())) {
                 log.warn("{}: {} {}", applicationId, step.label(), warning);
             }
