@@ -187,7 +187,11 @@ class PausedPartsIT {
     void aResultThatFailsInACommitCanBeSkipped() throws Exception {
         try (Pipeline pipeline = started(shop("a"))) {
             write("orders", "s1", "{\"cents\":666}");
-            pipeline.skip(awaitPaused(pipeline));
+            PausedPart part = awaitPaused(pipeline);
+            assertThat(part.record()).contains("with key 'all'");
+            assertThat(part.cause()).containsPattern("thirteen \\(at PausedPartsIT.java:\\d+\\)");
+
+            pipeline.skip(part);
             await().atMost(SOON).until(() -> read("shop-dead-letters").size() == 1);
 
             write("orders", "s1", "{\"cents\":1}");

@@ -24,6 +24,10 @@ record Failure(String exception, String message, String topic, int partition, lo
     private static final String STREAMS = "__streams.errors.";
     private static final String CONNECT = "__connect.errors.";
     private static final String RETRY = "splashdam.retry.";
+
+    /** Marks the letter of a sink that keeps only the last record of each row. */
+    static final String REPLACES_ROW = CONNECT + "replaces.row";
+
     static final String STEP = RETRY + "step";
     private static final Pattern STEP_AND_TASK = Pattern.compile("([\\w.-]+-store)/(\\d{1,9})/.*");
     private static final int MAX_TEXT_BYTES = 300;

@@ -3,6 +3,7 @@ package io.splashdam.console.errors;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.quota.QuotaType;
+import io.splashdam.broker.record.RecordView;
 import io.splashdam.broker.record.RowBlock;
 import io.splashdam.console.http.User;
 import io.splashdam.console.messages.NewRecord;
@@ -55,12 +56,28 @@ final class TopicReplay extends Replay {
                     "The dead letter does not hold the original message, but probably what an operator made of it."
                             + " Republish the original message instead.");
         }
+        if (isReplaced(letter, dead)) {
+            return refuse(
+                    "A later record with the same key exists, and a replay would overwrite its row. Dismiss the letter.");
+        }
         // With the timestamp of a deleted record, retention could delete the new one before it is read.
         return new NewRecord(
                 original == null || original.timestampMs() < 0 ? broker.clock().millis() : original.timestampMs(),
                 dead.key(),
                 value(dead),
                 original == null ? Failure.withoutOwn(dead.headers()) : original.headers());
+    }
+
+    private boolean isReplaced(Letter letter, NewRecord dead) {
+        if (dead.key() == null
+                || dead.headers().stream().noneMatch(header -> header.key().equals(Failure.REPLACES_ROW))) {
+            return false;
+        }
+        int partition = letter.originalPartition();
+        long from = Math.max(originals.start(partition), letter.originalOffset() + 1);
+        var search = new KeySearch(dead.key());
+        originals.read(partition, from, originals.stableEnd(partition), search);
+        return search.isFound;
     }
 
     /** The offset of a row is derived from that of its block. The exchange may have changed, so both meanings are tried. */
@@ -98,5 +115,25 @@ final class TopicReplay extends Replay {
 
     private static boolean hasSameContent(NewRecord a, NewRecord b) {
         return Arrays.equals(a.key(), b.key()) && Arrays.equals(a.value(), b.value());
+    }
+
+    /** Reads until it finds a committed record with a key. */
+    private static final class KeySearch implements TopicReader.Visitor {
+        private final byte[] key;
+        private boolean isFound;
+
+        KeySearch(byte[] key) {
+            this.key = key;
+        }
+
+        @Override
+        public void onRecord(RecordView record, Outcome outcome) {
+            isFound |= !outcome.isUncommitted() && Arrays.equals(record.keyCopy(), key);
+        }
+
+        @Override
+        public boolean isFull() {
+            return isFound;
+        }
     }
 }

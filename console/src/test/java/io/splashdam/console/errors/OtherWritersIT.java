@@ -3,9 +3,12 @@ package io.splashdam.console.errors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.http.HttpSink;
+import io.splashdam.connect.jdbc.Database;
+import io.splashdam.connect.jdbc.JdbcSink;
 import io.splashdam.console.Api;
 import io.splashdam.console.messages.Records;
 import io.splashdam.pipeline.ConnectRunner;
@@ -15,6 +18,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +74,29 @@ class OtherWritersIT {
         } finally {
             target.stop(0);
         }
+    }
+
+    @Test
+    void aSinkThatReplacesRowsGetsNoOlderRecordAgain(@TempDir Path directory) throws Exception {
+        Records.append(node, "orders", 0, "k", "{\"id\":\"k\",\"cents\":1}");
+        Records.append(node, "orders", 0, "last", "{}");
+        String url = "jdbc:sqlite:" + directory.resolve("orders.db");
+        try (Connection database = DriverManager.getConnection(url);
+                var connectors = new ConnectRunner("copy", Embedded.on(node))) {
+            database.createStatement().execute("CREATE TABLE orders (id TEXT PRIMARY KEY, cents INTEGER NOT NULL)");
+            connectors.sink(
+                    "out",
+                    List.of("orders"),
+                    JdbcSink.into(Database.at(url), "orders"),
+                    ConnectSettings.parse(Map.of("errors.tolerance", "all", DEAD_LETTERS, "dead")));
+            await().atMost(Duration.ofMinutes(1)).until(connectors::isWritten);
+        }
+
+        JsonNode result =
+                api.post("errors/dead/replay", ErrorsIT.select(api, 2)).json();
+
+        assertThat(result.get("refused").toString()).contains("A later record with the same key exists");
+        assertThat(Records.read(node, "orders", 0)).hasSize(4).last().asString().startsWith("last=");
     }
 
     @Test

@@ -140,7 +140,7 @@ public final class ResumeCommand implements Runnable {
         }
         api.send("POST", "/api/paused/resume", request);
         String action = isSkipping
-                ? " moves " + row.record + " to topic " + row.deadLetterTopic + ", and continues"
+                ? " continues, and moves " + row.record + " to topic " + row.deadLetterTopic + " with its next commit"
                 : " tries again";
         terminal.out().println(output.isJson() ? Json.line(row) : row.part + action);
     }

@@ -7,6 +7,7 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.task.ConnectorSupervisor;
+import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.Supervision;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.operator.FailedRecord;
@@ -20,6 +21,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -101,10 +103,22 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
         // The stored calls of mapAsync begin with their tasks, so a record can fail before all parts are open.
         boolean pauses = isPausing || (isService && record != null);
         if (pauses) {
-            String cause = failure instanceof Error ? failure.toString() : String.valueOf(failure.getMessage());
-            pause(part, cause, failure, record, TemporaryFailures.includes(failure));
+            pause(part, describe(failure), failure, record, TemporaryFailures.includes(failure));
         }
         return pauses;
+    }
+
+    /** Adds the line that has thrown the exception, unless it belongs to the JDK or to the engine. */
+    private static String describe(Throwable failure) {
+        boolean isError = failure instanceof Error;
+        Throwable thrown = isError ? failure : Objects.requireNonNullElse(failure.getCause(), failure);
+        String line = Stream.of(thrown.getStackTrace())
+                .filter(frame -> frame.getModuleName() == null && frame.getLineNumber() > 0)
+                .findFirst()
+                .filter(frame -> !frame.getClassName().startsWith(KafkaStreams.class.getPackageName()))
+                .map(frame -> " (at " + frame.getFileName() + ":" + frame.getLineNumber() + ")")
+                .orElse("");
+        return (isError ? failure.toString() : failure.getMessage()) + line;
     }
 
     /** If the log cannot be read, the part pauses, and the decision is found later. */

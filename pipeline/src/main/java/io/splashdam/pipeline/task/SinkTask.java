@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -456,7 +457,8 @@ public final class SinkTask extends ConnectorTask {
                     ? null
                     : failure.reasons().get(record);
             if (reason != null && !withdrawal().includes(record)) {
-                deadLetters.reject(commit, record, LineHeader.find(pending.allHeaders(record)), reason);
+                Header line = LineHeader.find(pending.allHeaders(record));
+                deadLetters.reject(commit, record, line, reason, open(sink).isIdempotent());
                 written.add(Place.of(record));
             } else if (reason != null && Withdrawal.undoneValue(record.headers()) != null) {
                 log.warn(

@@ -29,7 +29,7 @@ function Resume({ pause: { pipeline, part, deadLetterTopic }, skip, onClose }) {
   return html`<${Dialog} title="Continue ${part}" confirm=${skip ? 'Skip and continue' : 'Try again'} onClose=${onClose}
     onConfirm=${() => post('paused/resume', { pipeline, part, skip })}>
     ${skip ? html`<${Facts} of=${[['Record', skip], ['Moves to', `topic ${deadLetterTopic}`]]}/>
-      <p>Only this record is skipped. The screen Errors shows it, and can replay it.</p>`
+      <p>Only this record is skipped. The screen Errors shows it once the part has committed.</p>`
     : html`<p>The part starts again from its last commit. If the cause is still there, it pauses again.</p>`}
   <//>`
 }

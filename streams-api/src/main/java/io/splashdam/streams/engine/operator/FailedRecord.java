@@ -2,6 +2,8 @@ package io.splashdam.streams.engine.operator;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.record.RowBlock;
+import io.splashdam.streams.kstream.Windowed;
+import java.time.Instant;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -22,10 +24,19 @@ public record FailedRecord(String topic, int partition, long offset, String deta
         Origin origin = row.origin();
         TopicPartition read = origin == null ? null : origin.read();
         if (origin == null || read == null) {
-            return at("the input of " + operator + " with timestamp " + row.timestampMs(), keyOf(row));
+            String time = " at " + Instant.ofEpochMilli(row.timestampMs());
+            return at("the input of " + operator + describeKey(row.key()) + time, keyOf(row));
         }
         String detail = origin.isOfBlock() ? "row " + origin.offset() % RowBlock.MAX_ROWS : "";
         return new FailedRecord(read.topic(), read.partition(), origin.readOffset(), detail);
+    }
+
+    /** Names only the keys whose text is the same in each process. */
+    private static String describeKey(Field field) {
+        Object key = KeyExamples.read(field);
+        Object inner = key instanceof Windowed<?> windowed ? windowed.key() : key;
+        boolean hasStableText = inner instanceof String || inner instanceof Number;
+        return key != null && hasStableText ? " with key " + KeyExamples.describe(key) : "";
     }
 
     private static byte @Nullable [] keyOf(Row row) {

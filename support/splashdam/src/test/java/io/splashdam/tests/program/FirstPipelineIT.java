@@ -173,7 +173,7 @@ class FirstPipelineIT {
         Run skip = program.run("resume", "--skip", "--console", console);
 
         assertThat(skip.exitCode()).as(skip.err()).isZero();
-        assertThat(skip.out()).contains("app.daily moves topic orders", "to topic revenue-dead-letters");
+        assertThat(skip.out()).contains("app.daily continues, and moves topic orders", "to topic revenue-dead-letters");
         await().atMost(SOON).until(() -> program.rows().equals(List.of("2026-03-03|Bergen|70")));
         service.destroy();
         assertThat(service.waitFor()).isZero();
