@@ -2,7 +2,6 @@ package io.splashdam.perf;
 
 import io.splashdam.perf.cluster.Workspace;
 import io.splashdam.perf.load.LoadFailure;
-import io.splashdam.perf.plot.Numbers;
 import io.splashdam.perf.scale.Curve;
 import io.splashdam.perf.scale.CurveResult;
 import io.splashdam.perf.scale.Point;
@@ -12,6 +11,7 @@ import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.OutputOptions;
 import io.splashdam.shell.Table;
 import io.splashdam.shell.Terminal;
+import io.splashdam.shell.plot.Numbers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package io.splashdam.perf;
 
-import io.splashdam.perf.plot.Numbers;
 import io.splashdam.perf.soak.Growth;
 import io.splashdam.perf.soak.Growth.Verdict;
 import io.splashdam.perf.soak.SoakFiles;
@@ -11,6 +10,7 @@ import io.splashdam.shell.Json;
 import io.splashdam.shell.OutputOptions;
 import io.splashdam.shell.Table;
 import io.splashdam.shell.Terminal;
+import io.splashdam.shell.plot.Numbers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;

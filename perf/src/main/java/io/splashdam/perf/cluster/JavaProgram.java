@@ -1,6 +1,6 @@
 package io.splashdam.perf.cluster;
 
-import io.splashdam.perf.measure.Footprint;
+import io.splashdam.shell.measure.Footprint;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

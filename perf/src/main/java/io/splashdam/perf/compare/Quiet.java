@@ -2,7 +2,7 @@ package io.splashdam.perf.compare;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.splashdam.perf.cluster.Workspace;
-import io.splashdam.perf.measure.ProcessFigures;
+import io.splashdam.shell.measure.ProcessFigures;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.DoubleSummaryStatistics;

@@ -1,8 +1,8 @@
 package io.splashdam.perf.compare;
 
 import io.splashdam.perf.cluster.LocalCluster;
-import io.splashdam.perf.measure.ProcessFigures;
 import io.splashdam.shell.ConnectOptions;
+import io.splashdam.shell.measure.ProcessFigures;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.UUID;

@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.splashdam.perf.cluster.LocalCluster;
 import io.splashdam.perf.compare.Result.Setup;
-import io.splashdam.perf.plot.Numbers;
+import io.splashdam.shell.plot.Numbers;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

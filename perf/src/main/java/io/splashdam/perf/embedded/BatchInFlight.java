@@ -5,7 +5,7 @@ import io.splashdam.broker.local.LocalException;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.broker.record.Compression;
 import io.splashdam.broker.ring.AppendCallback;
-import io.splashdam.perf.measure.Meter;
+import io.splashdam.shell.measure.Meter;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;

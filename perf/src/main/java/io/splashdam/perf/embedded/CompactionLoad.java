@@ -11,7 +11,7 @@ import io.splashdam.broker.ring.AppendCallback;
 import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.load.PreciseWait;
 import io.splashdam.perf.load.RecordValues;
-import io.splashdam.perf.measure.Pace;
+import io.splashdam.shell.measure.Pace;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;

@@ -5,7 +5,7 @@ import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.record.RecordCursor;
 import io.splashdam.perf.load.Load;
 import io.splashdam.perf.load.LoadPlan;
-import io.splashdam.perf.measure.Meter;
+import io.splashdam.shell.measure.Meter;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.splashdam.perf.load.Load;
 import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.load.LoadPlan;
 import io.splashdam.perf.load.RecordContents;
-import io.splashdam.perf.measure.Meter;
+import io.splashdam.shell.measure.Meter;
 import io.splashdam.streams.engine.task.PartitionHash;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

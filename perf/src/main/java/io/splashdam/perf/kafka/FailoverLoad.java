@@ -3,7 +3,7 @@ package io.splashdam.perf.kafka;
 import io.splashdam.perf.load.Acknowledgements;
 import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.load.PreciseWait;
-import io.splashdam.perf.measure.Pace;
+import io.splashdam.shell.measure.Pace;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;

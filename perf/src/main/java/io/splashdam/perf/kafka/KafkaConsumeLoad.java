@@ -3,7 +3,7 @@ package io.splashdam.perf.kafka;
 import io.splashdam.perf.load.Load;
 import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.load.LoadPlan;
-import io.splashdam.perf.measure.Meter;
+import io.splashdam.shell.measure.Meter;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

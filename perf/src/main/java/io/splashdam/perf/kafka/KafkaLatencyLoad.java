@@ -5,7 +5,7 @@ import io.splashdam.perf.load.Load;
 import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.load.LoadPlan;
 import io.splashdam.perf.load.RecordContents;
-import io.splashdam.perf.measure.Meter;
+import io.splashdam.shell.measure.Meter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

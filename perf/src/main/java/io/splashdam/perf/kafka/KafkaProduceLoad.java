@@ -5,7 +5,7 @@ import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.load.LoadPlan;
 import io.splashdam.perf.load.RecordContents;
 import io.splashdam.perf.load.Schedule;
-import io.splashdam.perf.measure.Meter;
+import io.splashdam.shell.measure.Meter;
 import java.util.concurrent.Semaphore;
 import java.util.random.RandomGenerator;
 import org.apache.kafka.clients.producer.Producer;

@@ -1,6 +1,6 @@
 package io.splashdam.perf.load;
 
-import io.splashdam.perf.measure.Meter;
+import io.splashdam.shell.measure.Meter;
 import java.util.Collections;
 import java.util.concurrent.Future;
 import java.util.function.BiFunction;

@@ -1,6 +1,6 @@
 package io.splashdam.perf.load;
 
-import io.splashdam.perf.measure.Meter;
+import io.splashdam.shell.measure.Meter;
 
 /**
  * Represents a load that can run several times, against a broker over the network or in this process. Used by one

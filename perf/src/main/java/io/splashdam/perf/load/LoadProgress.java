@@ -1,6 +1,6 @@
 package io.splashdam.perf.load;
 
-import io.splashdam.perf.measure.Meter;
+import io.splashdam.shell.measure.Meter;
 import java.io.PrintStream;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;

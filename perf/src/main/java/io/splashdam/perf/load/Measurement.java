@@ -1,8 +1,8 @@
 package io.splashdam.perf.load;
 
 import io.splashdam.perf.measure.Figures;
-import io.splashdam.perf.measure.Meter;
-import io.splashdam.perf.measure.ProcessFigures;
+import io.splashdam.shell.measure.Meter;
+import io.splashdam.shell.measure.ProcessFigures;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.splashdam.perf.load;
 
-import io.splashdam.perf.measure.Meter;
+import io.splashdam.shell.measure.Meter;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 

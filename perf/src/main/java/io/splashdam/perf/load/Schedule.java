@@ -1,7 +1,7 @@
 package io.splashdam.perf.load;
 
-import io.splashdam.perf.measure.Meter;
-import io.splashdam.perf.measure.Pace;
+import io.splashdam.shell.measure.Meter;
+import io.splashdam.shell.measure.Pace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;

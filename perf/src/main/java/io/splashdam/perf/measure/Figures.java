@@ -1,6 +1,8 @@
 package io.splashdam.perf.measure;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.splashdam.shell.measure.Meter;
+import io.splashdam.shell.measure.ProcessFigures;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;

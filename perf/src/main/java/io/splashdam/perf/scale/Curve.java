@@ -1,7 +1,7 @@
 package io.splashdam.perf.scale;
 
 import io.splashdam.perf.kafka.scale.RawProducer;
-import io.splashdam.perf.plot.Axis;
+import io.splashdam.shell.plot.Axis;
 import java.util.List;
 import java.util.Locale;
 

@@ -5,7 +5,7 @@ import io.splashdam.perf.embedded.streams.OperatorChain;
 import io.splashdam.perf.embedded.streams.SteppedApplication;
 import io.splashdam.perf.embedded.streams.SteppedApplication.Step;
 import io.splashdam.perf.load.LoadFailure;
-import io.splashdam.perf.measure.Footprint;
+import io.splashdam.shell.measure.Footprint;
 import java.io.IOException;
 import java.nio.file.Path;
 

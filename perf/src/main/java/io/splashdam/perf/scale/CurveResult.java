@@ -1,11 +1,11 @@
 package io.splashdam.perf.scale;
 
 import io.splashdam.perf.measure.ShownSettings;
-import io.splashdam.perf.plot.LineChart;
-import io.splashdam.perf.plot.Numbers;
-import io.splashdam.perf.plot.Picture;
-import io.splashdam.perf.plot.Series;
 import io.splashdam.shell.Json;
+import io.splashdam.shell.plot.LineChart;
+import io.splashdam.shell.plot.Numbers;
+import io.splashdam.shell.plot.Picture;
+import io.splashdam.shell.plot.Series;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.splashdam.perf.scale;
 
-import io.splashdam.perf.plot.Axis;
+import io.splashdam.shell.plot.Axis;
 import java.util.List;
 
 /** One chart in the picture of a curve. */

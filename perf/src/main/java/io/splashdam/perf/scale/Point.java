@@ -1,6 +1,6 @@
 package io.splashdam.perf.scale;
 
-import io.splashdam.perf.measure.Footprint;
+import io.splashdam.shell.measure.Footprint;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.LinkedHashMap;

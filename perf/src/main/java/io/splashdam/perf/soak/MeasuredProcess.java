@@ -1,7 +1,7 @@
 package io.splashdam.perf.soak;
 
-import io.splashdam.perf.measure.Footprint;
-import io.splashdam.perf.measure.ProcessFigures;
+import io.splashdam.shell.measure.Footprint;
+import io.splashdam.shell.measure.ProcessFigures;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumMap;

@@ -1,9 +1,9 @@
 package io.splashdam.perf.soak;
 
-import io.splashdam.perf.plot.Axis;
-import io.splashdam.perf.plot.LineChart;
-import io.splashdam.perf.plot.Picture;
-import io.splashdam.perf.plot.Series;
+import io.splashdam.shell.plot.Axis;
+import io.splashdam.shell.plot.LineChart;
+import io.splashdam.shell.plot.Picture;
+import io.splashdam.shell.plot.Series;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

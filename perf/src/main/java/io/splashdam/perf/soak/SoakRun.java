@@ -5,7 +5,7 @@ import io.splashdam.perf.cluster.SplashdamProduct;
 import io.splashdam.perf.cluster.Workspace;
 import io.splashdam.perf.kafka.soak.MixedLoad;
 import io.splashdam.perf.load.LoadFailure;
-import io.splashdam.perf.measure.Footprint;
+import io.splashdam.shell.measure.Footprint;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;

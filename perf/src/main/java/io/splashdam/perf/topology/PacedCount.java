@@ -2,12 +2,12 @@ package io.splashdam.perf.topology;
 
 import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.load.PreciseWait;
-import io.splashdam.perf.measure.Pace;
 import io.splashdam.perf.topology.OutputDigest.Summary;
 import io.splashdam.perf.workload.Inputs;
 import io.splashdam.perf.workload.Job;
 import io.splashdam.perf.workload.Workload;
 import io.splashdam.perf.workload.WorkloadJob;
+import io.splashdam.shell.measure.Pace;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -1,9 +1,9 @@
 package io.splashdam.perf.topology;
 
 import io.splashdam.perf.load.LoadFailure;
-import io.splashdam.perf.measure.ProcessFigures;
 import io.splashdam.perf.topology.OutputDigest.Summary;
 import io.splashdam.perf.workload.Job;
+import io.splashdam.shell.measure.ProcessFigures;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

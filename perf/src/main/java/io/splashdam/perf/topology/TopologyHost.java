@@ -1,8 +1,8 @@
 package io.splashdam.perf.topology;
 
 import io.splashdam.perf.load.LoadFailure;
-import io.splashdam.perf.measure.ProcessFigures;
 import io.splashdam.perf.workload.Job;
+import io.splashdam.shell.measure.ProcessFigures;
 import java.util.List;
 import java.util.OptionalLong;
 

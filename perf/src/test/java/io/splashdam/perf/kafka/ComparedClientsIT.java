@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.perf.load.LoadPlan;
-import io.splashdam.perf.measure.Meter;
 import io.splashdam.shell.ConnectOptions;
+import io.splashdam.shell.measure.Meter;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package io.splashdam.perf.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.perf.measure.Meter;
+import io.splashdam.shell.measure.Meter;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ConcurrentSkipListMap;

@@ -3,6 +3,8 @@ package io.splashdam.perf.measure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.shell.Json;
+import io.splashdam.shell.measure.Meter;
+import io.splashdam.shell.measure.ProcessFigures;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

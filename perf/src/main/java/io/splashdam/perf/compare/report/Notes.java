@@ -5,7 +5,7 @@ import io.splashdam.perf.compare.Metric;
 import io.splashdam.perf.compare.Report;
 import io.splashdam.perf.compare.Result;
 import io.splashdam.perf.measure.Spread;
-import io.splashdam.perf.plot.Numbers;
+import io.splashdam.shell.plot.Numbers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

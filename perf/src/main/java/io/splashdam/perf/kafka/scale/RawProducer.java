@@ -2,8 +2,8 @@ package io.splashdam.perf.kafka.scale;
 
 import io.splashdam.perf.load.LoadFailure;
 import io.splashdam.perf.load.PreciseWait;
-import io.splashdam.perf.measure.Meter;
-import io.splashdam.perf.measure.Pace;
+import io.splashdam.shell.measure.Meter;
+import io.splashdam.shell.measure.Pace;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,4 +1,4 @@
-package io.splashdam.perf.measure;
+package io.splashdam.shell.measure;
 
 /**
  * Calculates when each record is due. Pure. If a load falls behind, it sends at once, but latencies still count from

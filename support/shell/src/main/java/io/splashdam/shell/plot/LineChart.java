@@ -1,7 +1,7 @@
-package io.splashdam.perf.plot;
+package io.splashdam.shell.plot;
 
-import io.splashdam.perf.plot.Canvas.Anchor;
-import io.splashdam.perf.plot.Series.Point;
+import io.splashdam.shell.plot.Canvas.Anchor;
+import io.splashdam.shell.plot.Series.Point;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;

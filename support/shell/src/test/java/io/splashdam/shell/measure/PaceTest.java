@@ -1,4 +1,4 @@
-package io.splashdam.perf.measure;
+package io.splashdam.shell.measure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.splashdam.perf.plot;
+package io.splashdam.shell.plot;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.splashdam.perf.plot;
+package io.splashdam.shell.plot;
 
 /** One panel of a {@link Picture}. */
 public sealed interface Chart permits LineChart, BarChart {

@@ -1,4 +1,4 @@
-package io.splashdam.perf.measure;
+package io.splashdam.shell.measure;
 
 import java.io.File;
 import java.io.IOException;

@@ -1,6 +1,6 @@
-package io.splashdam.perf.plot;
+package io.splashdam.shell.plot;
 
-import io.splashdam.perf.plot.Canvas.Anchor;
+import io.splashdam.shell.plot.Canvas.Anchor;
 import java.util.List;
 
 /**

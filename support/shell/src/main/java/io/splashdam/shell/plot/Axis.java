@@ -1,4 +1,4 @@
-package io.splashdam.perf.plot;
+package io.splashdam.shell.plot;
 
 /**
  * An axis of a {@link LineChart}. Its range and its ticks follow from the values.

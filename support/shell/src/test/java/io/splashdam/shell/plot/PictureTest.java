@@ -1,12 +1,12 @@
-package io.splashdam.perf.plot;
+package io.splashdam.shell.plot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.splashdam.perf.plot.BarChart.Bar;
-import io.splashdam.perf.plot.BarChart.Row;
-import io.splashdam.perf.plot.BarChart.Scaling;
-import io.splashdam.perf.plot.Series.Point;
+import io.splashdam.shell.plot.BarChart.Bar;
+import io.splashdam.shell.plot.BarChart.Row;
+import io.splashdam.shell.plot.BarChart.Scaling;
+import io.splashdam.shell.plot.Series.Point;
 import java.io.StringReader;
 import java.util.List;
 import java.util.stream.DoubleStream;
