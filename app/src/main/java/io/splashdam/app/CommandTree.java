@@ -31,6 +31,7 @@ import io.splashdam.app.reset.RescaleCommand;
 import io.splashdam.app.reset.ResetCommand;
 import io.splashdam.app.reset.SavepointCommand;
 import io.splashdam.app.run.AcceptCommand;
+import io.splashdam.app.run.PipelineLoadCommand;
 import io.splashdam.app.run.RecalculateCommand;
 import io.splashdam.app.run.RunCommand;
 import io.splashdam.app.schemas.SchemasCommand;
@@ -125,7 +126,10 @@ final class CommandTree {
         commands.put("restore-log", RestoreLogCommand::new);
         commands.put("apply", ApplyCommand::new);
         commands.put("doctor", DoctorCommand::new);
-        commands.put("perf", terminal -> PerfCommand.of(terminal, new Installer(terminal.err())::jars));
+        commands.put(
+                "perf",
+                terminal -> PerfCommand.of(terminal, new Installer(terminal.err())::jars)
+                        .addSubcommand(new PipelineLoadCommand(terminal)));
         commands.put("completion", terminal -> new CompletionCommand(terminal, () -> of(terminal, "")));
         return commands;
     }

@@ -54,8 +54,8 @@ class ArchitectureTest {
             .that()
             .resideOutsideOfPackage("..command")
             .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("io.splashdam.shell..", "picocli..");
+            .dependOnClassesThat(resideInAnyPackage("io.splashdam.shell..", "picocli..")
+                    .and(not(resideInAnyPackage("io.splashdam.shell.measure"))));
 
     @ArchTest
     static final ArchRule onlyPortsOfTheLogAreKnown = noClasses()

@@ -52,6 +52,11 @@ public final class HttpSource implements SourceConnector {
     }
 
     /** Returns a copy that accepts no requests, and ends at once. */
+    /** Returns the field that becomes the key, or null if the records have no keys. */
+    public @Nullable String key() {
+        return key;
+    }
+
     @Override
     public HttpSource once() {
         return new HttpSource(key, token, true);

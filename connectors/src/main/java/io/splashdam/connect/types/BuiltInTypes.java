@@ -7,8 +7,11 @@ import io.splashdam.pipeline.SinkConnector;
 import io.splashdam.pipeline.SourceConnector;
 import io.splashdam.pipeline.definition.ConnectorProperties;
 import io.splashdam.pipeline.definition.ConnectorTypes;
+import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Provides the connectors of this module to the keys of a pipeline. It is public because it is loaded as a service. */
 public final class BuiltInTypes implements ConnectorTypes {
@@ -48,5 +51,15 @@ public final class BuiltInTypes implements ConnectorTypes {
     @Override
     public SinkConnector sink(ConnectorProperties properties) {
         return SinkTypes.of(properties);
+    }
+
+    @Override
+    public SourceConnector sampleReader(@Nullable SourceConnector original, Path file, @Nullable String keyField) {
+        return ReadOnlySources.ofSample(original, file, keyField);
+    }
+
+    @Override
+    public Optional<SourceConnector> readOnly(SourceConnector original) {
+        return ReadOnlySources.of(original);
     }
 }

@@ -68,7 +68,8 @@ public final class ProgramCommands {
                         new Print(),
                         new Reset(),
                         new Savepoint(),
-                        new Rescale())
+                        new Rescale(),
+                        new Perf())
                 .forEach(root::addSubcommand);
         CommandShell.configure(root, terminal);
 
@@ -399,6 +400,26 @@ public final class ProgramCommands {
         @Override
         void execute() {
             maintenance.onPipeline(terminal, flags, program.define(maintenance.log()), applications.names());
+        }
+    }
+
+    @Command(
+            name = "perf",
+            sortOptions = false,
+            description = {LoadFlags.SUMMARY, LoadFlags.DESCRIPTION, ""},
+            footerHeading = "%nExamples:%n",
+            footer = {
+                "  ${ROOT-COMMAND-NAME} perf --sample orders=orders.csv",
+                "  ${ROOT-COMMAND-NAME} perf --sample orders=orders.csv --unique orders=id --report load.html",
+                "  ${ROOT-COMMAND-NAME} perf --sample orders=orders.csv --rate 5000 --seconds 60 -o json"
+            })
+    private final class Perf extends Subcommand {
+        @Mixin
+        private LoadFlags flags = new LoadFlags();
+
+        @Override
+        void execute() {
+            flags.run(program.define(flags.keys(program.keys(), Map.of()), false), terminal);
         }
     }
 }

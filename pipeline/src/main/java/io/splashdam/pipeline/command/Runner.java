@@ -103,7 +103,7 @@ public final class Runner {
         }
     }
 
-    private static RuntimeException withExitCode(RuntimeException e) {
+    static RuntimeException withExitCode(RuntimeException e) {
         String message = String.valueOf(e.getMessage());
         if (e instanceof IllegalArgumentException || e instanceof ConfigException) {
             return CommandFailure.usage(message, "");

@@ -3,8 +3,11 @@ package io.splashdam.pipeline.definition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.SinkConnector;
 import io.splashdam.pipeline.SourceConnector;
+import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceLoader;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the connectors that the keys {@code source.NAME.type} and {@code sink.NAME.type} name. The module {@code connectors}
@@ -33,4 +36,15 @@ public interface ConnectorTypes {
 
     /** Creates a sink, or throws an {@link IllegalArgumentException} with one line if a setting is invalid. */
     SinkConnector sink(ConnectorProperties properties);
+
+    /**
+     * Returns a source that reads a file once, and gives it the keys and values that another source would give it.
+     *
+     * @param original is not opened; null if there is no such source
+     * @param keyField replaces the field that the original source takes as the key
+     */
+    SourceConnector sampleReader(@Nullable SourceConnector original, Path file, @Nullable String keyField);
+
+    /** Returns a source that reads the same input once, if that is known to change and to consume nothing. */
+    Optional<SourceConnector> readOnly(SourceConnector original);
 }

@@ -136,7 +136,7 @@ public record PipelineSettings(
 
     /** Replaces the placeholders in a setting of clients. Connectors and brokers replace their own. */
     private static String withSecrets(String key, String value) {
-        if (!CLIENT_KEY.matcher(key).matches() && !REGISTRY_KEY.matcher(key).matches()) {
+        if (!isOfClients(key)) {
             return value;
         }
         try {
@@ -148,7 +148,12 @@ public record PipelineSettings(
 
     /** Returns those of the shared settings that are only for the clients of Kafka and a schema registry, which connectors use too. */
     public Map<String, String> clientSettings() {
-        return take(new TreeMap<>(shared), CLIENT_KEY.asMatchPredicate().or(REGISTRY_KEY.asMatchPredicate()));
+        return take(new TreeMap<>(shared), PipelineSettings::isOfClients);
+    }
+
+    /** Returns true if a key is only for the clients of Kafka or of a schema registry. */
+    public static boolean isOfClients(String key) {
+        return CLIENT_KEY.matcher(key).matches() || REGISTRY_KEY.matcher(key).matches();
     }
 
     /** Removes the wanted keys from a map, and returns them with their values. */

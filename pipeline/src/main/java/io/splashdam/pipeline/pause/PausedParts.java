@@ -91,6 +91,11 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
         isPausing = isService;
     }
 
+    /** Lets later failures stop the pipeline, because no user can resume it. */
+    public void stopPausing() {
+        isPausing = false;
+    }
+
     // ---------------------------------------------------------------- called by the threads of the parts
 
     private boolean onFailure(SupervisedPart part, Throwable failure, @Nullable FailedRecord record) {

@@ -127,6 +127,11 @@ public final class LoadPlan {
                         .allMatch(topic -> own.contains(topic) && timed.contains(topic) && !copies.contains(topic));
     }
 
+    /** Returns the topics of sources that fill joined tables. */
+    public Set<String> lookups() {
+        return Set.copyOf(ranks.keySet());
+    }
+
     /** Returns true if an application extracts event times from the events of a topic, even behind another topic. */
     private boolean getsEventTimes(String topic) {
         return !rows.contains(topic) && paths.passed(topic).stream().anyMatch(Step::hasEventTime);

@@ -337,7 +337,8 @@ public final class PipelineRun implements AutoCloseable {
         Thread.sleep(STEP_CHECK_MS);
     }
 
-    private void expectRunning() throws InterruptedException {
+    /** Closes the pipeline and throws if a part has stopped. */
+    public void expectRunning() throws InterruptedException {
         if (!keepsRunning()) {
             awaitTermination();
             throw closed(null);

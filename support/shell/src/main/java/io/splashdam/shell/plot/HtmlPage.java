@@ -31,6 +31,21 @@ public final class HtmlPage {
         page.append("<figure>").append(picture.toSvg()).append("</figure>\n");
     }
 
+    /** Adds a table below a heading. The first row names the columns, and the first column names the rows. */
+    public void addTable(String heading, List<List<String>> rows) {
+        add("<h2>%s</h2>\n<div class=\"scroll\"><table class=\"narrow\">\n<thead>", heading);
+        addRow("th", rows.get(0));
+        add("</thead>\n<tbody>");
+        rows.stream().skip(1).forEach(row -> addRow("td", row));
+        add("</tbody>\n</table></div>");
+    }
+
+    private void addRow(String element, List<String> cells) {
+        add("<tr><%s>%s</%s>", element, cells.get(0), element);
+        cells.stream().skip(1).forEach(cell -> add("<%s class=\"number\">%s</%s>", element, cell, element));
+        add("</tr>");
+    }
+
     /** Adds a list with a class of the style sheet, unless it is empty. */
     public void addList(String style, List<String> items) {
         if (!items.isEmpty()) {

@@ -1,0 +1,194 @@
+package io.splashdam.connect.pipeline;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.splashdam.connect.file.DataFiles;
+import io.splashdam.connect.format.CsvLines;
+import io.splashdam.connect.jdbc.Database;
+import io.splashdam.connect.jdbc.JdbcSink;
+import io.splashdam.pipeline.Pipeline;
+import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.shell.Json;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.kstream.Consumed;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the command {@code perf} of a program whose source would move its files, and whose sink would write a table. */
+class LoadGeneratorIT {
+    private static final String HEADER = "id,shop,placed\n";
+    private static final AtomicLong FIRST_CALL_NS = new AtomicLong();
+    private static final AtomicLong LAST_CALL_NS = new AtomicLong();
+
+    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+
+    @TempDir
+    Path directory;
+
+    record Shop(String city) {}
+
+    record Order(int id, Instant placed) {}
+
+    record Sale(int id, String city) {}
+
+    @BeforeEach
+    void writeInput() throws IOException {
+        Files.writeString(directory.resolve("shops.csv"), "id,city\ns1,Oslo\n");
+        Files.createDirectory(directory.resolve("inbox"));
+        Files.writeString(
+                directory.resolve("inbox/a.csv"), HEADER + "1,s1,2026-03-02T09:15:00Z\n2,s9,2026-03-02T10:00:00Z\n");
+    }
+
+    @Test
+    void aLoadPassesAllStepsAndLeavesNoTrace() throws IOException {
+        List<Path> before = files();
+
+        JsonNode result = perf("--rate", "200", "--seconds", "1");
+
+        assertThat(files()).isEqualTo(before);
+        assertThat(err.toString(UTF_8)).contains("your functions do run", "sink.sales-sink discards its records");
+        assertThat(result.at("/totals/steps"))
+                .filteredOn(step -> step.get("name").asText().equals("join"))
+                .singleElement()
+                .satisfies(join -> {
+                    assertThat(join.get("in").asLong()).isEqualTo(200);
+                    assertThat(join.get("out").asLong()).isEqualTo(100);
+                });
+    }
+
+    @Test
+    void aFunctionThatCannotKeepUpIsNamedWithItsLine() throws IOException {
+        JsonNode result = perf("--rate", "1500", "--seconds", "2");
+
+        assertThat(result.get("limit").asText()).isEqualTo("app.join");
+        assertThat(result.at("/busiest_step/step").asText()).matches("mapValues \\(LoadGeneratorIT.java:\\d+\\)");
+    }
+
+    @Test
+    void anIncludedSinkGetsRowsWithNewIdsAndTheReportHasAPlot() throws Exception {
+        Path report = directory.resolve("load.html");
+
+        perf("--rate", "40", "--seconds", "1", "--include-sink", "sales-sink", "--report", report.toString());
+
+        try (var connection = DriverManager.getConnection(url());
+                var rows = connection.createStatement().executeQuery("SELECT COUNT(DISTINCT id) FROM sales")) {
+            assertThat(rows.next()).isTrue();
+            assertThat(rows.getInt(1)).isEqualTo(20);
+        }
+        assertThat(report).content(UTF_8).contains("<svg", "Latency against rate");
+    }
+
+    @Test
+    void aWrongNameIsRefusedWithTheRightOnes() {
+        assertThat(execute("perf", "--sample", "order=" + directory.resolve("inbox/a.csv")))
+                .isEqualTo(2);
+        assertThat(err.toString(UTF_8)).contains("NAME is one of [", "orders", "shops");
+    }
+
+    @Test
+    @Tag("soak")
+    void aSlowFunctionIsTheLimitAndTheRateIsThatOfALongRun() throws IOException {
+        JsonNode result = perf();
+        int records = 40_000;
+        Files.writeString(
+                directory.resolve("inbox/a.csv"),
+                IntStream.range(0, records)
+                        .mapToObj(id -> id + (id % 2 == 0 ? ",s1," : ",s9,")
+                                + Instant.ofEpochSecond(1_772_442_900L + id) + "\n")
+                        .collect(Collectors.joining("", HEADER, "")));
+        FIRST_CALL_NS.set(0);
+
+        assertThat(execute("run")).as("%s", err).isZero();
+
+        double ofLongRun = records * 1e9 / (LAST_CALL_NS.get() - FIRST_CALL_NS.get());
+        System.out.printf("reported %s records/s, long run %.0f%n", result.get("steady_rate"), ofLongRun);
+        assertThat(result.get("limit").asText()).isEqualTo("app.join");
+        assertThat(result.at("/busiest_step/frame").asText()).contains("LoadGeneratorIT.takeOneMillisecond");
+        assertThat(result.get("steady_rate").asDouble()).isCloseTo(ofLongRun, withinPercentage(20));
+    }
+
+    private static Order takeOneMillisecond(Order order) {
+        FIRST_CALL_NS.compareAndSet(0, System.nanoTime());
+        LockSupport.parkNanos(1_000_000);
+        LAST_CALL_NS.set(System.nanoTime());
+        return order;
+    }
+
+    private static void join(StreamsBuilder builder) {
+        builder.withTypes(LoadGeneratorIT.class);
+        var shops = builder.table("shops", Consumed.of(Shop.class));
+        builder.stream("orders", Consumed.of(Order.class).withEventTime(Order::placed))
+                .mapValues(LoadGeneratorIT::takeOneMillisecond)
+                .join(shops, (order, shop) -> new Sale(order.id(), shop.city()))
+                .to("sales");
+    }
+
+    private PipelineBuilder program() {
+        return Pipeline.builder("shop")
+                .set("embedded", directory.resolve("data").toString())
+                .set("state.dir", directory.resolve("state").toString())
+                .set("source.orders.type", "directory")
+                .set("source.orders.topic", "orders")
+                .set("source.orders.directory", directory.resolve("inbox").toString())
+                .set("source.orders.format", "csv")
+                .set("source.orders.key", "shop")
+                .source("shops", DataFiles.of(directory.resolve("shops.csv")).as(CsvLines.of("id")))
+                .application("join", LoadGeneratorIT::join)
+                .sink(
+                        "sales",
+                        JdbcSink.into(Database.at(url()), "sales")
+                                .replacing("id")
+                                .creatingTable(),
+                        Sale.class);
+    }
+
+    private String url() {
+        return "jdbc:sqlite:" + directory.resolve("shop.db");
+    }
+
+    private JsonNode perf(String... options) throws IOException {
+        Stream<String> usual = Stream.of(
+                "perf",
+                "--sample",
+                "orders=" + directory.resolve("inbox/a.csv"),
+                "--unique",
+                "orders=id",
+                "--dir",
+                directory.toString(),
+                "-o",
+                "json");
+        assertThat(execute(Stream.concat(usual, Stream.of(options)).toArray(String[]::new)))
+                .as("%s", err)
+                .isZero();
+        return Json.read(out.toString(UTF_8));
+    }
+
+    private int execute(String... arguments) {
+        return program().execute(new PrintStream(out, true, UTF_8), new PrintStream(err, true, UTF_8), arguments);
+    }
+
+    private List<Path> files() throws IOException {
+        try (Stream<Path> all = Files.walk(directory)) {
+            return all.sorted().toList();
+        }
+    }
+}

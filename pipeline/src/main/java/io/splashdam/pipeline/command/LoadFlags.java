@@ -1,0 +1,204 @@
+package io.splashdam.pipeline.command;
+
+import io.splashdam.pipeline.definition.PipelineDefinition;
+import io.splashdam.pipeline.definition.PipelineFile;
+import io.splashdam.pipeline.perf.LoadDriver;
+import io.splashdam.pipeline.perf.LoadRequest;
+import io.splashdam.pipeline.perf.LoadResult;
+import io.splashdam.pipeline.perf.Sandbox;
+import io.splashdam.pipeline.runtime.Launcher;
+import io.splashdam.pipeline.runtime.PipelineRun;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ExitCode;
+import io.splashdam.shell.OutputOptions;
+import io.splashdam.shell.Terminal;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Defines the options of a load on a pipeline, and runs it. Owned by the main thread. */
+public final class LoadFlags {
+    /** The summary in the help of both commands. */
+    public static final String SUMMARY = "Find out how much load the pipeline can take, and what limits it.";
+
+    /** The rest of their descriptions. */
+    public static final String DESCRIPTION =
+            "Repeats the samples with advancing event times, and finds the highest rate at which the lag"
+                    + " does not grow. Uses a temporary log, moves no input, and writes to no target. Your functions do run.";
+
+    private static final int SEARCH_SECONDS = 6;
+    private static final int RATE_SECONDS = 30;
+    private static final double MAX_RATE = 1e8;
+
+    @Option(
+            names = "--sample",
+            paramLabel = "NAME=FILE",
+            description =
+                    "Records for a source or an input topic. The file has the format of the source, or else is CSV, Parquet or JSON"
+                            + " Lines. A lookup table is read once, by default from its own file or database. Repeatable.")
+    private Map<String, Path> samples = new LinkedHashMap<>();
+
+    @Option(
+            names = "--unique",
+            paramLabel = "NAME=FIELD",
+            description = "A field that gets new values in each repetition, such as an id. Repeatable.")
+    private List<String> uniqueFields = new ArrayList<>();
+
+    @Option(
+            names = "--time",
+            paramLabel = "NAME=FIELD",
+            description = "The field with the event time (default: the first with a date and a time).")
+    private Map<String, String> timeFields = new LinkedHashMap<>();
+
+    @Option(
+            names = "--key",
+            paramLabel = "NAME=FIELD",
+            description = "The field with the key (default: that of the source).")
+    private Map<String, String> keyFields = new LinkedHashMap<>();
+
+    @Option(
+            names = "--rate",
+            paramLabel = "N",
+            description = "Run only this many records per second, for all samples together.")
+    private @Nullable Double rate;
+
+    @Option(
+            names = "--seconds",
+            paramLabel = "N",
+            description =
+                    "The time for each rate (default: " + SEARCH_SECONDS + ", or " + RATE_SECONDS + " with --rate).")
+    private @Nullable Integer seconds;
+
+    @Option(
+            names = "--include-sink",
+            paramLabel = "NAME",
+            description = "Let this sink write the generated results to its target. Repeatable.")
+    private List<String> includedSinks = new ArrayList<>();
+
+    @Option(
+            names = "--set",
+            paramLabel = "KEY=VALUE",
+            description =
+                    "A key of the pipeline, such as num.stream.threads or the target of an included sink. Repeatable.")
+    private List<String> settings = new ArrayList<>();
+
+    @Option(
+            names = "--dir",
+            paramLabel = "DIR",
+            description = "Where the temporary log is created and deleted (default: the current directory).")
+    private Path parent = Path.of("");
+
+    @Option(names = "--report", paramLabel = "FILE", description = "Write the report with plots as one HTML file.")
+    private @Nullable Path html;
+
+    @Mixin
+    private OutputOptions output = new OutputOptions();
+
+    /** Returns the declared keys of a pipeline with those of the command line. */
+    public Map<String, String> keys(Map<String, String> declared, Map<String, String> ofOtherOptions) {
+        return PipelineFile.keys(null, declared, settings, ofOtherOptions);
+    }
+
+    /** Runs the load, and prints its report. */
+    public void run(PipelineDefinition real, Terminal terminal) {
+        checkFiles();
+        try {
+            var sandbox = new Sandbox(real, request());
+            sandbox.notes().forEach(terminal.err()::println);
+            terminal.err().println("warning: your functions do run, including their calls to other systems");
+            var report = new LoadReport(measure(sandbox, terminal.err()));
+            report.print(terminal.out(), output.isJson());
+            if (html != null) {
+                Files.writeString(html, report.html());
+            }
+        } catch (IOException e) {
+            throw new CommandFailure(
+                    ExitCode.FAILED, "cannot write a file (" + e + ")", "check --dir, --report and the disk");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailure(ExitCode.FAILED, "interrupted", "");
+        } catch (RuntimeException e) {
+            throw Runner.withExitCode(e);
+        }
+    }
+
+    private LoadResult measure(Sandbox sandbox, PrintStream progress) throws IOException, InterruptedException {
+        Path directory = Files.createTempDirectory(parent.toAbsolutePath(), "splashdam-perf-");
+        Closeable deletion = () -> Utils.delete(directory.toFile());
+        try (deletion) {
+            PipelineDefinition definition = sandbox.definition(directory);
+            try (var stop = new StopRequest(definition);
+                    var log = OpenedLog.of(definition.settings(), false);
+                    var run = new PipelineRun(definition, log.connection(), until(stop))) {
+                run.leaveFailureToCaller();
+                return new LoadDriver(sandbox, run, directory, progress::println).measure();
+            }
+        }
+    }
+
+    private static Launcher until(StopRequest stop) {
+        return new Launcher() {
+            @Override
+            public boolean keepsRunning() {
+                return !stop.isRequested();
+            }
+        };
+    }
+
+    private void checkFiles() {
+        samples.forEach((name, file) -> {
+            if (!Files.exists(file)) {
+                throw CommandFailure.notFound("the sample " + file + " does not exist", "correct --sample " + name);
+            }
+        });
+        Path folder = html == null ? null : html.toAbsolutePath().getParent();
+        if (folder != null && !Files.isWritable(folder)) {
+            throw CommandFailure.usage(
+                    "--report " + html + " cannot be written", "name a file in a writable directory that exists");
+        }
+    }
+
+    private LoadRequest request() {
+        if (rate != null && !(rate >= 1 && rate <= MAX_RATE)) {
+            throw CommandFailure.usage("--rate is out of range", "expected 1 to 100000000");
+        }
+        int each = Objects.requireNonNullElse(seconds, rate == null ? SEARCH_SECONDS : RATE_SECONDS);
+        if (each < 1) {
+            throw CommandFailure.usage("--seconds " + each + " is too short", "expected at least 1");
+        }
+        return new LoadRequest(
+                samples,
+                keyFields,
+                uniqueByName(),
+                timeFields,
+                Set.copyOf(includedSinks),
+                rate == null ? 0 : rate,
+                Duration.ofSeconds(each));
+    }
+
+    private Map<String, List<String>> uniqueByName() {
+        Map<String, List<String>> byName = new TreeMap<>();
+        for (String option : uniqueFields) {
+            String[] words = option.split("=", 2);
+            if (words.length < 2) {
+                throw CommandFailure.usage("--unique " + option + " names no source", "expected NAME=FIELD");
+            }
+            byName.computeIfAbsent(words[0], any -> new ArrayList<>()).add(words[1]);
+        }
+        return byName;
+    }
+}

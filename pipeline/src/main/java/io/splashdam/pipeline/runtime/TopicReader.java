@@ -1,0 +1,59 @@
+package io.splashdam.pipeline.runtime;
+
+import io.splashdam.pipeline.definition.PipelineApplication;
+import io.splashdam.pipeline.definition.PipelineParts;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.engine.app.Lifecycle;
+import io.splashdam.streams.engine.plan.ExchangeMode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+
+/**
+ * Describes a sub-topology or a sink by the offsets that it commits.
+ *
+ * @param part {@code app.NAME} or {@code sink.NAME}
+ * @param topics the names of its inputs in the log. A repartitioning in memory has no such topic
+ * @param writers the indexes of the earlier readers that may write these inputs
+ */
+public record TopicReader(String part, String group, List<String> topics, List<Integer> writers) {
+    /** Returns the readers of a started pipeline. Writers come first, except within a cycle. */
+    public static List<TopicReader> allOf(PipelineRun run) {
+        PipelineParts parts = run.definition().parts();
+        List<KafkaStreams> apps = run.instance().apps();
+        List<Stage> stages = Stage.inOrder(parts, apps);
+        List<TopicReader> readers = new ArrayList<>();
+        for (Stage stage : stages) {
+            List<Integer> writers = IntStream.range(0, readers.size())
+                    .filter(i -> stages.get(i).writes().stream().anyMatch(stage.reads()))
+                    .boxed()
+                    .toList();
+            KafkaStreams app = stage.app();
+            readers.add(
+                    app == null
+                            ? ofSink(parts, stage, writers)
+                            : ofApplication(
+                                    parts.applications().get(apps.indexOf(app)),
+                                    app.unwrap(Lifecycle.class),
+                                    stage,
+                                    writers));
+        }
+        return readers;
+    }
+
+    private static TopicReader ofSink(PipelineParts parts, Stage stage, List<Integer> writers) {
+        List<String> topics = parts.namedTopics().stream().filter(stage.reads()).toList();
+        return new TopicReader("sink." + stage.sink(), parts.id() + "-" + stage.sink(), topics, writers);
+    }
+
+    private static TopicReader ofApplication(
+            PipelineApplication application, Lifecycle app, Stage stage, List<Integer> writers) {
+        String id = application.config().applicationId();
+        List<String> topics = Objects.requireNonNull(stage.part()).sources().stream()
+                .flatMap(source -> source.topics().stream())
+                .map(topic -> app.started().topology().isRepartition(topic) ? ExchangeMode.physical(id, topic) : topic)
+                .toList();
+        return new TopicReader(application.toString(), id, topics, writers);
+    }
+}
