@@ -345,7 +345,8 @@ public final class PipelineRun implements AutoCloseable {
         pause();
     }
 
-    private void expectRunning() throws InterruptedException {
+    /** Closes the pipeline and throws if a part has stopped. */
+    public void expectRunning() throws InterruptedException {
         if (!keepsRunning()) {
             awaitTermination();
             throw closed(null);
