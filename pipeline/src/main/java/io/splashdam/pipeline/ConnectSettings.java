@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
  * Holds the settings of a connector that do not depend on its type. The names are those of Kafka Connect where the
  * meaning is the same.
  *
- * @param commitIntervalMs {@code commit.interval.ms}: how long records wait for others before they are committed
- *     together
+ * @param commitIntervalMs {@code commit.interval.ms}: the longest time that records wait for others before they are
+ *     committed together
  * @param maxCommitBytes {@code commit.max.bytes}: the size at which a commit happens before the interval ends. It also
  *     limits the memory of a task
- * @param pollIntervalMs {@code poll.interval.ms}: the delay before the next poll of a source that had no records
+ * @param pollIntervalMs {@code poll.interval.ms}: the longest delay before the next poll of a source that had no records
  * @param skipsBadRecords {@code errors.tolerance}: {@code none} stops the connector at the first bad record, {@code
  *     all} skips bad records
  * @param deadLetterTopic {@code errors.dead.letter.queue.topic.name}: receives the bad records, with the reason and the

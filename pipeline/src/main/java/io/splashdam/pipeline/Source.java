@@ -20,6 +20,12 @@ public interface Source extends AutoCloseable {
     void poll(SourceOutput output, long maxBytes) throws IOException;
 
     /**
+     * Receives an action that makes the next poll happen before {@code poll.interval.ms} has passed. Any thread may run
+     * the action when there is new input. Called once, before the first poll.
+     */
+    default void setWakeUp(Runnable wakeUp) {}
+
+    /**
      * Called after a commit: all records that were passed on so far are durable, so the source may delete or move its
      * input. This call is missing if the process is killed after the commit. The source must then repeat the step when
      * it is opened again.

@@ -27,9 +27,16 @@ interface DataFileReader extends AutoCloseable {
      */
     static @Nullable DataFileReader open(DataFiles files, DataFile file, FilePosition from, boolean readsLastLine)
             throws IOException {
+        return open(files, file, from, readsLastLine, new GrowingFiles(files));
+    }
+
+    /** Opens a file whose checksum may be remembered. */
+    static @Nullable DataFileReader open(
+            DataFiles files, DataFile file, FilePosition from, boolean readsLastLine, GrowingFiles growing)
+            throws IOException {
         try {
             return files.format() instanceof RecordFormat format
-                    ? TextFileReader.open(files, format, file, from, readsLastLine)
+                    ? TextFileReader.open(files, format, file, from, readsLastLine, growing)
                     : ParquetFileReader.open(files, (ParquetRows) files.format(), file, from);
         } catch (RetriableFailure e) {
             return null;

@@ -36,6 +36,8 @@ final class EventFileSource implements Source {
     private final DataFiles files;
     private final FileWatch watch;
     private final EventOffsets offsets;
+    private final GrowingFiles growing;
+    private final WriteEvents writes;
     private final Deque<DataFile> pending = new ArrayDeque<>();
 
     /** The files whose rest cannot be read until they change. */
@@ -57,7 +59,16 @@ final class EventFileSource implements Source {
         this.files = files;
         this.watch = new FileWatch(files);
         this.offsets = new EventOffsets(files, committed);
+        this.growing = new GrowingFiles(files);
+        this.writes = new WriteEvents(files.path());
         scan();
+    }
+
+    @Override
+    public void setWakeUp(Runnable wakeUp) {
+        if (!files.isOnce()) {
+            writes.setWakeUp(wakeUp);
+        }
     }
 
     @Override
@@ -81,9 +92,11 @@ final class EventFileSource implements Source {
 
     private void scan() throws IOException {
         FileListing listing = watch.list();
+        writes.watch(listing.files().stream().map(DataFile::path).toList());
+        growing.retain(listing);
         try {
             offsets.adoptForeign(listing);
-            FileComparison comparison = offsets.compare(listing);
+            FileComparison comparison = offsets.compare(listing, growing);
             watch.onChecked(comparison.checkedBytes());
             if (comparison.edits().isEmpty()) {
                 editedSinceMs.clear();
@@ -179,7 +192,7 @@ final class EventFileSource implements Source {
         DataFile file = pending.element();
         FilePosition before = Objects.requireNonNull(offsets.of(file.name()));
         if (reader == null) {
-            reader = DataFileReader.open(files, file, before, files.isOnce());
+            reader = DataFileReader.open(files, file, before, files.isOnce(), growing);
         }
         Result result = Result.CHANGED;
         if (reader != null) {
@@ -190,10 +203,10 @@ final class EventFileSource implements Source {
         }
         if (result == Result.CHANGED) {
             // The next comparison finds out what has happened.
-            close();
+            closeReader();
             pending.clear();
         } else if (result != Result.MORE) {
-            close();
+            closeReader();
             pending.remove();
             isStarting &= !pending.isEmpty();
         }
@@ -214,6 +227,12 @@ final class EventFileSource implements Source {
 
     @Override
     public void close() throws IOException {
+        try (writes) {
+            closeReader();
+        }
+    }
+
+    private void closeReader() throws IOException {
         DataFileReader open = reader;
         reader = null;
         if (open != null) {

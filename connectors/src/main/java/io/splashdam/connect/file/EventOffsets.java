@@ -77,12 +77,12 @@ final class EventOffsets {
         foreign = new ForeignOffsets(files, Map.of());
     }
 
-    FileComparison compare(FileListing listing) throws IOException {
-        return new FileComparison(files, positions, listing);
+    FileComparison compare(FileListing listing, GrowingFiles growing) throws IOException {
+        return new FileComparison(files, positions, listing, growing);
     }
 
     InputReview review(FileListing listing) throws IOException {
-        FileComparison comparison = compare(listing);
+        FileComparison comparison = compare(listing, new GrowingFiles(files));
         Tail tail = foreign.tail(listing);
         List<String> edits = new ArrayList<>(comparison.edits());
         if (!foreign.isEmpty() && (tail == null || !tail.isVerified())) {
@@ -101,7 +101,7 @@ final class EventOffsets {
             // The comparison does not trust the stamp of an excluded file, and so notices an extended last line.
             positions.put(tail.file().name(), tail.position().excluded());
         }
-        FileComparison comparison = compare(listing);
+        FileComparison comparison = compare(listing, new GrowingFiles(files));
         Map<String, FilePosition> accepted = new HashMap<>(comparison.positions());
         boolean skipsAll = !foreign.isEmpty() && tail == null;
         for (DataFile file : listing.files()) {

@@ -3,6 +3,7 @@ package io.splashdam.connect.file;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +61,10 @@ final class FileBuffer {
     /** Returns the checksum of everything before {@link #offset}, or 0 without {@link #continueChecksum}. */
     long checksum() {
         return checksum == null ? 0 : checksum.value();
+    }
+
+    ContentChecksum runningChecksum() {
+        return Objects.requireNonNull(checksum);
     }
 
     byte[] bytes() {

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FileComparison {
     private final DataFiles files;
+    private final GrowingFiles growing;
     private final SortedMap<String, FilePosition> positions = new TreeMap<>();
     private final SortedMap<String, FilePosition> unassigned = new TreeMap<>();
     private final SortedSet<String> edited = new TreeSet<>();
@@ -35,8 +36,10 @@ final class FileComparison {
     private final SortedSet<String> deleted = new TreeSet<>();
     private long checkedBytes;
 
-    FileComparison(DataFiles files, Map<String, FilePosition> known, FileListing listing) throws IOException {
+    FileComparison(DataFiles files, Map<String, FilePosition> known, FileListing listing, GrowingFiles growing)
+            throws IOException {
         this.files = files;
+        this.growing = growing;
         known.forEach((name, position) -> {
             // A file that has given no records may change or vanish without an effect on the results.
             if (position.hasRecords()) {
@@ -80,6 +83,11 @@ final class FileComparison {
     }
 
     private @Nullable FilePosition verify(DataFile file, FilePosition position) throws IOException {
+        FilePosition resumed = growing.resume(file, position);
+        return resumed != null ? resumed : verifyAll(file, position);
+    }
+
+    private @Nullable FilePosition verifyAll(DataFile file, FilePosition position) throws IOException {
         checkedBytes += Math.min(position.length(), file.size());
         boolean wasFinished = position.state() == State.FINISHED;
         if (files.format() instanceof ParquetRows) {
@@ -91,9 +99,11 @@ final class FileComparison {
             return isSame ? position.in(file, wasFinished) : null;
         }
         try (TextFile text = TextFile.open(file.path())) {
-            if (TextFileReader.verify(text, position.content(), files.charset()) == null) {
+            ContentChecksum checksum = TextFileReader.verify(text, position.content(), files.charset());
+            if (checksum == null) {
                 return null;
             }
+            growing.remember(file, text, checksum);
             // A damaged gzip file has no proper end, but must not be rejected a second time.
             boolean isRejected =
                     text.isGzip() && wasFinished && position.stamp().equals(file.stamp());

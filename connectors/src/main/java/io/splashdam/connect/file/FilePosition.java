@@ -10,7 +10,7 @@ import java.util.List;
  * @param line the next line or row, counted from 1
  * @param hasRecords whether the topic has received a record from this file
  * @param stamp the stamp that the file had before its content was last read or checked
- * @param isRacy whether the file may have been edited since then without getting another stamp
+ * @param isRacy whether the file may have been edited since then without getting another stamp, or has not been checked completely
  */
 record FilePosition(Content content, long line, boolean hasRecords, State state, FileStamp stamp, boolean isRacy) {
     /** Identifies the first bytes of a file. */
@@ -105,6 +105,10 @@ record FilePosition(Content content, long line, boolean hasRecords, State state,
     FilePosition advancedTo(Content read, long nextLine, boolean isFinished) {
         State next = isFinished ? State.FINISHED : State.READING;
         return new FilePosition(read, nextLine, hasRecords, next, stamp, isRacy);
+    }
+
+    FilePosition racy() {
+        return new FilePosition(content, line, hasRecords, state, stamp, true);
     }
 
     FilePosition withRecords() {

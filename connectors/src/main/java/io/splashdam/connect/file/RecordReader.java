@@ -102,6 +102,11 @@ final class RecordReader implements AutoCloseable {
         return checksum;
     }
 
+    /** Returns the checksum that {@link #continueChecksum} has begun. Within a record that is too long, it is ahead of the position. */
+    ContentChecksum runningChecksum() {
+        return buffer.runningChecksum();
+    }
+
     /** Returns true if a part of the file could not be read. It has been rejected. */
     boolean isDamaged() {
         return isDamaged;

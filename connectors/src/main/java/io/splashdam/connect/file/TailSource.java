@@ -38,6 +38,7 @@ final class TailSource implements Source {
     private final FileTail tail;
     private final String name;
     private final RotationTimers timers;
+    private final WriteEvents writes;
     private final Deque<PendingFile> pending = new ArrayDeque<>();
     private LogPositions positions;
     private @Nullable OpenFile current;
@@ -71,11 +72,19 @@ final class TailSource implements Source {
         this.name = tail.path().toString();
         this.positions = LogPositions.parse(name, committed);
         this.timers = new RotationTimers(tail.rotationWaitMs());
+        this.writes = new WriteEvents(tail.path());
         if (Files.isDirectory(tail.path())) {
             throw new IOException(name + " is a directory; use a source of type directory, or name a file in it");
         }
         if (tail.isOnce() && !Files.exists(tail.path()) && positions.all().isEmpty()) {
             throw new IOException("there is no file " + name + "; name one that can be read");
+        }
+    }
+
+    @Override
+    public void setWakeUp(Runnable wakeUp) {
+        if (!tail.isOnce()) {
+            writes.setWakeUp(wakeUp);
         }
     }
 
@@ -148,11 +157,19 @@ final class TailSource implements Source {
             scanned = snapshot;
             scannedAtMs = nowMs;
             warnOnce(scan.warnings());
+            watchActiveFile(snapshot.listing());
         } catch (RetriableFailure e) {
             log.debug("{}; the next poll scans the log again", e.getMessage());
             return;
         }
         openNext();
+    }
+
+    /** Uses the real path, because a link may point to another file after a rotation. */
+    private void watchActiveFile(LogListing listing) {
+        if (listing.active() != null) {
+            writes.watch(List.of(tail.path().resolve(listing.realPaths().get(0))));
+        }
     }
 
     /** Keeps reading a file that was deleted or moved away while it was open, until the program writes to another one. */
@@ -286,7 +303,7 @@ final class TailSource implements Source {
         if (result == Result.CHANGED) {
             log.info("{} was truncated after line {}", name, reader.line() - 1);
             hasSelectedAll = false;
-            close();
+            closeFiles();
         } else if (open.isAtEnd && open.isComplete) {
             positions.put(open.key, positions.of(open.key).with(State.FINISHED));
         }
@@ -305,6 +322,12 @@ final class TailSource implements Source {
 
     @Override
     public void close() throws IOException {
+        try (writes) {
+            closeFiles();
+        }
+    }
+
+    private void closeFiles() throws IOException {
         closeCurrent();
         while (!pending.isEmpty()) {
             pending.remove().content().close();

@@ -19,23 +19,36 @@ final class TextFileReader implements DataFileReader {
     private final FilePosition from;
     private final RecordReader reader;
     private final boolean readsLastLine;
+    private final GrowingFiles growing;
     private boolean isFinished;
 
     private TextFileReader(
-            DataFiles files, DataFile file, FilePosition from, RecordReader reader, boolean readsLastLine) {
+            DataFiles files,
+            DataFile file,
+            FilePosition from,
+            RecordReader reader,
+            boolean readsLastLine,
+            GrowingFiles growing) {
         this.files = files;
         this.file = file;
         this.from = from;
         this.reader = reader;
         this.readsLastLine = readsLastLine;
+        this.growing = growing;
     }
 
     static @Nullable TextFileReader open(
-            DataFiles files, RecordFormat format, DataFile file, FilePosition from, boolean readsLastLine)
+            DataFiles files,
+            RecordFormat format,
+            DataFile file,
+            FilePosition from,
+            boolean readsLastLine,
+            GrowingFiles growing)
             throws IOException {
         TextFile text = TextFile.open(file.path());
         try {
-            ContentChecksum checksum = verify(text, from.content(), files.charset());
+            ContentChecksum known = growing.checksumOf(file, text, from.content());
+            ContentChecksum checksum = known != null ? known : verify(text, from.content(), files.charset());
             if (checksum == null) {
                 text.close();
                 return null;
@@ -43,7 +56,7 @@ final class TextFileReader implements DataFileReader {
             var settings = new RecordSettings(format, files.charset(), files.maxRecordBytes());
             var reader = new RecordReader(text, settings, from.length(), from.line(), Fingerprint.EMPTY);
             reader.continueChecksum(checksum);
-            return new TextFileReader(files, file, from, reader, readsLastLine);
+            return new TextFileReader(files, file, from, reader, readsLastLine, growing);
         } catch (IOException e) {
             text.close();
             throw e;
@@ -86,6 +99,12 @@ final class TextFileReader implements DataFileReader {
         }
     }
 
+    /** Returns true if a line of an uncompressed file ends just before a position, which must not be 0. */
+    static boolean followsLineEnd(TextFile text, long position, @Nullable Charset charset) throws IOException {
+        TextEncoding encoding = encoding(text, charset);
+        return isLineEnd(characterAt(text, position - encoding.unitBytes(), encoding), encoding);
+    }
+
     private static TextEncoding encoding(TextFile text, @Nullable Charset charset) throws IOException {
         byte[] head = bytesAt(text, 0, MAX_MARK_BYTES);
         return TextEncoding.detect(head, head.length, false, charset);
@@ -122,6 +141,7 @@ final class TextFileReader implements DataFileReader {
             return Result.CHANGED;
         }
         isFinished = isComplete || reader.isDamaged() || reader.file().endsAt(reader.position());
+        growing.remember(file, reader.file(), reader.runningChecksum());
         return isFinished ? Result.END : Result.UNFINISHED;
     }
 

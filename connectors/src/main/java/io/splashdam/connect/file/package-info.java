@@ -10,7 +10,7 @@
  *   FileSink ─► FileReplacement: write all files to a hidden folder ─► FileSwap: exchange them for the old ones
  * </pre>
  *
- * Everything that is open belongs to the thread of its task.
+ * Everything that is open belongs to the thread of its task. {@code WriteEvents} has a thread that only wakes the task up.
  */
 @NullMarked
 package io.splashdam.connect.file;

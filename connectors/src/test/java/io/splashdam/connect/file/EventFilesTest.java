@@ -1,23 +1,30 @@
 package io.splashdam.connect.file;
 
 import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.splashdam.connect.InterceptedFileSystem;
 import io.splashdam.connect.InterceptedFileSystem.Call;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.Source;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -217,6 +224,103 @@ class EventFilesTest extends DataFilesFixture {
                         }
                     })
                     .hasMessageContaining("was edited");
+        }
+    }
+
+    /** Returns a service that has read a file of 20 MB with the line {@code 500} at its beginning. */
+    private Source followLargeFile() throws IOException {
+        write("a", "500\n" + ("x".repeat(99_999) + "\n").repeat(200));
+        Source source = files("a").open(Map.of());
+        while (source.hasBacklog()) {
+            source.poll(out, 1 << 20);
+        }
+        follow(source, 60_000);
+        return source;
+    }
+
+    private void overwrite(String name, long position, String text) throws IOException {
+        try (FileChannel file = FileChannel.open(path(name), StandardOpenOption.WRITE)) {
+            file.write(UTF_8.encode(text), position);
+        }
+    }
+
+    @Test
+    void aLargeFileIsCheckedAfterItsAppendedLinesHaveBeenRead() throws IOException {
+        try (Source source = followLargeFile()) {
+            append("a", "one\ntw");
+            assertThat(follow(source, 4)).containsExactly("one");
+            append("a", "o\n");
+            assertThat(follow(source, 4)).containsExactly("two");
+            assertThat(out.offsets.values()).singleElement().asString().endsWith("racy true");
+            assertNoFindings(files("a"));
+
+            assertThat(follow(source, 60_000)).isEmpty();
+            assertThat(out.offsets.values()).singleElement().asString().endsWith("racy false");
+        }
+    }
+
+    @Test
+    void anEditOfALargeFileIsNoticedAlthoughTheFileKeepsGrowing() throws IOException {
+        try (Source source = followLargeFile()) {
+            append("a", "one\n");
+            follow(source, 120);
+            // The running check has passed this position.
+            overwrite("a", 0, "550");
+            append("a", "two\n");
+            assertThat(follow(source, 4)).containsExactly("two");
+            assertThat(review(files("a")).edits()).hasSize(1);
+
+            assertThatThrownBy(() -> {
+                        for (int i = 0; i < 20; i++) {
+                            append("a", "more\n");
+                            follow(source, 2000);
+                        }
+                    })
+                    .hasMessageContaining("was edited");
+        }
+    }
+
+    @Test
+    void anEditDuringTheCheckOfALargeFileIsNoticedByTheNextCheck() throws IOException {
+        try (Source source = followLargeFile()) {
+            append("a", "one\n");
+            follow(source, 120);
+            overwrite("a", 0, "550");
+            append("a", "two\n");
+
+            assertThatThrownBy(() -> {
+                        follow(source, 60_000);
+                        follow(source, 60_000);
+                    })
+                    .hasMessageContaining("was edited");
+        }
+    }
+
+    @Test
+    void anEditAtTheEndOfALargeFileStopsTheSourceAtOnce() throws IOException {
+        try (Source source = followLargeFile()) {
+            overwrite("a", Files.size(path("a")) - 2, "y\none\n");
+
+            assertThat(follow(source, 4)).isEmpty();
+            assertThatThrownBy(() -> follow(source, 60_000)).hasMessageContaining("was edited");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @EnabledOnOs(OS.LINUX)
+    void anAppendedLineWakesTheSourceUp(boolean isLog) throws IOException {
+        write("real/a", "one\n");
+        Files.createSymbolicLink(path("a"), path("real/a"));
+        AtomicInteger wakeUps = new AtomicInteger();
+        try (Source source = (isLog ? FileTail.of(path("a")) : files("a")).open(Map.of())) {
+            source.setWakeUp(wakeUps::incrementAndGet);
+            follow(source, 400);
+
+            append("a", "two\n");
+
+            await().until(() -> wakeUps.get() > 0);
+            assertThat(follow(source, 4)).containsExactly("two");
         }
     }
 

@@ -50,6 +50,9 @@ public final class SinkTask extends ConnectorTask {
     /** The time between two checks for new partitions. */
     private static final long CHECK_INTERVAL_MS = 2_000;
 
+    /** A sink that has read all records writes at most this often within {@code commit.interval.ms}. */
+    private static final int EARLY_WRITES_PER_INTERVAL = 10;
+
     private final String applicationId;
     private final String group;
     private final List<String> topics;
@@ -88,6 +91,10 @@ public final class SinkTask extends ConnectorTask {
 
     private long nextCheckMs;
     private long firstPendingMs;
+
+    /** The first write is never early, because a sink may choose its columns by the records of that write. */
+    private long nextEarlyWriteMs = Long.MAX_VALUE;
+
     private volatile boolean isComplete = true;
     private volatile boolean isCompletionRequested;
 
@@ -300,10 +307,8 @@ public final class SinkTask extends ConnectorTask {
         if (sink == null) {
             return openIfReleased();
         }
-        long nowMs = clock.millis();
         boolean isEmpty = pending.isEmpty();
-        long waitMs =
-                isEmpty ? settings.pollIntervalMs() : Math.max(0, firstPendingMs + settings.commitIntervalMs() - nowMs);
+        long waitMs = isEmpty ? settings.pollIntervalMs() : dueInMs(true);
         RecordSource source = open(recordSource);
         SourceBatch batch = source.poll(waitMs);
         if (batch != null && (correctionEnds.isEmpty() || correctionEnds.containsKey(batch.partition()))) {
@@ -318,7 +323,7 @@ public final class SinkTask extends ConnectorTask {
                 afterCorrections.forEach(source::seek);
             }
         }
-        if (!pending.isEmpty() && shouldRun() && isDue()) {
+        if (!pending.isEmpty() && shouldRun() && dueInMs(batch == null) == 0) {
             flush();
         }
         if (replacement != null) {
@@ -364,8 +369,11 @@ public final class SinkTask extends ConnectorTask {
         }
     }
 
-    private boolean isDue() {
-        return pending.isFull() || clock.millis() - firstPendingMs >= settings.commitIntervalMs();
+    /** Returns how long the pending records may still wait for others. */
+    private long dueInMs(boolean hasReadAll) {
+        long nowMs = clock.millis();
+        long restMs = settings.commitIntervalMs() - Math.max(0, nowMs - firstPendingMs);
+        return pending.isFull() ? 0 : Math.max(0, hasReadAll ? Math.min(restMs, nextEarlyWriteMs - nowMs) : restMs);
     }
 
     private void addPending(SourceBatch batch, long end) throws IOException {
@@ -417,6 +425,9 @@ public final class SinkTask extends ConnectorTask {
         }
         next.forEach((partition, offset) -> lags.advance(partition, offset, InputLags.UNKNOWN_TIME));
         records.add(left.size());
+        if (!left.isEmpty()) {
+            nextEarlyWriteMs = clock.millis() + settings.commitIntervalMs() / EARLY_WRITES_PER_INTERVAL;
+        }
         pending.clear();
         onCommitted();
     }

@@ -160,6 +160,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         loads.resume(offsets.load());
         mayBeInFirstLoad = valid.isEmpty() || offsets.load().isOpen();
         source = reception != null ? reception.receiver().open() : connector.open(valid);
+        source.setWakeUp(this::unpark);
         show(valid);
     }
 
