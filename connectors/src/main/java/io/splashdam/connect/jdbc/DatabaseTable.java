@@ -142,6 +142,16 @@ record DatabaseTable(String name, String sql, Dialect dialect, List<DatabaseColu
         return dialect == Dialect.POSTGRESQL && !names(connection, select).isEmpty();
     }
 
+    /**
+     * Returns true for an ordinary table of PostgreSQL without rules, policies, partitions or triggers. Foreign keys and
+     * deferrable constraints have triggers too.
+     */
+    boolean isPlain(Connection connection) throws SQLException {
+        String select = "SELECT relname FROM pg_class WHERE oid = CAST(? AS regclass) AND relkind = 'r'"
+                + " AND NOT (relhasrules OR relrowsecurity OR relhassubclass OR relhastriggers)";
+        return !names(connection, select).isEmpty();
+    }
+
     /** Returns the names of the columns of the primary key. Empty if there is none. */
     List<String> primaryKey(Connection connection) throws SQLException {
         if (dialect == Dialect.POSTGRESQL) {

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param updateParameters the parameters of {@code update}, in the same way
  * @param empty {@code sql} without any row. It requires the same table, columns, constraint and privileges
  * @param noRow the error if {@code sql} changes no row; null if that is none
+ * @param copy PostgreSQL's {@code COPY} for the parameters of {@code sql}; null if it cannot insert these rows
  */
 record RowStatement(
         String sql,
@@ -20,8 +21,9 @@ record RowStatement(
         @Nullable String update,
         List<Integer> updateParameters,
         String empty,
-        @Nullable String noRow) {
+        @Nullable String noRow,
+        @Nullable String copy) {
     RowStatement(String sql, List<Integer> parameters, String empty) {
-        this(sql, parameters, null, List.of(), empty, null);
+        this(sql, parameters, null, List.of(), empty, null, null);
     }
 }

@@ -93,6 +93,16 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
     }
 
     /**
+     * Returns true if PostgreSQL's {@code COPY} reads a text as it reads the parameter. For a column of the type {@code
+     * interval hour}, {@code COPY} would read the text 5 as hours instead of seconds.
+     */
+    boolean canBeCopied() {
+        return dialect == Dialect.POSTGRESQL
+                && !column.isMoney()
+                && !column.typeName().contains("interval");
+    }
+
+    /**
      * Returns a value in the form that {@link #bind} takes.
      *
      * @param type the type of the field in the record's schema or class, if it has one

@@ -111,7 +111,7 @@ final class SinkStatements {
         String values = " VALUES (" + list(present, SinkColumn::parameter) + ")";
         String nothing = " SELECT " + names(present) + " FROM " + databaseTable.sql() + " WHERE 1 = 0";
         if (keys.isEmpty() || !present.containsAll(keys)) {
-            return new RowStatement(insert + values, present, insert + nothing);
+            return new RowStatement(insert + values, present, null, List.of(), insert + nothing, null, copy(present));
         }
         if (databaseTable.dialect() == Dialect.H2) {
             String merge = "MERGE" + start + " KEY (" + names(keys) + ")";
@@ -127,7 +127,14 @@ final class SinkStatements {
                 present.size() < columns.size() ? update.sql() : null,
                 update.parameters(),
                 insert + nothing + replace,
-                null);
+                null,
+                copy(present));
+    }
+
+    private @Nullable String copy(List<Integer> present) {
+        boolean isPossible =
+                !present.isEmpty() && present.stream().map(columns::get).allMatch(SinkColumn::canBeCopied);
+        return isPossible ? "COPY " + databaseTable.sql() + " (" + names(present) + ") FROM STDIN" : null;
     }
 
     /**
@@ -151,7 +158,7 @@ final class SinkStatements {
         String sql = start + list(parameters, column -> column.quoted() + " = " + column.parameter()) + whereKey();
         String empty = start + list(parameters, column -> column.quoted() + " = " + column.quoted()) + " WHERE 1 = 0";
         parameters.addAll(keys);
-        return new RowStatement(sql, parameters, null, List.of(), empty, noRow);
+        return new RowStatement(sql, parameters, null, List.of(), empty, noRow, null);
     }
 
     private String whereKey() {

@@ -52,7 +52,10 @@ final class SinkTable {
         this.columnCount = table.columns().size();
         this.statements = new SinkStatements(table, layout, connection);
         this.writer = new TableWriter(
-                connection, layout.columns(), RowKeys.of(connection, table, layout.columns(), layout.keys()));
+                connection,
+                layout.columns(),
+                RowKeys.of(connection, table, layout.columns(), layout.keys()),
+                new PostgresCopy(connection, table));
         this.isIdempotent = layout.isKeyGiven() || (!layout.keys().isEmpty() && !table.canGenerateKey(connection));
     }
 

@@ -19,11 +19,13 @@ final class TableWriter {
     private final Connection connection;
     private final List<SinkColumn> columns;
     private final RowKeys keys;
+    private final PostgresCopy copy;
 
-    TableWriter(Connection connection, List<SinkColumn> columns, RowKeys keys) {
+    TableWriter(Connection connection, List<SinkColumn> columns, RowKeys keys, PostgresCopy copy) {
         this.connection = connection;
         this.columns = List.copyOf(columns);
         this.keys = keys;
+        this.copy = copy;
     }
 
     /**
@@ -31,6 +33,16 @@ final class TableWriter {
      * they certainly affect different rows.
      */
     void write(List<RowChange> changes) throws SQLException {
+        RowStatement first = changes.isEmpty() ? null : changes.get(0).statement();
+        if (first != null
+                && changes.stream().allMatch(change -> change.statement().equals(first))) {
+            writeBatch(first, changes);
+        } else {
+            writeMixed(changes);
+        }
+    }
+
+    private void writeMixed(List<RowChange> changes) throws SQLException {
         Map<RowStatement, List<RowChange>> batches = new LinkedHashMap<>();
         Map<String, RowStatement> statements = new HashMap<>();
         for (RowChange change : changes) {
@@ -69,7 +81,7 @@ final class TableWriter {
                 }
             }
         }
-        if (!left.isEmpty()) {
+        if (!left.isEmpty() && !copy.tryInsert(statement, left)) {
             int[] changed = execute(statement.sql(), statement.parameters(), left);
             if (statement.noRow() != null && Arrays.stream(changed).anyMatch(count -> count == 0)) {
                 throw new SQLException(statement.noRow());
