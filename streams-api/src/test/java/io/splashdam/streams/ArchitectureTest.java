@@ -41,6 +41,7 @@ class ArchitectureTest {
 
     private static final List<String> ENTRY_CLASSES = List.of(
             "FunctionCodec",
+            "IsoTimes",
             "JsonCodec",
             "KafkaStreams",
             "LogConnection",
@@ -52,6 +53,7 @@ class ArchitectureTest {
             "StreamsConfig",
             "TestInputTopic",
             "TestOutputTopic",
+            "TimeText",
             "Topology",
             "TopologyConfig",
             "TopologyTestDriver");

@@ -10,6 +10,7 @@ import static org.apache.parquet.schema.Types.optional;
 
 import io.splashdam.pipeline.FieldType;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -106,7 +107,8 @@ final class Rows extends WriteSupport<List<@Nullable Object>> {
             case FLOAT -> out.addFloat((Float) value);
             case DOUBLE -> out.addDouble((Double) value);
             case DECIMAL, BIGDECIMAL, BIGINTEGER -> addDecimal(type, (BigDecimal) value);
-            case TEXT, UUID, JSON -> out.addBinary(Binary.fromString((String) value));
+            case TEXT, UUID, JSON ->
+                out.addBinary(Binary.fromConstantByteArray(((String) value).getBytes(StandardCharsets.UTF_8)));
             case BYTES -> out.addBinary(Binary.fromConstantByteArray((byte[]) value));
         }
     }

@@ -133,9 +133,14 @@ public final class Columns {
             return types;
         }
         boolean isInferred = isInferred(types);
-        List<FieldType> left = new ArrayList<>(types);
-        left.removeIf(
-                type -> (isInferred && !value.suggests(type)) || (!value.isNullIn(type) && value.as(type) == null));
+        List<FieldType> left = types;
+        for (FieldType type : types) {
+            if ((isInferred && !value.suggests(type)) || !value.fits(type)) {
+                // Most values remove no type, and need no copy of the list.
+                left = new ArrayList<>(left);
+                left.remove(type);
+            }
+        }
         if (left.isEmpty()) {
             String shown = value.json().substring(0, Math.min(value.json().length(), MAX_CHARS_SHOWN));
             throw new BadFormat("has " + shown.replaceAll("\\s", " ") + " in the field " + name

@@ -127,6 +127,11 @@ public record CsvLines(char separator, @Nullable String key) implements RecordFo
         if (record.length == 0) {
             return null;
         }
+        Parsed plain = PlainCsv.parse(record, separator, columns, key);
+        return plain != null ? plain : parseAny(record, columns);
+    }
+
+    Parsed parseAny(byte[] record, List<String> columns) throws BadFormat {
         List<@Nullable String> fields = fields(StrictText.decodeUtf8(record));
         if (fields.size() != columns.size()) {
             throw new BadFormat("has " + fields.size() + " fields, but the header names " + columns.size());

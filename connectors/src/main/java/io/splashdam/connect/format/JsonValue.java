@@ -12,11 +12,13 @@ import io.splashdam.connect.format.RecordFormat.BadFormat;
 import io.splashdam.pipeline.FieldType;
 import io.splashdam.pipeline.FieldType.Kind;
 import io.splashdam.state.remedy.Remedy;
+import io.splashdam.streams.engine.values.InstantText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.DateTimeException;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -105,6 +107,11 @@ record JsonValue(JsonToken token, String text) {
         };
     }
 
+    /** Returns true if a column of this type can hold the value exactly. */
+    boolean fits(FieldType type) {
+        return type.kind() == Kind.JSON || isNullIn(type) || as(type) != null;
+    }
+
     /** Returns the value in the form that {@link RowWriter#write} describes, or null if the type cannot hold it exactly. */
     @Nullable
     Object as(FieldType type) {
@@ -119,10 +126,9 @@ record JsonValue(JsonToken token, String text) {
                 case TEXT, UUID -> text;
                 case BYTES -> text.startsWith("\\x") ? HexFormat.of().parseHex(text, 2, text.length()) : null;
                 case DATE -> Math.toIntExact(LocalDate.parse(text).toEpochDay());
-                case TIME -> units(LocalTime.parse(text).atDate(LocalDate.EPOCH).atOffset(ZoneOffset.UTC), type);
-                case TIMESTAMP ->
-                    units(LocalDateTime.parse(text.replace(' ', 'T')).atOffset(ZoneOffset.UTC), type);
-                case TIMESTAMPTZ -> units(OffsetDateTime.parse(text.replace(' ', 'T')), type);
+                case TIME -> units(LocalTime.parse(text).atDate(LocalDate.EPOCH).toInstant(ZoneOffset.UTC), type);
+                case TIMESTAMP -> units(localTimestamp(text.replace(' ', 'T')), type);
+                case TIMESTAMPTZ -> units(timestamp(text.replace(' ', 'T')), type);
                 case JSON -> json();
             };
         } catch (ArithmeticException | DateTimeException | IllegalArgumentException e) {
@@ -166,9 +172,19 @@ record JsonValue(JsonToken token, String text) {
         return fits ? exact.setScale(type.scale()) : null;
     }
 
-    private static @Nullable Long units(OffsetDateTime time, FieldType type) {
+    private static Instant timestamp(String iso) {
+        Instant usual = InstantText.parseUsual(iso);
+        return usual != null ? usual : OffsetDateTime.parse(iso).toInstant();
+    }
+
+    private static Instant localTimestamp(String iso) {
+        Instant usual = InstantText.parseUsual(iso + 'Z');
+        return usual != null ? usual : LocalDateTime.parse(iso).toInstant(ZoneOffset.UTC);
+    }
+
+    private static @Nullable Long units(Instant time, FieldType type) {
         int nanosPerUnit = type.scale() == 9 ? 1 : 1000;
-        long whole = Math.multiplyExact(time.toEpochSecond(), 1_000_000_000L / nanosPerUnit);
+        long whole = Math.multiplyExact(time.getEpochSecond(), 1_000_000_000L / nanosPerUnit);
         return time.getNano() % nanosPerUnit == 0 ? Math.addExact(whole, time.getNano() / nanosPerUnit) : null;
     }
 }

@@ -38,6 +38,28 @@ class FormatTest {
     }
 
     @Test
+    void plainRecordsHaveTheResultsOfTheGeneralCode() throws Exception {
+        Random random = new Random(1);
+        int plainCount = 0;
+        for (int round = 0; round < 20_000; round++) {
+            CsvLines format = new CsvLines(",\t\\".charAt(random.nextInt(3)), random.nextBoolean() ? "id" : null);
+            List<String> columns =
+                    List.of(round % 7 == 0 ? "å\"" : "a", "id", "note").subList(0, 1 + random.nextInt(3));
+            StringBuilder text = new StringBuilder();
+            random.ints(1 + random.nextInt(5), 0, 12).forEach(i -> text.append(",,\t\\\"ab /~\u007fø".charAt(i)));
+            byte[] record = bytes(text.toString());
+            RecordFormat.Parsed plain = PlainCsv.parse(record, format.separator(), columns, format.key());
+            if (plain != null) {
+                RecordFormat.Parsed expected = format.parseAny(record, columns);
+                assertThat(plain.key()).isEqualTo(expected.key());
+                assertThat(plain.value()).isEqualTo(expected.value());
+                plainCount++;
+            }
+        }
+        assertThat(plainCount).isGreaterThan(500);
+    }
+
+    @Test
     void everyColumnKeepsANameOfItsOwn() throws Exception {
         CsvLines format = CsvLines.of(null);
         assertThat(format.columns(bytes("a,a,a_2,a,,b,")))

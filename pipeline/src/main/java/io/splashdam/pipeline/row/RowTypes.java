@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +35,8 @@ import org.jspecify.annotations.Nullable;
 public final class RowTypes {
     private static final int MAX_CACHED_SHAPES = 1000;
     private static final int MAX_CHARS_SHOWN = 60;
+    private static final int SAFE_DIGITS_OF_INT = 9;
+    private static final int SAFE_DIGITS_OF_LONG = 18;
     private static final Pattern NESTED = Pattern.compile("[\\[{]");
     private static final Pattern INTEGER = Pattern.compile("-?\\d+");
 
@@ -128,16 +129,21 @@ public final class RowTypes {
             shapes.clear();
         }
         Shape shape = shapes.computeIfAbsent(names, this::shape);
-        StringJoiner json = new StringJoiner(",", "{", "}");
+        StringBuilder json = new StringBuilder(2 * object.length).append('{');
         for (int i = 0; i < names.size(); i++) {
             String name = names.get(i);
-            json.add(json(name) + ":"
-                    + convert(name, values.get(i), shape.fields().get(name)));
+            append(name, convert(name, values.get(i), shape.fields().get(name)), json);
         }
         if (!isKey) {
-            shape.ofSiblings().forEach(name -> json.add(json(name) + ":null"));
+            shape.ofSiblings().forEach(name -> append(name, null, json));
         }
+        json.append('}');
         return new Typed(json.toString().getBytes(UTF_8), shape.types());
+    }
+
+    private static void append(String name, @Nullable Object value, StringBuilder json) {
+        appendValue(name, json.length() > 1 ? json.append(',') : json);
+        appendValue(value, json.append(':'));
     }
 
     private Shape shape(List<String> names) {
@@ -196,18 +202,23 @@ public final class RowTypes {
         return classCount == 1 ? candidates.get(0) : Optional.empty();
     }
 
-    private static String convert(String name, @Nullable Object value, @Nullable Field field) throws BadRowException {
-        String json = json(value);
+    /** Returns a value of {@link JsonRow}, or a literal with any JSON. */
+    private static @Nullable Object convert(String name, @Nullable Object value, @Nullable Field field)
+            throws BadRowException {
         if (field == null || value == null || isInItsForm(value, field)) {
-            return json;
+            return value;
         }
+        if (value instanceof String text && isShortInteger(text, field)) {
+            return new Literal(text);
+        }
+        String json = appendValue(value, new StringBuilder()).toString();
         try {
             boolean containsJson = field.type().kind() == Kind.JSON
                     && NESTED.matcher(value.toString()).lookingAt();
             Object read = field.reader().readValue(containsJson ? value.toString() : json);
             return read instanceof byte[] bytes
-                    ? json("\\x" + HexFormat.of().formatHex(bytes))
-                    : field.writer().writeValueAsString(read);
+                    ? "\\x" + HexFormat.of().formatHex(bytes)
+                    : new Literal(field.writer().writeValueAsString(read));
         } catch (JsonProcessingException e) {
             String shown = json.length() <= MAX_CHARS_SHOWN ? json : json.substring(0, MAX_CHARS_SHOWN) + "…";
             throw new BadRowException("the field " + name + " has " + shown + ", which is no "
@@ -229,9 +240,24 @@ public final class RowTypes {
         return value instanceof Nested || field.javaType().hasRawClass(String.class);
     }
 
-    private static String json(@Nullable Object value) {
-        return value instanceof String text
-                ? '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"'
-                : String.valueOf(value);
+    /** Returns true for digits without a leading zero that are too few to exceed the field, if that is an int or a long. */
+    private static boolean isShortInteger(String text, Field field) {
+        boolean isInt =
+                field.javaType().hasRawClass(int.class) || field.javaType().hasRawClass(Integer.class);
+        int maxDigits = field.type().kind() == Kind.LONG ? SAFE_DIGITS_OF_LONG : isInt ? SAFE_DIGITS_OF_INT : 0;
+        boolean isInteger =
+                !text.isEmpty() && text.length() <= maxDigits && (text.length() == 1 || text.charAt(0) != '0');
+        for (int i = 0; isInteger && i < text.length(); i++) {
+            isInteger = text.charAt(i) >= '0' && text.charAt(i) <= '9';
+        }
+        return isInteger;
+    }
+
+    private static StringBuilder appendValue(@Nullable Object value, StringBuilder json) {
+        if (value instanceof String text) {
+            JsonStringEncoder.getInstance().quoteAsString(text, json.append('"'));
+            return json.append('"');
+        }
+        return json.append(value);
     }
 }

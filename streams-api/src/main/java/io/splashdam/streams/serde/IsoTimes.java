@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.deser.ContextualDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.ContextualSerializer;
+import io.splashdam.streams.engine.values.InstantText;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Duration;

@@ -1,6 +1,7 @@
 package io.splashdam.streams.serde;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
+import io.splashdam.streams.engine.values.InstantText;
 import java.text.ParsePosition;
 import java.time.DateTimeException;
 import java.time.Instant;

@@ -2,6 +2,7 @@ package io.splashdam.streams.serde;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.streams.engine.values.InstantText;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Random;

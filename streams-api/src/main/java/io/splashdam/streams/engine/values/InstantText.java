@@ -1,22 +1,23 @@
-package io.splashdam.streams.serde;
+package io.splashdam.streams.engine.values;
 
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Has the results of {@link Instant#toString} and {@link Instant#parse}, but needs no formatter for the usual form, such as
  * {@code 2026-03-01T12:00:05.250Z} ("JSON" in docs/internals/performance-notes.md).
  */
-final class InstantText {
+public final class InstantText {
     private static final String FORM = "0000-00-00T00:00:00.000000000Z";
     private static final int POINT = FORM.indexOf('.');
     private static final long END_SECOND = LocalDate.of(10_000, 1, 1).toEpochDay() * 86_400;
 
     private InstantText() {}
 
-    static String format(Instant instant) {
+    public static String format(Instant instant) {
         if (instant.getEpochSecond() < 0 || instant.getEpochSecond() >= END_SECOND) {
             return instant.toString();
         }
@@ -41,7 +42,13 @@ final class InstantText {
         }
     }
 
-    static Instant parse(String text) {
+    public static Instant parse(String text) {
+        Instant usual = parseUsual(text);
+        return usual != null ? usual : Instant.parse(text);
+    }
+
+    /** Returns null unless the text has the usual form. Throws a {@code DateTimeException} if its day does not exist. */
+    public static @Nullable Instant parseUsual(String text) {
         int end = text.length() - 1;
         if (hasUsualForm(text, end)) {
             int month = number(text, 5, 7);
@@ -59,7 +66,7 @@ final class InstantText {
                 return Instant.ofEpochSecond(days * 86_400 + hour * 3_600 + minute * 60 + second, nanos);
             }
         }
-        return Instant.parse(text);
+        return null;
     }
 
     private static boolean hasUsualForm(String text, int end) {
