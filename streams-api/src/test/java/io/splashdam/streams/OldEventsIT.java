@@ -54,6 +54,27 @@ class OldEventsIT {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"EMBEDDED", "STANDALONE"})
+    void theMarkersOfCommitsDoNotKeepExpiredWindows(Rig.Mode mode) throws InterruptedException {
+        try (Rig rig = new Rig(temp).withoutWait()) {
+            rig.client.createTopic("events", 1, Map.of("retention.ms", "-1"));
+            try (KafkaStreams app = rig.start(mode, this::countByDay, "repartition.purge.interval.ms", 0)) {
+                long[] ends = new long[6];
+                for (int day = 0; day < ends.length; day++) {
+                    rig.lines.writeByKey("events", "key", "", FIRST_MS + day * DAY_MS);
+                    Rig.catchUp(app);
+                    ends[day] = rig.client.endOffset(CHANGELOG, 0);
+                }
+                rig.lines.writeByKey("events", "other", "", FIRST_MS + 5 * DAY_MS);
+
+                // The store keeps a day, and the changelog one more.
+                Rig.eventually(() ->
+                        assertThat(rig.client.beginningOffset(CHANGELOG, 0)).isBetween(ends[2] - 1, ends[2]));
+            }
+        }
+    }
+
     @Test
     void windowsThatAreAheadOfTheirEventsExpireNothing() throws InterruptedException {
         try (Rig rig = new Rig(temp).withoutWait()) {

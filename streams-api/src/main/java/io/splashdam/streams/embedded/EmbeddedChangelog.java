@@ -10,6 +10,7 @@ import io.splashdam.broker.record.RecordView;
 import io.splashdam.state.changelog.ChangelogReader;
 import java.nio.ByteBuffer;
 import java.util.Map;
+import java.util.OptionalLong;
 
 /** Reads one partition of a changelog to restore a store. Owned by a stream thread. */
 final class EmbeddedChangelog implements ChangelogReader {
@@ -114,6 +115,35 @@ final class EmbeddedChangelog implements ChangelogReader {
             }
         }
         SkippedRecords.report(reader.topic(), reader.partition(), view, cursor);
+    }
+
+    /**
+     * Returns the offset of the first record with this timestamp or a later one. The broker's search by time is only the
+     * beginning, because it also finds transaction markers, which have the time of the wall clock.
+     */
+    OptionalLong firstRecordFrom(long timestampMs) {
+        reader.seek(client.offsetForTime(reader.topic(), reader.partition(), timestampMs));
+        for (long before = -1; before < reader.position() && reader.position() < endOffset; ) {
+            before = reader.position();
+            ByteBuffer batches = reader.poll(READ_BYTES, 0);
+            for (int at = batches.position(); at < batches.limit(); at += view.sizeBytes()) {
+                view.wrap(batches, at);
+                if (!view.isControl() && view.maxTimestamp() >= timestampMs) {
+                    return OptionalLong.of(Math.max(before, firstInBatchFrom(timestampMs)));
+                }
+            }
+        }
+        return OptionalLong.empty();
+    }
+
+    private long firstInBatchFrom(long timestampMs) {
+        cursor.open(view);
+        while (cursor.next()) {
+            if (cursor.record().timestampMs() >= timestampMs) {
+                return cursor.record().offset();
+            }
+        }
+        return view.baseOffset();
     }
 
     @Override

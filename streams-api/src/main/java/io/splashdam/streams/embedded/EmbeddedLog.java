@@ -234,12 +234,8 @@ final class EmbeddedLog implements LogClient {
 
     /** Deletes nothing if all records are older, because the last ones may hold the stream time of their store. */
     private void deleteOlder(TopicPartition partition, long timestampMs) {
-        try {
-            long end = endOffset(partition);
-            long offset = offsetForTime(partition, timestampMs);
-            if (offset < end) {
-                deleteBefore(Map.of(partition, offset));
-            }
+        try (var changelog = new EmbeddedChangelog(client, partition.topic(), partition.partition(), Map.of())) {
+            changelog.firstRecordFrom(timestampMs).ifPresent(offset -> deleteBefore(Map.of(partition, offset)));
         } catch (LocalException e) {
             log.info("Cannot delete the expired records of {}: {}", partition, e.getMessage());
         }

@@ -24,6 +24,9 @@ import org.slf4j.LoggerFactory;
 public final class ChangelogExpiry {
     private static final Logger log = LoggerFactory.getLogger(ChangelogExpiry.class);
 
+    /** While history loads, a store can expire many times over within the purge interval. */
+    private static final long CHECK_INTERVAL_MS = 1_000;
+
     private final EngineConfig config;
     private final LogClient logClient;
     private final Map<String, String> general;
@@ -35,6 +38,7 @@ public final class ChangelogExpiry {
     private final Map<RawStore, Long> uncommittedMs = new HashMap<>();
 
     private long nextMs = Long.MIN_VALUE;
+    private long nextPurgeMs = Long.MIN_VALUE;
 
     public ChangelogExpiry(EngineConfig config, LogClient logClient, Map<String, String> general) {
         this.config = config;
@@ -63,7 +67,7 @@ public final class ChangelogExpiry {
                         config.changelogTopic(store.spec()), task.id().partition());
                 Long timeMs = committedMs.get(store);
                 if (timeMs != null) {
-                    addExpired(store, changelog, Math.min(timeMs, nowMs), expired);
+                    addExpired(store, changelog, Math.min(timeMs, nowMs), nowMs >= nextPurgeMs, expired);
                 }
                 if (isDue) {
                     long streamTimeMs = streamTimeOf(store, task);
@@ -72,7 +76,10 @@ public final class ChangelogExpiry {
                 }
             }
         }
-        nextMs = isDue ? nowMs + config.purgeIntervalMs() : nextMs;
+        nextMs = isDue ? nowMs + Math.min(CHECK_INTERVAL_MS, config.purgeIntervalMs()) : nextMs;
+        if (!committedMs.isEmpty() && nowMs >= nextPurgeMs) {
+            nextPurgeMs = nowMs + config.purgeIntervalMs();
+        }
         if (!expired.isEmpty()) {
             logClient.deleteOlder(expired);
             deletedBeforeMs.putAll(expired);
@@ -96,12 +103,15 @@ public final class ChangelogExpiry {
                 : task.streamTimeMs();
     }
 
-    private void addExpired(RawStore store, TopicPartition changelog, long timeMs, Map<TopicPartition, Long> expired) {
+    /** Between two purges, a changelog is cut only if it covers twice the time that it has to. */
+    private void addExpired(
+            RawStore store, TopicPartition changelog, long timeMs, boolean isPurge, Map<TopicPartition, Long> expired) {
         StoreShape shape = store.spec().shape();
         long retainedMs = Math.max(0, Math.max(0, timeMs) - shape.retentionMs());
         long beforeMs = Math.min(retainedMs, store.time().joinedFromMs()) - config.additionalWindowRetentionMs();
-        if (beforeMs > deletedBeforeMs.getOrDefault(changelog, 0L)
-                && ChangelogSettings.expiresByStreamTime(store.spec(), general)) {
+        long excessMs = Math.max(0, beforeMs) - deletedBeforeMs.getOrDefault(changelog, 0L);
+        long toleratedMs = isPurge ? 0 : Math.max(0, timeMs - Math.max(0, beforeMs));
+        if (excessMs > toleratedMs && ChangelogSettings.expiresByStreamTime(store.spec(), general)) {
             expired.put(changelog, beforeMs);
         }
     }

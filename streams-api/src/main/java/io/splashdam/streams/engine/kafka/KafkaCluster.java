@@ -59,6 +59,7 @@ public final class KafkaCluster implements LogClient {
     private volatile ClientSettings settings;
     private final SharedAdminClient admin;
     private final KafkaTopics topics;
+    private final ExpiredRecords expiredRecords;
     private final Set<String> slowTransactionalIds = ConcurrentHashMap.newKeySet();
 
     /** The node of the cluster in whose process the application runs, or null if it runs elsewhere. */
@@ -73,6 +74,7 @@ public final class KafkaCluster implements LogClient {
         this.settings = settings;
         this.admin = new SharedAdminClient(settings, host == null);
         this.topics = new KafkaTopics(admin);
+        this.expiredRecords = new ExpiredRecords(admin, () -> this.settings);
     }
 
     /**
@@ -424,19 +426,7 @@ public final class KafkaCluster implements LogClient {
 
     @Override
     public void deleteOlder(Map<TopicPartition, Long> timestampsMs) {
-        Map<org.apache.kafka.common.TopicPartition, OffsetSpec> wanted = new HashMap<>();
-        timestampsMs.forEach((each, timeMs) -> wanted.put(KafkaOffsets.toKafka(each), OffsetSpec.forTimestamp(timeMs)));
-        admin.callAsync(
-                "finding expired records of " + timestampsMs.keySet(),
-                client -> client.listOffsets(wanted).all().thenApply(found -> {
-                    Map<org.apache.kafka.common.TopicPartition, RecordsToDelete> old = new HashMap<>();
-                    // -1 means that there is no such record here, but "all records" in a deletion.
-                    found.forEach((each, at) -> old.put(each, RecordsToDelete.beforeOffset(Math.max(0, at.offset()))));
-                    return client.deleteRecords(old)
-                            .all()
-                            .whenComplete((done, failure) ->
-                                    admin.logFailure("deleting expired records of " + old.keySet(), failure));
-                }));
+        expiredRecords.delete(timestampsMs);
     }
 
     public String bootstrap() {

@@ -88,6 +88,11 @@ final class SharedAdminClient {
         return client;
     }
 
+    /** Returns true until a client has been closed or replaced. */
+    synchronized boolean isOpen(Admin client) {
+        return client.equals(open);
+    }
+
     private static Throwable rootOf(Throwable failure) {
         Throwable cause = failure.getCause();
         return cause == null ? failure : rootOf(cause);

@@ -282,7 +282,7 @@ public interface LogClient extends LogConnection {
      */
     default void deleteBefore(Map<TopicPartition, Long> offsets) {}
 
-    /** Like {@link #deleteBefore}, up to the first record that has the given timestamp or a later one. */
+    /** Like {@link #deleteBefore}, up to the first record that has the given timestamp or a later one. Transaction markers do not count. */
     default void deleteOlder(Map<TopicPartition, Long> timestampsMs) {}
 
     /**
