@@ -76,7 +76,7 @@ final class BatchDecoder {
             return null;
         }
         hasMoved = false;
-        int from = at;
+        long bytes = 0;
         RecordBatch records = out.begin(partition, position);
         while (!isEmpty() && !records.isFull()) {
             view.wrap(batches, at);
@@ -86,9 +86,9 @@ final class BatchDecoder {
             }
             at += view.sizeBytes();
             long next = view.nextOffset();
-            if (!view.isControl() && next > position) {
-                decode(records);
-            }
+            int recordBytes = !view.isControl() && next > position ? decode(records) : 0;
+            // Callers limit their memory by this size.
+            bytes += Math.max(view.sizeBytes(), recordBytes);
             position = Math.max(position, next);
             if (isCompressed && records.count() > 0) {
                 break;
@@ -97,11 +97,13 @@ final class BatchDecoder {
         if (isEmpty()) {
             position = Math.max(position, endPosition);
         }
-        out.end(position, at - (long) from);
+        out.end(position, bytes);
         return out;
     }
 
-    private void decode(RecordBatch records) {
+    /** Returns the size of the keys and values. */
+    private int decode(RecordBatch records) {
+        int bytes = 0;
         cursor.open(view);
         Column keys = records.keys();
         Column values = records.values();
@@ -118,12 +120,14 @@ final class BatchDecoder {
             int shift = record.buffer().arrayOffset();
             add(keys, record.keyPosition() + shift, record.keyBytes());
             add(values, record.valuePosition() + shift, record.valueBytes());
+            bytes += Math.max(0, record.keyBytes()) + Math.max(0, record.valueBytes());
             records.endRow(record.timestampMs(), (int) (record.offset() - out.baseOffset()));
             if (record.headerCount() > 0) {
                 records.setLastHeaders(headers(record));
             }
         }
         SkippedRecords.report(partition.topic(), partition.partition(), view, cursor);
+        return bytes;
     }
 
     private static void add(Column column, int sliceAt, int length) {

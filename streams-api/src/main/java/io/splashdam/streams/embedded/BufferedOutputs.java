@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,10 +24,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class BufferedOutputs implements Outputs {
     private final LocalClient client;
+    private final UnaryOperator<String> compressionTypes;
     private final Map<String, BufferedTopic> topics = new LinkedHashMap<>();
     private long bytes;
 
-    BufferedOutputs(LocalClient client) {
+    /** @param compressionTypes returns the {@code compression.type} of a topic */
+    BufferedOutputs(LocalClient client, UnaryOperator<String> compressionTypes) {
+        this.compressionTypes = compressionTypes;
         this.client = client;
     }
 
@@ -89,6 +93,7 @@ final class BufferedOutputs implements Outputs {
 
     private final class BufferedTopic implements TopicOutput {
         private final String name;
+        private final OutputCompression compression = new OutputCompression();
         private @Nullable ClusterImage image;
         private int partitionCount;
         private TopicLimits limits;
@@ -112,6 +117,7 @@ final class BufferedOutputs implements Outputs {
                 if (topic != null) {
                     partitionCount = topic.partitions();
                     limits = new TopicLimits(name, client.maxMessageBytes(name), client.isCompacted(name));
+                    compression.follow(compressionTypes.apply(name));
                 }
             }
         }
@@ -143,7 +149,7 @@ final class BufferedOutputs implements Outputs {
             int before = partitions.length;
             partitions = Arrays.copyOf(partitions, count);
             for (int i = before; i < count; i++) {
-                partitions[i] = new PartitionOutput();
+                partitions[i] = new PartitionOutput(compression);
             }
         }
 

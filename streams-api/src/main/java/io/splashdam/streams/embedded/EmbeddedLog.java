@@ -157,7 +157,10 @@ final class EmbeddedLog implements LogClient {
     @Override
     public OutputTransaction transaction(String applicationId, String taskGroup, ProcessingGuarantee guarantee) {
         boolean isExactlyOnce = guarantee == ProcessingGuarantee.EXACTLY_ONCE;
-        return new EmbeddedTransaction(client, applicationId, isExactlyOnce ? applicationId + "-" + taskGroup : null);
+        var outputs =
+                new BufferedOutputs(client, topic -> topicSettings(topic).getOrDefault("compression.type", "producer"));
+        return new EmbeddedTransaction(
+                client, outputs, applicationId, isExactlyOnce ? applicationId + "-" + taskGroup : null);
     }
 
     /**

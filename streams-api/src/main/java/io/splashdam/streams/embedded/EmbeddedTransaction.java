@@ -39,10 +39,10 @@ final class EmbeddedTransaction implements OutputTransaction {
     private final @Nullable LocalTransactionalProducer producer;
 
     /** @param transactionalId null for the at-least-once guarantee */
-    EmbeddedTransaction(LocalClient client, String group, @Nullable String transactionalId) {
+    EmbeddedTransaction(LocalClient client, BufferedOutputs buffered, String group, @Nullable String transactionalId) {
         this.client = client;
         this.group = group;
-        this.buffered = new BufferedOutputs(client);
+        this.buffered = buffered;
         this.producer = transactionalId == null ? null : client.transactional(transactionalId);
     }
 

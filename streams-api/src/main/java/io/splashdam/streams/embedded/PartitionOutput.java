@@ -16,10 +16,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by its transaction.
  */
 final class PartitionOutput {
-    private static final int MAX_BATCH_BYTES = 512 * 1024;
+    private static final int MAX_BATCH_BYTES = 128 * 1024;
     private static final int FIRST_BYTES = 16 * 1024;
     private static final int MAX_KEPT_BYTES = 32 << 20;
 
+    private final OutputCompression compression;
     private final BatchBuilder builder = new BatchBuilder(MAX_BATCH_BYTES);
     private ByteBuffer current = ByteBuffer.allocate(FIRST_BYTES);
     private ByteBuffer full = ByteBuffer.allocate(0);
@@ -27,7 +28,11 @@ final class PartitionOutput {
     private ByteBuffer valueView = current.duplicate();
     private long records;
 
-    PartitionOutput() {
+    /** The size of the batches in {@link #full} before compression. */
+    private long fullBytes;
+
+    PartitionOutput(OutputCompression compression) {
+        this.compression = compression;
         builder.begin(current);
     }
 
@@ -39,8 +44,9 @@ final class PartitionOutput {
         return records;
     }
 
+    /** Returns the size before compression. */
     long bytes() {
-        return full.position() + (builder.isEmpty() ? 0L : builder.sizeBytes());
+        return fullBytes + (builder.isEmpty() ? 0L : builder.sizeBytes());
     }
 
     void append(Row serialized) {
@@ -80,7 +86,8 @@ final class PartitionOutput {
     }
 
     private void finishBatch() {
-        current = builder.build();
+        fullBytes += builder.sizeBytes();
+        current = compression.build(builder);
         if (full.remaining() < current.limit()) {
             ByteBuffer larger = ByteBuffer.allocate(Math.max(2 * full.capacity(), full.position() + current.limit()));
             full = larger.put(full.flip());
@@ -92,7 +99,7 @@ final class PartitionOutput {
     /** Returns all batches in one buffer, one after the other. */
     ByteBuffer finish() {
         if (full.position() == 0) {
-            current = builder.build();
+            current = compression.build(builder);
             return current;
         }
         if (!builder.isEmpty()) {
@@ -103,6 +110,7 @@ final class PartitionOutput {
 
     void clear() {
         records = 0;
+        fullBytes = 0;
         full = full.capacity() > MAX_KEPT_BYTES ? ByteBuffer.allocate(0) : full.clear();
         builder.begin(current);
     }

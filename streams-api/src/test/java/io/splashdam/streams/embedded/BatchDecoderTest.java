@@ -103,7 +103,7 @@ class BatchDecoderTest {
 
     @Test
     void manyRecordsOfOneCommitBecomeSeveralBatches() {
-        PartitionOutput output = new PartitionOutput();
+        PartitionOutput output = new PartitionOutput(new OutputCompression());
         for (int round = 0; round < 2; round++) {
             byte[] value = new byte[1000];
             for (int i = 0; i < 2_000; i++) {

@@ -65,6 +65,18 @@ public enum Compression {
                 "Expected one of the codecs none, gzip, snappy, lz4 and zstd, but found " + name);
     }
 
+    /** Returns false if the library of this codec cannot be loaded, as from a temporary directory with {@code noexec}. */
+    public boolean isAvailable() {
+        try {
+            if (this != NONE) {
+                compress(new byte[1], 0, 1, new BoundedBytes(Short.MAX_VALUE));
+            }
+            return true;
+        } catch (LinkageError e) {
+            return false;
+        }
+    }
+
     /** Compresses a range of {@code from}, and appends the result to {@code into}. */
     void compress(byte[] from, int start, int length, BoundedBytes into) {
         try {
