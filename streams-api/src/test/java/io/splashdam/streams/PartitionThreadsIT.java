@@ -13,6 +13,7 @@ import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.kstream.TimeWindows;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -90,6 +91,46 @@ class PartitionThreadsIT {
                 assertThat(joined).containsExactlyInAnyOrderElementsOf(KEYS);
             }
         }
+    }
+
+    @Test
+    void aJoinBeforeWindowsUsesItsThreadsAndKeepsItsState() throws InterruptedException {
+        try (Splashdam splashdam = Splashdam.inMemory()) {
+            List.of("keyed", "names", "counted")
+                    .forEach(topic -> splashdam.client().createTopicIfAbsent(topic, PARTITIONS, Map.of()));
+            Lines lines = new Lines(Broker.of(splashdam).client());
+            KEYS.forEach(key -> lines.writeByKey("names", key, "all", 1));
+            long runs = 0;
+            for (int count : new int[] {1, 2, 8, 1}) {
+                threads.clear();
+                write(splashdam);
+                StreamsConfig config = StreamsConfig.of("joined")
+                        .with("state.dir", temp.resolve("state"))
+                        .with("num.stream.threads", count);
+
+                try (KafkaStreams app = new KafkaStreams(joinedCounts(), config, Embedded.on(splashdam))) {
+                    app.start();
+                    assertThat(app.awaitCaughtUp(Duration.ofSeconds(20))).isTrue();
+                }
+
+                assertThat(threads).hasSize(Math.min(count, PARTITIONS));
+                assertThat(lines.readCounts("counted")).isEqualTo(Map.of("all", ++runs * PARTITIONS));
+            }
+        }
+    }
+
+    private Topology joinedCounts() {
+        StreamsBuilder builder = new StreamsBuilder();
+        Consumed<String, String> strings = Consumed.with(Serdes.String(), Serdes.String());
+        builder.stream("keyed", strings)
+                .join(builder.table("names", strings), (value, name) -> name)
+                .peek((key, name) -> threads.add(Thread.currentThread().getName()))
+                .groupBy((key, name) -> name, Grouped.with(Serdes.String(), Serdes.String()))
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofDays(1)))
+                .count(Materialized.as("counts"))
+                .toStream((window, count) -> window.key())
+                .to("counted", Produced.with(Serdes.String(), Serdes.Long()));
+        return builder.build();
     }
 
     @Test

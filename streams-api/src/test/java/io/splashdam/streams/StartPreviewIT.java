@@ -53,6 +53,25 @@ class StartPreviewIT {
     }
 
     @Test
+    void saysHowManyThreadsCanWork() {
+        rig.client.createTopic("wide", 4, Map.of());
+        rig.client.createTopic("names", 4, Map.of());
+        Consumer<StreamsBuilder> stateless =
+                builder -> builder.stream("wide").groupBy((key, value) -> value).count();
+        Consumer<StreamsBuilder> joining = builder -> builder.stream("wide")
+                .join(builder.table("names"), (value, name) -> name)
+                .groupBy((key, name) -> name)
+                .count();
+
+        assertThat(preview(stateless, "num.stream.threads", 3))
+                .contains("3 of 3 threads can work", "one thread, except for their stateless first stage");
+        assertThat(preview(joining, "num.stream.threads", 6))
+                .contains("4 of 6 threads can work", "More threads need more partitions");
+        assertThat(preview(joining, "num.stream.threads", 4, "exchange", "local"))
+                .contains("1 of 4 threads can work", "connected stages share one thread.");
+    }
+
+    @Test
     void namesOperatorsThatNeedEachUpdateOrConvertEachValue() {
         record Basket(List<String> items) {}
         String text = preview(builder -> {

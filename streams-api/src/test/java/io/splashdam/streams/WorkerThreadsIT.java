@@ -322,8 +322,10 @@ class WorkerThreadsIT {
     @Test
     void tasksStayOnTheStreamThreadIfAHandlerMayWriteDeadLetters() {
         write(1);
-        try (KafkaStreams app =
-                start(List::of, (key, value) -> {}, config().with("deserialization.exception.handler", "continue"))) {
+        try (KafkaStreams app = start(
+                List::of,
+                (key, value) -> {},
+                config().with("exchange", "local").with("deserialization.exception.handler", "continue"))) {
             awaitCounts(1);
             assertThat(app.failure()).isNull();
         }

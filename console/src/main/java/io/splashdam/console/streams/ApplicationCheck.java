@@ -152,15 +152,13 @@ public record ApplicationCheck(History history) implements Check {
                 || application.reports().allMatch(report -> report.inputs().isEmpty())) {
             return Optional.empty();
         }
-        double busyThreads = application.loads().values().stream()
-                .mapToDouble(ApplicationState.Load::busyThreads)
-                .filter(Double::isFinite)
-                .sum();
+        Saturation saturation = new Saturation(application);
+        double busyThreads = saturation.busyThreads();
         String text = "The application does not keep up. Its operators together keep " + Words.number(busyThreads)
                 + " of "
                 + Words.count(
                         application.reports().mapToLong(InstanceReport::threads).sum(), "thread") + " busy. "
-                + Words.lag(application.lag(), application.lagMs(), application.growth());
+                + Words.lag(application.lag(), application.lagMs(), application.growth()) + saturation.remedy();
         // An idle application waits for something else, such as an open transaction.
         return busyThreads > 0
                 ? Optional.of(Lagging.finding(Subject.ofApplication(application.id()), text))
@@ -180,8 +178,9 @@ public record ApplicationCheck(History history) implements Check {
         Subject subject = subject(application, step);
         Diagnosis diagnosis = Diagnosis.of(history, nowMs, application, step);
         String text = diagnosis.cause() + " " + Words.lag(application.lag(), application.lagMs(), application.growth());
-        Finding finding =
-                isStuck ? Finding.bad(subject, "operator.stuck", text) : Finding.slow(subject, "operator.slow", text);
+        Finding finding = isStuck
+                ? Finding.bad(subject, "operator.stuck", text)
+                : Finding.slow(subject, "operator.slow", text + new Saturation(application).remedy());
         return Optional.of(finding.since(diagnosis.sinceMs()).withPatience(PATIENCE_MS));
     }
 

@@ -77,6 +77,22 @@ class FindingsTest {
                         "Processing takes 2 ms per record, which allows 500 records/s. Before, only 100/s arrived.");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "4, 1, local, the stage has work for 4 threads",
+        "4, 4, local, Set exchange=packed",
+        "4, 4, packed, Add partitions",
+        "1, 4, local, Add partitions"
+    })
+    void namesTheRemedyForASaturatedThread(int tasks, int threads, String exchange, String remedy) {
+        shop.tasks = tasks;
+        shop.threads = threads;
+        shop.exchange = exchange;
+        shop.chargeMs = 50;
+
+        assertThat(shop.watch(20).get(0).text()).contains("A thread is saturated.", remedy);
+    }
+
     @Test
     void reportsAnApplicationWithoutASingleSlowOperator() {
         shop.chargeMs = 50;

@@ -13,6 +13,7 @@ import io.splashdam.console.report.NodeState;
 import io.splashdam.console.snapshot.Observer;
 import io.splashdam.console.streams.ApplicationCheck;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -67,6 +68,10 @@ final class SimulatedShop {
     /** The part of the time of each record that is spent in the operator. */
     double chargeShare = 1;
 
+    int tasks;
+    int threads = 1;
+    String exchange = "local";
+
     String groupState = "Stable";
     Set<String> assignedTopics = Set.of("orders");
 
@@ -115,6 +120,13 @@ final class SimulatedShop {
         return monitor.findings();
     }
 
+    private Map<String, String> settings() {
+        Map<String, String> settings = new HashMap<>(InstanceReport.entriesOf(differences));
+        settings.put("num.stream.threads", Integer.toString(threads));
+        settings.put("exchange", exchange);
+        return settings;
+    }
+
     private NodeReport report() {
         long lagMs =
                 processed == end ? 0 : (second - arrivals.floorEntry(processed).getValue()) * 1_000;
@@ -126,7 +138,7 @@ final class SimulatedShop {
                 "RUNNING",
                 second * 1_000,
                 1,
-                InstanceReport.entriesOf(differences),
+                settings(),
                 "",
                 TOPOLOGY,
                 Map.of(
@@ -143,7 +155,10 @@ final class SimulatedShop {
                                 lateLoss,
                                 WaitingResults.NONE)),
                 List.of(new InstanceReport.Input("orders", 0, end - processed, lagMs)),
-                List.of(),
+                IntStream.range(0, tasks)
+                        .mapToObj(task ->
+                                new InstanceReport.Task("0_" + task, 0, -1, List.of(), InstanceReport.Waiting.NONE))
+                        .toList(),
                 List.of());
         return new NodeReport(
                 second * 1_000,

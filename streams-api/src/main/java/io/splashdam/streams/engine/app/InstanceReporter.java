@@ -102,6 +102,7 @@ public final class InstanceReporter {
         shown.put("processing.guarantee", settings.text("processing.guarantee"));
         shown.put("exchange", context.exchange().toString());
         shown.put("commit.interval.ms", Long.toString(settings.number("commit.interval.ms")));
+        shown.put("num.stream.threads", Integer.toString(settings.threads()));
         String deadLetterTopic = settings.handlers().deadLetterTopic();
         if (deadLetterTopic != null) {
             shown.put(DeadLetter.TOPIC_SETTING, deadLetterTopic);

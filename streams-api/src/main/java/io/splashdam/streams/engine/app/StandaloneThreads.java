@@ -5,7 +5,6 @@ import io.splashdam.streams.engine.localstate.AppStores;
 import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.EngineConfig;
-import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.GroupLayout;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.restore.StateUpdater;
@@ -40,12 +39,8 @@ final class StandaloneThreads {
         this.openStores = openStores;
         this.election = election;
         TopicWatch.Plan plan = watch.plan();
-        // The input of a store can get an exchange at any time.
-        boolean hasLocalExchange = context.exchange() == ExchangeMode.LOCAL
-                && !(plan.topology().repartitions().isEmpty()
-                        && plan.topology().storeNames().isEmpty());
         firstPlan = plan.tasks();
-        shares = ThreadShare.distribute(plan.tasks(), config.threads(), !hasLocalExchange && !logClient.hasGroups());
+        shares = ThreadShare.distribute(plan.execution().threads());
     }
 
     /** Returns one thread for each share of the tasks. They have not been started. */

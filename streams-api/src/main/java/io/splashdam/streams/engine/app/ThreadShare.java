@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.app;
 
 import io.splashdam.streams.engine.plan.TaskPlan;
+import io.splashdam.streams.engine.plan.ThreadPlan;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.processor.TaskId;
 import java.util.ArrayList;
@@ -15,8 +16,8 @@ import java.util.stream.Stream;
  * Describes the tasks that one stream thread of a standalone instance runs and commits.
  *
  * <pre>
- *   more threads than groups, no exchange     thread i of n runs all partitions p with p mod n = i
- *   otherwise                                 whole groups are assigned round-robin; each commits as a unit
+ *   ThreadPlan.sharesPartitions    thread i of n runs all partitions p with p mod n = i
+ *   otherwise                      whole groups are assigned round-robin; each commits as a unit
  * </pre>
  *
  * @param group the sub-topologies, in the order of {@link TaskPlan#groups}
@@ -28,21 +29,13 @@ record ThreadShare(List<SubTopology> group, int number, int of) {
         group = List.copyOf(group);
     }
 
-    /**
-     * Distributes the tasks over at most {@code threads} threads.
-     *
-     * @param isSplittable false if all partitions of a group must stay on one thread, because its tasks exchange
-     *     records in memory, or because the log identifies commits by the name of the group
-     */
-    static List<ThreadShare> distribute(TaskPlan taskPlan, int threads, boolean isSplittable) {
-        List<List<SubTopology>> groups = taskPlan.groups();
-        if (isSplittable && threads > groups.size()) {
+    /** Distributes the tasks over the threads. */
+    static List<ThreadShare> distribute(ThreadPlan plan) {
+        List<List<SubTopology>> groups = plan.tasks().groups();
+        int threads = plan.setting().count();
+        if (plan.sharesPartitions()) {
             List<SubTopology> all = groups.stream().flatMap(List::stream).toList();
-            int partitions = all.stream()
-                    .mapToInt(part -> taskPlan.partitions().getOrDefault(part.id(), 0))
-                    .max()
-                    .orElse(1);
-            int count = Math.max(1, Math.min(threads, partitions));
+            int count = Math.max(1, plan.working());
             List<ThreadShare> split = new ArrayList<>();
             for (int number = 0; number < count; number++) {
                 split.add(new ThreadShare(all, number, count));

@@ -15,6 +15,7 @@ import io.splashdam.streams.engine.plan.Layout;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.plan.TaskCountChange;
 import io.splashdam.streams.engine.plan.TaskPlan;
+import io.splashdam.streams.engine.plan.ThreadPlan;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -119,6 +120,10 @@ final class TopicWatch implements AutoCloseable {
                 .findings()
                 .forEach(warning ->
                         log.warn("Application {}: {} (docs/reference/time.md)", config.applicationId(), warning));
+        ThreadPlan threads = plan.execution().threads();
+        if (threads.hasIdleThreads() && !logClient.hasGroups()) {
+            log.warn("Application {}: {} See docs/operating/scaling.md", config.applicationId(), threads.explain());
+        }
         this.thread = new Thread(this::run, config.applicationId() + "-topic-watch");
         thread.setDaemon(true);
     }

@@ -18,6 +18,7 @@ public final class Draft {
     private final ProcessorTopology declared;
     private ProcessorTopology topology;
     private Layout layout;
+    private boolean needsPackedForThreads;
     private final List<String> findings = new ArrayList<>();
     private final List<String> conflicts = new ArrayList<>();
 
@@ -53,7 +54,16 @@ public final class Draft {
 
     /** Returns the exchange as far as it is known without the other applications of the pipeline. */
     public ExchangeMode likelyExchange() {
-        return fixedExchange().orElse(semantics.defaultExchange());
+        return needsPackedForThreads ? ExchangeMode.PACKED : fixedExchange().orElse(semantics.defaultExchange());
+    }
+
+    /** Notes the decision of {@link MoreThreads}. */
+    void usePackedForThreads() {
+        needsPackedForThreads = true;
+    }
+
+    boolean needsPackedForThreads() {
+        return needsPackedForThreads;
     }
 
     /** Returns how the other applications of its pipeline see this one. Empty if it does not keep the order. */

@@ -93,6 +93,10 @@ public record ExecutionPlan(
         return exchange.hasTopics() ? tasks.taskCount() : 1;
     }
 
+    public ThreadPlan threads() {
+        return new ThreadPlan(semantics.threads(), topology, tasks, exchange);
+    }
+
     /** Says why an application with {@code exchange=local} has it. */
     public String reasonForOneInstance() {
         String returning = topology.subTopologies().stream()
@@ -119,6 +123,7 @@ public record ExecutionPlan(
                 exchange.hasTopics()
                         ? ", and each task can run on another thread or instance.\n"
                         : " on one active instance (exchange=local), because " + reasonForOneInstance() + ".\n");
+        text.append("  " + threads().explain() + "\n");
         int number = 0;
         for (Stage stage : stages()) {
             text.append("  Stage " + ++number + ": " + tasks(stage.tasks) + " (" + stage.id + "_*)\n");

@@ -31,6 +31,7 @@ public final class Planner {
         Cuts.apply(draft);
         TaskLimit.apply(draft);
         Partitioning.apply(draft);
+        MoreThreads.apply(draft);
         return draft;
     }
 
@@ -70,7 +71,7 @@ public final class Planner {
         return plan;
     }
 
-    /** Returns the exchange that is set. Otherwise it is the last one or the default, unless only another keeps the order. */
+    /** Returns the exchange that is set. Otherwise it is the last one or the default, unless only another keeps the order or uses the threads. */
     public static ExchangeMode chooseExchange(Draft draft, List<Application> others) {
         Semantics semantics = draft.semantics();
         ExchangeMode last = draft.catalog().exchange();
@@ -86,6 +87,10 @@ public final class Planner {
                     + " has processing.order=time, but would get exchange=topic, with which a backlog can make"
                     + " records late. That is the default in the jar that replaces Kafka Streams. Set exchange=packed,"
                     + " or set processing.order=arrival");
+        }
+        if (draft.needsPackedForThreads()
+                && order(draft, ExchangeMode.PACKED, others).isExact()) {
+            return ExchangeMode.PACKED;
         }
         if (last != null
                 && (!semantics.isByTime()

@@ -25,7 +25,8 @@ public record Semantics(
         @Nullable ExchangeMode exchange,
         ExchangeMode defaultExchange,
         boolean hasOwnPartitioner,
-        DefaultSerdes serdes) {
+        DefaultSerdes serdes,
+        ThreadPlan.Setting threads) {
     /** Returns the semantics of an embedded application with the order that its serdes' settings name. Its inputs hold no time. */
     public static Semantics embedded(String applicationId, @Nullable ExchangeMode exchange, DefaultSerdes serdes) {
         return new Semantics(
@@ -37,7 +38,8 @@ public record Semantics(
                 exchange,
                 ExchangeMode.LOCAL,
                 false,
-                serdes);
+                serdes,
+                ThreadPlan.Setting.ONE);
     }
 
     /** Returns the semantics of Kafka Streams: the order of arrival, and repartition topics. */
@@ -51,7 +53,8 @@ public record Semantics(
                 ExchangeMode.TOPIC,
                 ExchangeMode.TOPIC,
                 false,
-                serdes);
+                serdes,
+                ThreadPlan.Setting.ONE);
     }
 
     /** Returns true if a topology runs in the order of time, which watermarks imply. */

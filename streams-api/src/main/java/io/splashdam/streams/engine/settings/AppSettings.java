@@ -8,6 +8,7 @@ import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.MemberSettings;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.plan.Semantics;
+import io.splashdam.streams.engine.plan.ThreadPlan;
 import io.splashdam.streams.engine.stores.StoreSettings;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.time.InputWait;
@@ -263,7 +264,11 @@ public final class AppSettings {
                 exchange().filter(set -> set.hasTopics() || !isSplit).orElse(chosen),
                 isSplit ? ExchangeMode.PACKED : defaultExchange(logClient),
                 logClient.hasOwnPartitioner(),
-                serdes());
+                serdes(),
+                new ThreadPlan.Setting(
+                        threads(),
+                        logClient.hasGroups(),
+                        threads() > 1 && handlers().failsAlways()));
     }
 
     /** Returns {@code commit.idle.interval.ms}, or else a given {@code commit.interval.ms}, or else what suits the log. */

@@ -10,6 +10,7 @@ import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.plan.Semantics;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.plan.TaskPlan;
+import io.splashdam.streams.engine.plan.ThreadPlan;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.time.OrderPlan.Application;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -144,7 +145,8 @@ record Pipeline(
                 exchanges.getOrDefault(id, ExchangeMode.PACKED),
                 ExchangeMode.LOCAL,
                 false,
-                serdes(Serdes.String(), Map.of()));
+                serdes(Serdes.String(), Map.of()),
+                ThreadPlan.Setting.ONE);
         return Planner.layOut(applications.get(id), semantics, moved.catalog(id, this));
     }
 

@@ -1,0 +1,118 @@
+package io.splashdam.streams.engine.plan;
+
+import io.splashdam.streams.engine.time.OrderPlan;
+import io.splashdam.streams.engine.topology.OperatorKind;
+import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.topology.TopologyNode;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/** Says how many threads of an instance can work (ADR 198). Immutable. */
+public record ThreadPlan(Setting setting, ProcessorTopology topology, TaskPlan tasks, ExchangeMode exchange) {
+    private static final Set<OperatorKind> STATELESS = EnumSet.of(
+            OperatorKind.PASS,
+            OperatorKind.MAP_VALUES,
+            OperatorKind.FILTER,
+            OperatorKind.BRANCH,
+            OperatorKind.FLAT_MAP_VALUES,
+            OperatorKind.SELECT_KEY,
+            OperatorKind.MAP,
+            OperatorKind.FLAT_MAP);
+
+    /**
+     * Holds what the settings and the log say about threads.
+     *
+     * @param count {@code num.stream.threads}
+     * @param hasGroups true if the log lets instances share their tasks
+     * @param allowsWorkers false if an exception handler may write dead letters
+     */
+    public record Setting(int count, boolean hasGroups, boolean allowsWorkers) {
+        public static final Setting ONE = new Setting(1, false, true);
+    }
+
+    /** Returns the number of threads that get work if the instance runs alone. */
+    public int working() {
+        if (setting.hasGroups && exchange.hasTopics()) {
+            return Math.min(setting.count, tasks.taskCount());
+        }
+        int groups = tasks.groups().size();
+        return Math.min(setting.count, sharesPartitions() ? widestStage() : groups + tasksOfWorkers());
+    }
+
+    /** Returns true if each thread runs some partitions of all stages, and false if it runs whole groups of stages. */
+    public boolean sharesPartitions() {
+        // The input of a store can get an exchange at any time.
+        boolean hasLocalExchange = exchange == ExchangeMode.LOCAL
+                && !(topology.repartitions().isEmpty() && topology.storeNames().isEmpty());
+        // Unconnected stages get threads of their own, so that one cannot block another.
+        boolean suitsStages = setting.count > tasks.groups().size()
+                || !topology.repartitions().isEmpty();
+        return !hasLocalExchange
+                && !setting.hasGroups
+                && suitsStages
+                && widestStage() >= Math.min(setting.count, tasks.groups().size());
+    }
+
+    /** Returns the greatest number of tasks of a sub-topology. */
+    public int widestStage() {
+        return tasks.partitions().values().stream().reduce(0, Math::max);
+    }
+
+    /** Predicts the choice of {@code RecordDispatcher.startWorkers}, which knows the running tasks. */
+    private int tasksOfWorkers() {
+        return tasks.groups().stream()
+                .filter(group -> setting.allowsWorkers && group.size() > 1)
+                .filter(group -> group.stream().allMatch(this::allowsWorkers))
+                .flatMap(List::stream)
+                .filter(part -> part.stores().isEmpty() && part.nodes().stream().allMatch(this::runsOnWorker))
+                .mapToInt(part -> tasks.partitions().getOrDefault(part.id(), 0))
+                .sum();
+    }
+
+    private boolean allowsWorkers(SubTopology part) {
+        OrderPlan order = tasks.order();
+        List<String> topics = part.sources().stream()
+                .flatMap(source -> source.topics().stream())
+                .toList();
+        return topics.size() == 1
+                && !(order.isTimed(part.id()) && order.isBehindHolders(part.id()))
+                && (topology.isRepartition(topics.get(0))
+                        || !order.mergedTopics().contains(topics.get(0)));
+    }
+
+    private boolean runsOnWorker(TopologyNode node) {
+        if (node instanceof SourceNode source) {
+            return source.watermarks() == null && source.topics().stream().noneMatch(topology::isRepartition);
+        }
+        if (node instanceof SinkNode sink) {
+            return topology.isRepartition(sink.topic());
+        }
+        return node instanceof ProcessorNode processor
+                && processor.stores().isEmpty()
+                && STATELESS.contains(processor.operator().kind());
+    }
+
+    /** Returns true if some of the threads that the user has asked for get no work. */
+    public boolean hasIdleThreads() {
+        return tasks.taskCount() > 0 && working() < setting.count;
+    }
+
+    /** Returns the number of working threads and what limits it, in one or two sentences. */
+    public String explain() {
+        String count = working() + " of " + setting.count + (setting.count == 1 ? " thread" : " threads")
+                + " can work (num.stream.threads).";
+        if (setting.count == 1) {
+            return count;
+        }
+        if (exchange == ExchangeMode.LOCAL && !sharesPartitions() && widestStage() > 1) {
+            return count + " With exchange=local, connected stages share one thread"
+                    + (tasksOfWorkers() > 0 ? ", except for their stateless first stage." : ".");
+        }
+        return hasIdleThreads() ? count + " More threads need more partitions." : count;
+    }
+}
