@@ -202,6 +202,7 @@ public record CatchUp(Lifecycle app) {
                 .toList();
         LogClient log = app.context().logClient();
         StoppedWriters stopped = new StoppedWriters(plan, log);
+        long startNs = System.nanoTime();
         for (Part writer : writers) {
             String id = writer.application().id();
             EndOffsetCheck inputs = new EndOffsetCheck(id, writer.inputsInLog(), log);
@@ -215,7 +216,7 @@ public record CatchUp(Lifecycle app) {
                 if (!order.equals(app.started().planned().order())) {
                     return awaitFoundWriters(deadlineNs);
                 }
-                Thread.sleep(CHECK_MS);
+                Thread.sleep(pauseMs(startNs));
             }
         }
         return true;
@@ -242,6 +243,11 @@ public record CatchUp(Lifecycle app) {
                 || (holdsRecords
                         && MergeState.promisedBy(metadata).times().values().stream()
                                 .anyMatch(time -> time.heldMs() != HeldTimes.NOTHING && time.passedMs() < 0));
+    }
+
+    /** Most waits end with the next commit, so the first checks follow each other closely. */
+    private static long pauseMs(long startNs) {
+        return Math.min(CHECK_MS, 1 + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs) / 4);
     }
 
     private boolean awaitPlanned(long deadlineNs) throws InterruptedException {
@@ -286,6 +292,7 @@ public record CatchUp(Lifecycle app) {
                 app.started().topology(),
                 app.context().logClient());
         Fills fills = Objects.requireNonNull(app.started().stores()).fills();
+        long startNs = System.nanoTime();
         // The stores can be queried only when they have been restored.
         while (app.state() != State.RUNNING
                 || !fills.areFinished(app.context().logClient())
@@ -294,7 +301,7 @@ public record CatchUp(Lifecycle app) {
             if (app.state().hasCompletedShutdown() || System.nanoTime() - deadlineNs > 0) {
                 return false;
             }
-            Thread.sleep(Math.max(CHECK_MS, check.partitions().size() / PARTITIONS_PER_MS));
+            Thread.sleep(Math.max(pauseMs(startNs), check.partitions().size() / PARTITIONS_PER_MS));
         }
         return true;
     }

@@ -60,13 +60,16 @@ final class PollLoop {
         this.metrics = metrics;
     }
 
-    /** @param isPausing returns true if what has been processed is committed, and nothing else is processed */
-    void run(BooleanSupplier isPausing) {
+    /**
+     * @param isPausing returns true if what has been processed is committed, and nothing else is processed
+     * @param maxWaitMs a further limit for the wait for records
+     */
+    void run(BooleanSupplier isPausing, long maxWaitMs) {
         isPaused = isPausing.getAsBoolean();
         dispatcher.setPaused(isPaused);
         metrics.begin();
         punctuate();
-        boolean hasRead = poll();
+        boolean hasRead = poll(maxWaitMs);
         if (committer.isCommitting()) {
             committer.finishCommitIfComplete();
             schedule.onAwaited(clock.millis());
@@ -91,9 +94,9 @@ final class PollLoop {
     /**
      * Polls even if records are queued, because a member has to take part in rebalances. Returns true if it has read.
      */
-    private boolean poll() {
+    private boolean poll(long maxWaitMs) {
         source.pause(dispatcher.prepareRead());
-        SourceBatch batch = source.poll(waitMs());
+        SourceBatch batch = source.poll(Math.min(maxWaitMs, waitMs()));
         boolean hasRead = batch != null;
         int records = 0;
         for (; batch != null; batch = source.hasFetched() ? source.poll(0) : null) {

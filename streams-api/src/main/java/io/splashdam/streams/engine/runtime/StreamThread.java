@@ -339,7 +339,7 @@ public final class StreamThread {
             if (tasks.isStandby()) {
                 standBy();
             } else {
-                pollLoop.run(this::isPaused);
+                pollLoop.run(this::isPaused, requests.maxWaitMs());
             }
         }
         finishRebalance(pollLoop);
@@ -350,7 +350,7 @@ public final class StreamThread {
         long endMs = clock.millis() + MAX_CLOSING_REBALANCE_MS;
         while (!tasks.canCommit() && engine.committer().hasUncommittedOutputs() && clock.millis() < endMs) {
             startReadyTasks();
-            pollLoop.run(() -> true);
+            pollLoop.run(() -> true, PollLoop.MAX_WAIT_MS);
         }
     }
 

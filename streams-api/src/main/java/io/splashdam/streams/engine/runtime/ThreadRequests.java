@@ -38,6 +38,9 @@ final class ThreadRequests {
     private volatile @Nullable EndInputRequest endInputRequest;
     private long writeStepEndedMs;
 
+    /** When the thread has last begun to work on a request. */
+    private long requestedMs;
+
     /** A request to commit as soon as a test, which this thread creates, becomes true. */
     private record Awaited(Function<TaskEngine, BooleanSupplier> check, CountDownLatch done) {}
 
@@ -78,6 +81,14 @@ final class ThreadRequests {
         checks.clear();
     }
 
+    /**
+     * Returns how long the next poll may wait. A test may need further iterations of the loop, which no record causes. The
+     * wait grows, because a request can also remain for seconds.
+     */
+    long maxWaitMs() {
+        return checks.isEmpty() ? Long.MAX_VALUE : 1 + Math.abs(clock.millis() - requestedMs) / 4;
+    }
+
     /** Runs the requests that are possible now. */
     void run(ThreadTasks tasks, boolean isRunningAllTasks, BooleanSupplier isPaused) {
         writeStoresIfRequested(tasks);
@@ -115,6 +126,7 @@ final class ThreadRequests {
     private void commitIfAwaited(ThreadTasks tasks, BooleanSupplier isPaused) {
         TaskEngine engine = tasks.engine();
         for (Awaited request : awaited) {
+            requestedMs = checks.containsKey(request) ? requestedMs : clock.millis();
             if (checks.computeIfAbsent(request, any -> request.check().apply(engine))
                             .getAsBoolean()
                     && tasks.canCommit()) {

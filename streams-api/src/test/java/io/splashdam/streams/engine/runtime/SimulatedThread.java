@@ -176,7 +176,7 @@ public final class SimulatedThread {
     public void runCycle(boolean canCommit) {
         mayCommit = canCommit;
         engine.forwardAsyncResults();
-        pollLoop.run(() -> false);
+        pollLoop.run(() -> false, PollLoop.MAX_WAIT_MS);
     }
 
     /** See {@link SimulatedInput#expectBoundedQueues}. */
