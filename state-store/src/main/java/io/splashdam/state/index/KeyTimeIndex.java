@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeyTimeIndex {
     private static final int MAX_BUCKETS = 1024;
+    private static final int MAX_BUCKETS_PER_SPAN = 16;
 
     private final long bucketMs;
     private final long maxBytes;
@@ -45,7 +46,10 @@ public final class KeyTimeIndex {
      */
     public KeyTimeIndex(long spanMs, StoreShape shape, long maxBytes) {
         long retentionMs = shape.retentionMs();
-        this.bucketMs = Math.max(1, Math.max(spanMs, retentionMs / MAX_BUCKETS + 1));
+        // Several hashed buckets for a long span need much less memory than one that keeps the keys.
+        boolean isSplit = shape.retainsDuplicates() && spanMs / MAX_BUCKETS_PER_SPAN < HashedBucket.MAX_INTERVAL_MS;
+        long wantedMs = isSplit ? Math.min(spanMs, HashedBucket.MAX_INTERVAL_MS) : spanMs;
+        this.bucketMs = Math.max(1, Math.max(wantedMs, retentionMs / MAX_BUCKETS + 1));
         this.maxBytes = maxBytes;
         this.isHashed = shape.retainsDuplicates() && bucketMs <= HashedBucket.MAX_INTERVAL_MS;
         long buckets = Math.min(2L * MAX_BUCKETS, retentionMs / bucketMs + 3);

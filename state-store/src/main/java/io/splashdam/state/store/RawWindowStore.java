@@ -31,6 +31,7 @@ public final class RawWindowStore extends SegmentedStore {
     private final boolean retainsDuplicates;
     private final ExpectedKeys expected = new ExpectedKeys();
     private byte[] composed = new byte[64];
+    private boolean filtersKeys;
 
     /** Creates a view of {@code store}. */
     public RawWindowStore(RawStore store) {
@@ -50,6 +51,14 @@ public final class RawWindowStore extends SegmentedStore {
     }
 
     /**
+     * Keeps a Bloom filter of the keys once the {@linkplain #keepIndex index} no longer fits, and with the same limit. It
+     * pays if most keys that {@link #find} gets are not in the store.
+     */
+    public void filterKeys() {
+        filtersKeys = true;
+    }
+
+    /**
      * Finds the windows of a key that start from {@code fromMs} to {@code toMs}, both inclusive. Adds their slots to
      * {@code into} in ascending order.
      */
@@ -60,7 +69,9 @@ public final class RawWindowStore extends SegmentedStore {
         }
         KeyTimeIndex index = storeSegments.index();
         if (index == null || !index.covers(liveFromMs)) {
-            findByCursor(Arrays.copyOfRange(bytes, at, at + length), liveFromMs, toMs, into);
+            if (index == null || !filtersKeys || storeSegments.mayContain(bytes, at, length, liveFromMs, toMs)) {
+                findByCursor(Arrays.copyOfRange(bytes, at, at + length), liveFromMs, toMs, into);
+            }
             return;
         }
         int first = into.count();
@@ -82,6 +93,7 @@ public final class RawWindowStore extends SegmentedStore {
     }
 
     private void index(byte[] bytes, int at, int length, long startMs, int number) {
+        storeSegments.onKey(startMs, bytes, at, length);
         KeyTimeIndex index = storeSegments.index();
         if (index != null) {
             index.add(bytes, at, length, startMs, number, retainsDuplicates);

@@ -52,6 +52,9 @@ final class StoreSegments {
     private long maxIndexBytes;
     private @Nullable KeyTimeIndex index;
 
+    /** Null until {@link #mayContain} needs it. */
+    private @Nullable StoredKeys storedKeys;
+
     /** Null if expired entries are neither returned nor kept. */
     private volatile @Nullable ExpiredSegments expired;
 
@@ -220,6 +223,9 @@ final class StoreSegments {
     void onWritten() {
         firstInBackend = firstNeeded();
         used.headSet(firstInBackend).clear();
+        if (storedKeys != null) {
+            storedKeys.filter().dropBefore(firstInBackend);
+        }
     }
 
     /**
@@ -247,6 +253,7 @@ final class StoreSegments {
         sequence = -1;
         longestSessionMs = UNKNOWN_MS;
         index = null;
+        storedKeys = null;
         expired = expired == null ? null : new ExpiredSegments(store.maxUncommittedBytes());
     }
 
@@ -258,6 +265,7 @@ final class StoreSegments {
         }
         indexedSpanMs = Math.max(indexedSpanMs, spanMs);
         index = null;
+        storedKeys = null;
     }
 
     void keepLimit() {
@@ -280,6 +288,21 @@ final class StoreSegments {
             index = present;
         }
         return present;
+    }
+
+    /** See {@link StoredKeys#mayContain}. */
+    boolean mayContain(byte[] key, int at, int length, long fromMs, long toMs) {
+        if (storedKeys == null) {
+            storedKeys = new StoredKeys(store, maxIndexBytes);
+        }
+        return storedKeys.mayContain(key, at, length, fromMs, toMs);
+    }
+
+    /** Must be called before a window of a key is written. */
+    void onKey(long timeMs, byte[] key, int at, int length) {
+        if (storedKeys != null) {
+            storedKeys.filter().add(timeMs / shape.segmentMs(), key, at, length);
+        }
     }
 
     /** Fills the index with the entries of the store, beginning with the latest segment, until it is full. */

@@ -15,11 +15,13 @@ import io.splashdam.state.store.StateStores;
 import io.splashdam.state.store.WindowCursor;
 import io.splashdam.state.store.WindowWalk;
 import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,6 +104,9 @@ class WindowedStoresTest {
         if (seed > 2) {
             windows.keepIndex(10_000);
         }
+        if (seed > 4) {
+            windows.filterKeys();
+        }
         return windows;
     }
 
@@ -116,14 +121,8 @@ class WindowedStoresTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anIndexThatMayBeLargerThanTheCacheAvoidsCursors(boolean isAllowed) {
-        StateBackend backend = new MemoryBackend(SPECS.size());
         AtomicInteger cursors = new AtomicInteger();
-        StateBackend counting = (StateBackend) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {StateBackend.class}, (proxy, method, arguments) -> {
-                    cursors.addAndGet(method.getName().equals("range") ? 1 : 0);
-                    return method.invoke(backend, arguments);
-                });
-        try (StateStores stores = new StateStores(SPECS, counting, 6_000)) {
+        try (StateStores stores = new StateStores(SPECS, counting(cursors), 6_000)) {
             stores.allowIndexBytes(isAllowed ? 1 << 20 : 0);
             RawWindowStore windows = windows(stores, "d", 3);
             for (int i = 0; i < 200; i++) {
@@ -135,6 +134,46 @@ class WindowedStoresTest {
             assertThat(found.count()).isEqualTo(1);
             assertThat(cursors.get() == 0).isEqualTo(isAllowed);
         }
+    }
+
+    @Test
+    void aFilterAvoidsMostCursorsAndHidesNoKey() {
+        AtomicInteger cursors = new AtomicInteger();
+        try (StateStores stores = new StateStores(SPECS, counting(cursors), 250_000)) {
+            RawWindowStore windows = windows(stores, "d", 5);
+            for (int id = 0; id < 20_000; id++) {
+                assertThat(count(windows, id)).isZero();
+                windows.put(key(id), id * 7L, new byte[] {1});
+                if (id % 3_000 == 0) {
+                    stores.commit(Map.of("d", (long) id));
+                    stores.write();
+                }
+            }
+
+            assertThat(cursors.get()).isLessThan(1_000);
+            assertThat(IntStream.range(0, 20_000)).allMatch(id -> count(windows, id) == 1);
+        }
+    }
+
+    private static StateBackend counting(AtomicInteger cursors) {
+        StateBackend backend = new MemoryBackend(SPECS.size());
+        return (StateBackend) Proxy.newProxyInstance(
+                StateBackend.class.getClassLoader(),
+                new Class<?>[] {StateBackend.class},
+                (proxy, method, arguments) -> {
+                    cursors.addAndGet(method.getName().equals("range") ? 1 : 0);
+                    return method.invoke(backend, arguments);
+                });
+    }
+
+    private static byte[] key(int id) {
+        return ("id-" + id).getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static int count(RawWindowStore windows, int id) {
+        SlotList found = new SlotList();
+        windows.find(key(id), 0, key(id).length, 0, 150_000, found);
+        return found.count();
     }
 
     @Test

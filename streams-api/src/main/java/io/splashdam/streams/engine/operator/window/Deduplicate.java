@@ -39,6 +39,7 @@ public final class Deduplicate implements Operator {
         // The entries expire by the time of this operator only.
         forwarded.useWatermarks();
         forwarded.keepIndex(periodMs);
+        forwarded.filterKeys();
     }
 
     @Override
