@@ -65,8 +65,7 @@ final class DslDeduplication<K, V> {
             Object id = selector.apply((K) key, (V) value);
             // Avro has its own class for strings.
             byte[] bytes = json.serialize("", id instanceof CharSequence ? id.toString() : id);
-            return List.of(new SimpleEntry<>(
-                    id == null ? null : withClasses(id, bytes), List.of(new Ranked<>(1, key, value))));
+            return List.of(new SimpleEntry<>(id == null ? null : withClasses(id, bytes), RowSerde.single(key, value)));
         }));
         Serde<?> ids = Serdes.ByteArray();
         add(
