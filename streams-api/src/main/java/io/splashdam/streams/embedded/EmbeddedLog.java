@@ -157,7 +157,10 @@ final class EmbeddedLog implements LogClient {
     @Override
     public OutputTransaction transaction(String applicationId, String taskGroup, ProcessingGuarantee guarantee) {
         boolean isExactlyOnce = guarantee == ProcessingGuarantee.EXACTLY_ONCE;
-        return new EmbeddedTransaction(client, applicationId, isExactlyOnce ? applicationId + "-" + taskGroup : null);
+        var outputs =
+                new BufferedOutputs(client, topic -> topicSettings(topic).getOrDefault("compression.type", "producer"));
+        return new EmbeddedTransaction(
+                client, outputs, applicationId, isExactlyOnce ? applicationId + "-" + taskGroup : null);
     }
 
     /**
@@ -234,12 +237,8 @@ final class EmbeddedLog implements LogClient {
 
     /** Deletes nothing if all records are older, because the last ones may hold the stream time of their store. */
     private void deleteOlder(TopicPartition partition, long timestampMs) {
-        try {
-            long end = endOffset(partition);
-            long offset = offsetForTime(partition, timestampMs);
-            if (offset < end) {
-                deleteBefore(Map.of(partition, offset));
-            }
+        try (var changelog = new EmbeddedChangelog(client, partition.topic(), partition.partition(), Map.of())) {
+            changelog.firstRecordFrom(timestampMs).ifPresent(offset -> deleteBefore(Map.of(partition, offset)));
         } catch (LocalException e) {
             log.info("Cannot delete the expired records of {}: {}", partition, e.getMessage());
         }
