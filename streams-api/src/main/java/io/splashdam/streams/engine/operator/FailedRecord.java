@@ -2,8 +2,8 @@ package io.splashdam.streams.engine.operator;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.record.RowBlock;
+import io.splashdam.streams.engine.metrics.DropCounts;
 import io.splashdam.streams.kstream.Windowed;
-import java.time.Instant;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +24,7 @@ public record FailedRecord(String topic, int partition, long offset, String deta
         Origin origin = row.origin();
         TopicPartition read = origin == null ? null : origin.read();
         if (origin == null || read == null) {
-            String time = " at " + Instant.ofEpochMilli(row.timestampMs());
+            String time = " at " + DropCounts.time(row.timestampMs());
             return at("the input of " + operator + describeKey(row.key()) + time, keyOf(row));
         }
         String detail = origin.isOfBlock() ? "row " + origin.offset() % RowBlock.MAX_ROWS : "";
