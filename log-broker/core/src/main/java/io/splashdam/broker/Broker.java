@@ -451,6 +451,11 @@ public final class Broker implements AutoCloseable {
         return endpoints.listen(listener);
     }
 
+    /** Returns true once a listener for Kafka clients has been requested. */
+    public boolean hasListener() {
+        return endpoints.hasListener();
+    }
+
     /**
      * Makes {@link #close} first close a client in this process. Returns an action that cancels the registration.
      *

@@ -22,6 +22,8 @@ final class BrokerEndpoints {
     private final @Nullable Peers peers;
     private final Deque<AutoCloseable> toClose;
 
+    private volatile boolean hasListener;
+
     /** The factory for listeners, loaded when the first listener is opened. Guarded by {@link #toClose}. */
     private @Nullable ListenerFactory listenerFactory;
 
@@ -33,6 +35,7 @@ final class BrokerEndpoints {
     }
 
     ListenerFactory.Listener listen(ListenerConfig listener) throws IOException {
+        hasListener = true;
         synchronized (toClose) {
             ListenerFactory factory = listenerFactory;
             if (factory == null) {
@@ -43,6 +46,10 @@ final class BrokerEndpoints {
             toClose.push(opened);
             return opened;
         }
+    }
+
+    boolean hasListener() {
+        return hasListener;
     }
 
     ConsoleFactory.Server openConsole(InetSocketAddress address) throws IOException {

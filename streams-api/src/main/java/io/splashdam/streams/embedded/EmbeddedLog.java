@@ -157,10 +157,15 @@ final class EmbeddedLog implements LogClient {
     @Override
     public OutputTransaction transaction(String applicationId, String taskGroup, ProcessingGuarantee guarantee) {
         boolean isExactlyOnce = guarantee == ProcessingGuarantee.EXACTLY_ONCE;
-        var outputs =
-                new BufferedOutputs(client, topic -> topicSettings(topic).getOrDefault("compression.type", "producer"));
+        var outputs = new BufferedOutputs(client, this::compressionType);
         return new EmbeddedTransaction(
                 client, outputs, applicationId, isExactlyOnce ? applicationId + "-" + taskGroup : null);
+    }
+
+    /** KafkaJS and kafka-python cannot read zstd without a further package, so a broker with clients does not choose it. */
+    private String compressionType(String topic) {
+        String type = topicSettings(topic).getOrDefault("compression.type", "producer");
+        return type.equals("producer") && Broker.of(splashdam).hasListener() ? "uncompressed" : type;
     }
 
     /**
