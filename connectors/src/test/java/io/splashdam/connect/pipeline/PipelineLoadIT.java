@@ -10,7 +10,6 @@ import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.topic.TopicSource;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
-import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.Source;
 import io.splashdam.pipeline.SourceOutput;
 import io.splashdam.pipeline.SourceRecord;
@@ -23,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -144,9 +144,11 @@ class PipelineLoadIT extends LoadFixture {
         try (var log = Splashdam.open(directory.resolve("data"));
                 var pipeline = definition.build(Embedded.on(log))) {
             write(log, "refunds", 100);
-            assertThatThrownBy(pipeline::start)
-                    .isInstanceOf(PipelineException.class)
-                    .hasMessageContaining("shops.csv");
+            CompletableFuture<Void> start = CompletableFuture.runAsync(pipeline::start);
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> pipeline.paused().toString().contains("shops.csv"));
+            pipeline.close();
+            assertThatThrownBy(start::join).hasMessageContaining("has been closed");
         }
         Files.writeString(shops, "id,at\n");
         append(orders, 0, 100);
