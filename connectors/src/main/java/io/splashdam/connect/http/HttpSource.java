@@ -51,12 +51,12 @@ public final class HttpSource implements SourceConnector {
         return new HttpSource(key, token.strip(), isOnce);
     }
 
-    /** Returns a copy that accepts no requests, and ends at once. */
     /** Returns the field that becomes the key, or null if the records have no keys. */
     public @Nullable String key() {
         return key;
     }
 
+    /** Returns a copy that accepts no requests, and ends at once. */
     @Override
     public HttpSource once() {
         return new HttpSource(key, token, true);
