@@ -98,6 +98,26 @@ class LoadGeneratorIT {
     }
 
     @Test
+    void anIncludedSinkLeavesTheOpenFilesOfTheRealOneAlone() throws IOException {
+        Path lake = Files.createDirectory(directory.resolve("lake"));
+        Files.createFile(lake.resolve(".lock-shop-lake"));
+        Path open = Files.writeString(lake.resolve("sales-0-00000000000000000000.tmp"), "real\n");
+        String options = "--rate 40 --seconds 1 --include-sink lake"
+                + " --set sink.lake.type=file --set sink.lake.topics=sales --set";
+        Stream<String> paths = Stream.of(
+                "sink.lake.directory=" + lake,
+                "--dir=" + directory,
+                "--sample=orders=" + directory.resolve("inbox/a.csv"));
+
+        int code = execute(
+                Stream.concat(Stream.of(("perf " + options).split(" ")), paths).toArray(String[]::new));
+
+        assertThat(open).hasContent("real");
+        assertThat(code).isEqualTo(2);
+        assertThat(err.toString(UTF_8)).contains("another directory");
+    }
+
+    @Test
     void aWrongNameIsRefusedWithTheRightOnes() {
         assertThat(execute("perf", "--sample", "order=" + directory.resolve("inbox/a.csv")))
                 .isEqualTo(2);

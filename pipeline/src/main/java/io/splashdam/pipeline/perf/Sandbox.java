@@ -45,7 +45,17 @@ public final class Sandbox {
         if (!names.containsAll(request.includedSinks())) {
             throw new IllegalArgumentException("expected --include-sink NAME, where NAME is one of " + names);
         }
+        realSinks().filter(this::isIncluded).forEach(this::expectOtherFiles);
         this.inputs = new Inputs(real.parts(), request);
+    }
+
+    /** A sink of files treats all files of its topics as its own, and would delete the open ones of the real sink. */
+    private void expectOtherFiles(ConnectorDefinition sink) {
+        SinkConnector target = Objects.requireNonNull(sink.sink());
+        if (target.isRewindable() && !target.isTargetRemoved(real.id() + "-" + sink.name())) {
+            throw new IllegalArgumentException("--include-sink " + sink.name() + ": the real pipeline writes to "
+                    + sink.system() + "; give the sink another directory for the load");
+        }
     }
 
     private Stream<ConnectorDefinition> realSinks() {
