@@ -145,7 +145,8 @@ class PipelineLoadIT extends LoadFixture {
                 var pipeline = definition.build(Embedded.on(log))) {
             write(log, "refunds", 100);
             CompletableFuture<Void> start = CompletableFuture.runAsync(pipeline::start);
-            await().atMost(Duration.ofMinutes(1))
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(1))
                     .until(() -> pipeline.paused().toString().contains("shops.csv"));
             pipeline.close();
             assertThatThrownBy(start::join).hasMessageContaining("has been closed");
