@@ -44,7 +44,8 @@ final class OwnSettings extends SettingTable {
                 .means(
                         "How records are [repartitioned](../operating/scaling.md#exchanges): `local` in memory, with one active instance; `packed` in blocks of rows; `topic` as in"
                                 + " Kafka Streams. An existing application keeps its value. A new one gets `local` on a single embedded node and `packed` elsewhere, or `topic`"
-                                + " from the jar that replaces Kafka Streams.");
+                                + " from the jar that replaces Kafka Streams. An embedded one changes to `packed` if"
+                                + " [its threads need that](../operating/scaling.md#threads).");
         define("exchange.buffer.bytes", Type.LONG, EngineConfig.DEFAULT_WAITING_BYTES, atLeast(1))
                 .means(
                         "The memory of a thread for records that [wait for a slower writer](../guides/time.md#what-it-costs)."
