@@ -36,6 +36,8 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -175,6 +177,16 @@ class RecalculationIT {
         assertThat(recalculate(program(SPLIT), new RecalculateOptions()).differences())
                 .isEmpty();
         expectFresh(SPLIT);
+    }
+
+    /** The second application learns in the last moment of a run that the first one no longer holds its time. */
+    @RepeatedTest(50)
+    @Tag("soak")
+    void whatIsLateDoesNotDependOnTheTimingOfTheLastRun() throws Exception {
+        run(program(SPLIT));
+        input.add("late", "s1", 1, 900);
+
+        assertThat(failure(program(SPLIT)).reason()).isEqualTo(Reason.INCOMPLETE);
     }
 
     @Test

@@ -456,7 +456,16 @@ public final class TaskEngine implements AutoCloseable {
             // The times of the operators are committed with the offsets.
             taskExecutor.renewOffsets();
         }
-        return dispatcher().checkTime();
+        BooleanSupplier knowsTime = dispatcher().checkTime();
+        return () -> {
+            if (!knowsTime.getAsBoolean()) {
+                return false;
+            }
+            // A time that has closed windows without a result would not be committed, but decides what is late in the
+            // next run.
+            taskExecutor.renewOffsets();
+            return true;
+        };
     }
 
     /** See {@link Replays#check}. */
