@@ -99,8 +99,9 @@ final class KafkaStreamsSettings extends SettingTable {
         define("enable.transactional.statestores", Type.BOOLEAN, false)
                 .means("Allows queries with the level `READ_COMMITTED`.");
         define("num.stream.threads", Type.INT, 1)
-                .means("The [threads](../operating/scaling.md#threads) that run tasks. Tasks that `exchange=local` connects commit on one thread, and"
-                        + " the other threads run their stateless first part.");
+                .means(
+                        "The [threads](../operating/scaling.md#threads) that run tasks. Tasks that `exchange=local` connects commit on one thread, and"
+                                + " the other threads run their stateless first part.");
         define(
                         "processing.guarantee",
                         Type.STRING,
