@@ -118,6 +118,16 @@ class LoadGeneratorIT {
     }
 
     @Test
+    void aRecordThatFailsEndsTheLoadWithItsCause() throws IOException {
+        Path sample = Files.writeString(directory.resolve("bad.csv"), HEADER + "one,s1,2026-03-02T09:15:00Z\n");
+
+        int code = execute("perf", "--sample", "orders=" + sample, "--dir", directory.toString(), "--rate", "40");
+
+        assertThat(code).isEqualTo(1);
+        assertThat(err.toString(UTF_8)).contains("cannot be read", "\"one\"");
+    }
+
+    @Test
     void aWrongNameIsRefusedWithTheRightOnes() {
         assertThat(execute("perf", "--sample", "order=" + directory.resolve("inbox/a.csv")))
                 .isEqualTo(2);

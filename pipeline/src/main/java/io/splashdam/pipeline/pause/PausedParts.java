@@ -44,7 +44,7 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread checker;
     private volatile boolean isService;
-    private volatile boolean isPausing;
+    private volatile boolean isOpen;
 
     /** Owned by the thread. */
     private Check lastCheck = new Check(List.of(), -1);
@@ -60,7 +60,7 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
         checker.setDaemon(true);
     }
 
-    /** Declares whether the pipeline follows its input. Must be called before its parts are added. */
+    /** Declares whether a user can resume failed parts. Must be called before the parts are added, and may be revoked. */
     public void setService(boolean isOn) {
         isService = isOn;
     }
@@ -90,12 +90,7 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
 
     /** Lets later failures of a service pause their parts. Until then, only the failure of a record in an application does so. */
     public void onOpen() {
-        isPausing = isService;
-    }
-
-    /** Lets later failures stop the pipeline, because no user can resume it. */
-    public void stopPausing() {
-        isPausing = false;
+        isOpen = true;
     }
 
     // ---------------------------------------------------------------- called by the threads of the parts
@@ -106,7 +101,7 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
             return true;
         }
         // The stored calls of mapAsync begin with their tasks, so a record can fail before all parts are open.
-        boolean pauses = isPausing || (isService && record != null);
+        boolean pauses = isService && (isOpen || record != null);
         if (pauses) {
             pause(part, describe(failure), failure, record, TemporaryFailures.includes(failure));
         }
@@ -138,7 +133,7 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
 
     @Override
     public boolean pausesOnFailure(String connector) {
-        return isPausing && connectors.containsKey(connector);
+        return isService && isOpen && connectors.containsKey(connector);
     }
 
     @Override

@@ -60,7 +60,6 @@ public final class LoadDriver implements StartSteps {
 
     private void start() throws InterruptedException {
         run.start(false, this);
-        run.instance().paused().stopPausing();
         run.awaitExistingInput();
         List<PipelineApplication> applications = run.definition().parts().applications();
         for (int i = 0; i < applications.size(); i++) {
@@ -77,7 +76,10 @@ public final class LoadDriver implements StartSteps {
     public void beforeChecks() {}
 
     @Override
-    public void beforeRecords() {}
+    public void beforeRecords() {
+        // No user can resume a part of this copy, so a failure has to end the load.
+        run.instance().paused().setService(false);
+    }
 
     private List<Trial> search() throws InterruptedException {
         double estimate = estimate();
