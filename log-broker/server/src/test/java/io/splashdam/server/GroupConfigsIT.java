@@ -113,7 +113,8 @@ class GroupConfigsIT {
                 "consumer.session.timeout.ms=soon",
                 "consumer.sesion.timeout.ms=50000",
                 "group.consumer.session.timeout.ms=50000",
-                "share.session.timeout.ms=50000")) {
+                "share.auto.offset.reset=none",
+                "errors.deadletterqueue.topic.name=dlq.jobs")) {
             String[] parts = refused.split("=");
             assertThatThrownBy(() -> alter(OpType.SET, parts[0], parts[1]).get())
                     .isInstanceOf(ExecutionException.class)

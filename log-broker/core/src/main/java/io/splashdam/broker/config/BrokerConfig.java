@@ -127,6 +127,7 @@ public final class BrokerConfig {
         Map<String, String> all = new HashMap<>(given);
         all.putIfAbsent(BrokerSettings.OFFSETS_TOPIC_PARTITIONS.name(), KAFKA_INTERNAL_TOPIC_PARTITIONS);
         all.putIfAbsent(BrokerSettings.TRANSACTION_TOPIC_PARTITIONS.name(), KAFKA_INTERNAL_TOPIC_PARTITIONS);
+        all.putIfAbsent(ShareSettings.TOPIC_PARTITIONS.name(), KAFKA_INTERNAL_TOPIC_PARTITIONS);
         return new Settings(all);
     }
 
@@ -339,6 +340,11 @@ public final class BrokerConfig {
     /** Returns the configuration of consumer groups and their offsets. */
     public GroupConfig group() {
         return group;
+    }
+
+    /** Returns the configuration of the share coordinator. */
+    public ShareCoordinatorConfig shareCoordinator() {
+        return ShareCoordinatorConfig.of(settings);
     }
 
     /** Returns the configuration of transactions. */

@@ -798,6 +798,7 @@ final class BrokerSettings {
         for (TopicSetting topicSetting : TopicSettings.all().values()) {
             topicSetting.brokerSettings().forEach(BrokerSettings::add);
         }
+        ShareSettings.all().forEach(BrokerSettings::add);
         AuthenticationSettings.all().forEach(BrokerSettings::add);
         add(TopicSettings.INTERNAL_SEGMENT_BYTES);
         AuthorizerConfig.SETTINGS.forEach(BrokerSettings::add);

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the descriptions of settings for DescribeConfigs, including the synonyms of each setting. */
@@ -122,11 +123,11 @@ final class ConfigDescriptions {
             if (value != null) {
                 synonyms.add(new Synonym(setting.name(), value, ConfigSource.GROUP));
             }
-            synonyms.addAll(atBroker(List.of(each.brokerSetting()), broker));
+            synonyms.addAll(atBroker(Stream.ofNullable(each.brokerSetting()).toList(), broker));
             descriptions.add(new ConfigDescription(
                     setting.name(),
-                    synonyms.get(0).value(),
-                    synonyms.get(0).source(),
+                    synonyms.isEmpty() ? setting.defaultText() : synonyms.get(0).value(),
+                    synonyms.isEmpty() ? ConfigSource.DEFAULT : synonyms.get(0).source(),
                     setting.type(),
                     false,
                     false,

@@ -18,6 +18,7 @@ import java.util.Map;
  * @param offsetsTopicSegmentBytes {@code offsets.topic.segment.bytes}
  * @param consumer the configuration of groups that use the consumer protocol
  * @param streams the configuration of groups that use the streams protocol
+ * @param share the configuration of share groups
  */
 public record GroupConfig(
         int minSessionTimeoutMs,
@@ -31,7 +32,8 @@ public record GroupConfig(
         int offsetsTopicPartitions,
         int offsetsTopicSegmentBytes,
         ConsumerGroupConfig consumer,
-        StreamsGroupConfig streams) {
+        StreamsGroupConfig streams,
+        ShareGroupConfig share) {
 
     /** Checks that the maximum session timeout is not below the minimum. */
     public GroupConfig {
@@ -56,7 +58,8 @@ public record GroupConfig(
                 settings.int32(BrokerSettings.OFFSETS_TOPIC_PARTITIONS),
                 settings.int32(BrokerSettings.OFFSETS_TOPIC_SEGMENT_BYTES),
                 ConsumerGroupConfig.of(settings),
-                StreamsGroupConfig.of(settings));
+                StreamsGroupConfig.of(settings),
+                ShareGroupConfig.of(settings));
     }
 
     /**
@@ -68,6 +71,7 @@ public record GroupConfig(
         Map<String, String> changed = GroupSettings.changed(own, changes);
         consumer.check(changed);
         streams.check(changed);
+        share.check(changed);
         return changed;
     }
 }

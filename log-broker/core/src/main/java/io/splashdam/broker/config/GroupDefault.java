@@ -20,7 +20,7 @@ public record GroupDefault(String name, int value, int min, int max) {
     }
 
     /** Returns the value of a group. As in Kafka, it is capped if the limits were changed after it was set. */
-    int effective(Map<String, String> own) {
+    public int effective(Map<String, String> own) {
         String text = own.get(name);
         return text == null ? value : Math.max(min, Math.min(Integer.parseInt(text), max));
     }

@@ -7,10 +7,11 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Defines the settings of individual consumer groups and streams groups, with the names, ranges and synonyms of Kafka 4.4.
- * Kafka's settings for share groups are not supported yet and are rejected.
+ * Defines the settings of individual consumer, streams and share groups, with the names, ranges and synonyms of Kafka
+ * 4.4. Kafka's settings for dead letters are rejected.
  */
 final class GroupSettings {
     private static final Map<String, GroupSetting> TABLE = new LinkedHashMap<>();
@@ -99,17 +100,95 @@ final class GroupSettings {
                     "streams.assignor.name", "sticky", List.of("sticky"), "The task assignor of this streams group."),
             BrokerSettings.GROUP_STREAMS_ASSIGNORS);
 
-    /** Prefixes of Kafka's group settings that are not supported yet. */
-    private static final List<String> OTHER_KINDS = List.of("share.", "errors.deadletterqueue.");
+    static final Setting SHARE_SESSION_TIMEOUT_MS = add(
+            Setting.int32(
+                    "share.session.timeout.ms",
+                    MS,
+                    "45000",
+                    1,
+                    Double.MAX_VALUE,
+                    "The time after which a member of this share group is removed if it sends no heartbeat."),
+            ShareSettings.SESSION_TIMEOUT_MS);
+    static final Setting SHARE_HEARTBEAT_INTERVAL_MS = add(
+            Setting.int32(
+                    "share.heartbeat.interval.ms",
+                    MS,
+                    "5000",
+                    1,
+                    Double.MAX_VALUE,
+                    "The interval at which members of this share group send heartbeats."),
+            ShareSettings.HEARTBEAT_INTERVAL_MS);
+    static final Setting SHARE_ASSIGNMENT_INTERVAL_MS = add(
+            Setting.int32(
+                    "share.assignment.interval.ms",
+                    MS,
+                    "0",
+                    0,
+                    Double.MAX_VALUE,
+                    "The minimum time between two assignments of this share group."),
+            ShareSettings.ASSIGNMENT_INTERVAL_MS);
+    static final Setting SHARE_RECORD_LOCK_DURATION_MS = add(
+            Setting.int32(
+                    "share.record.lock.duration.ms",
+                    MS,
+                    "30000",
+                    1_000,
+                    Double.MAX_VALUE,
+                    "The time that a member of this share group has to acknowledge a record, before the record is delivered again."),
+            ShareSettings.RECORD_LOCK_DURATION_MS);
+    static final Setting SHARE_DELIVERY_COUNT_LIMIT = add(
+            Setting.int32(
+                    "share.delivery.count.limit",
+                    NONE,
+                    "5",
+                    2,
+                    Double.MAX_VALUE,
+                    "The maximum number of times that a record is delivered to this share group."),
+            ShareSettings.DELIVERY_COUNT_LIMIT);
+    static final Setting SHARE_RECORD_LOCKS = add(
+            Setting.int32(
+                    "share.partition.max.record.locks",
+                    NONE,
+                    "2000",
+                    100,
+                    Double.MAX_VALUE,
+                    "The maximum number of records of one partition that this share group has in flight."),
+            ShareSettings.RECORD_LOCKS);
+    static final Setting SHARE_AUTO_OFFSET_RESET = add(
+            Setting.choice(
+                    "share.auto.offset.reset",
+                    "latest",
+                    List.of(),
+                    "Where this share group starts in a partition that it has not read yet: earliest, latest, or by_duration: with a duration in ISO 8601, such as by_duration:PT1H."),
+            null);
+    static final Setting SHARE_ISOLATION_LEVEL = add(
+            Setting.choice(
+                    "share.isolation.level",
+                    "read_uncommitted",
+                    List.of("read_committed", "read_uncommitted"),
+                    "With read_committed, this share group receives no records of open or aborted transactions."),
+            null);
+    static final Setting SHARE_RENEW_ACKNOWLEDGE_ENABLE = add(
+            Setting.bool(
+                    "share.renew.acknowledge.enable",
+                    true,
+                    "Whether members of this share group can renew the locks of their records."),
+            null);
+
+    /** The prefix of Kafka's settings for dead letters. */
+    static final String DEAD_LETTERS = "errors.deadletterqueue.";
+
+    static final String NO_DEAD_LETTERS = "dead letter topics of share groups (KIP-1191) are not supported";
 
     private GroupSettings() {}
 
     /**
      * A setting of a group.
      *
-     * @param brokerSetting the setting of the broker that applies if the group's own is not set
+     * @param brokerSetting the setting of the broker that applies if the group's own is not set, or null if there is
+     *     none
      */
-    record GroupSetting(Setting setting, Setting brokerSetting) {}
+    record GroupSetting(Setting setting, @Nullable Setting brokerSetting) {}
 
     static Map<String, GroupSetting> all() {
         return TABLE;
@@ -153,13 +232,12 @@ final class GroupSettings {
     }
 
     private static String unknown(String name) {
-        for (String prefix : OTHER_KINDS) {
-            if (name.startsWith(prefix)) {
-                return "is for share groups, which are not supported yet; remove it";
-            }
+        if (name.startsWith(DEAD_LETTERS)) {
+            return NO_DEAD_LETTERS + "; remove it";
         }
         for (GroupSetting candidate : TABLE.values()) {
-            if (candidate.brokerSetting().name().equals(name)) {
+            Setting ofBroker = candidate.brokerSetting();
+            if (ofBroker != null && ofBroker.name().equals(name)) {
                 return "this is the broker's setting; a group's is "
                         + candidate.setting().name();
             }
@@ -170,7 +248,7 @@ final class GroupSettings {
                 : "groups have no such setting; did you mean " + nearest + "?";
     }
 
-    private static Setting add(Setting setting, Setting brokerSetting) {
+    private static Setting add(Setting setting, @Nullable Setting brokerSetting) {
         TABLE.put(setting.name(), new GroupSetting(setting, brokerSetting));
         return setting;
     }

@@ -101,6 +101,14 @@ final class KafkaKeys {
             new Rule("quota.consumer.default", value -> false, QUOTAS),
             new Rule("create.topic.policy.class.name", String::isEmpty, REMOVE),
             new Rule("alter.config.policy.class.name", String::isEmpty, REMOVE),
+            new Rule(
+                    "errors.deadletterqueue.auto.create.topics.enable",
+                    "false"::equals,
+                    GroupSettings.NO_DEAD_LETTERS + "; remove it"),
+            new Rule(
+                    "group.share.persister.class.name",
+                    "org.apache.kafka.server.share.persister.DefaultStatePersister"::equals,
+                    NO_PLUG_INS + "remove it"),
             new Rule("remote.log.storage.system.enable", "false"::equals, REMOVE),
             new Rule("remote.log.storage.", value -> false, REMOVE),
             new Rule("rsm.config.", value -> false, REMOVE),

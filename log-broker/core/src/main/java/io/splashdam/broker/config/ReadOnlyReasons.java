@@ -21,6 +21,9 @@ final class ReadOnlyReasons {
         REASONS.put(
                 "group.streams.assignment.interval.ms",
                 "it is read when the broker starts; set streams.assignment.interval.ms of a group, which changes at once");
+        REASONS.put(
+                "group.share.assignment.interval.ms",
+                "it is read when the broker starts; set share.assignment.interval.ms of a group, which changes at once");
         REASONS.put("num.io.threads", "requests are handled by the network threads");
         REASONS.put("background.threads", "this broker has no such threads");
         REASONS.put("log.cleaner.threads", "there is one cleaner thread");
@@ -45,10 +48,10 @@ final class ReadOnlyReasons {
         String remote = "remote storage is not supported yet";
         REASONS.put("remote.", remote);
         REASONS.put("follower.fetch.last.tiered.offset.enable", remote);
-        String share = "share groups are not supported yet";
-        REASONS.put("share.", share);
-        REASONS.put("group.share.", share);
-        REASONS.put("errors.deadletterqueue.", share);
+        REASONS.put(GroupSettings.DEAD_LETTERS, GroupSettings.NO_DEAD_LETTERS);
+        REASONS.put(
+                "group.share.assignor.offload.enable",
+                "assignments are always computed by the group coordinator's thread");
         REASONS.put(
                 "group.streams.assignor.offload.enable",
                 "assignments are always computed by the group coordinator's thread");
@@ -56,6 +59,7 @@ final class ReadOnlyReasons {
                 "group.consumer.assignor.offload.enable",
                 "assignments are always computed by the group coordinator's thread");
         REASONS.put("group.coordinator.cached.buffer.max.bytes", "the group coordinator caches no buffers");
+        REASONS.put("share.coordinator.cached.buffer.max.bytes", "the share coordinator caches no buffers");
     }
 
     private ReadOnlyReasons() {}

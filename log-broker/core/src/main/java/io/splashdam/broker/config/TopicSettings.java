@@ -99,10 +99,11 @@ final class TopicSettings {
                     "The minimum time for which a tombstone is kept in a compacted topic."),
             "log.cleaner.delete.retention.ms");
 
-    static final Setting DEAD_LETTERS = add(Setting.bool(
-            "errors.deadletterqueue.group.enable",
-            false,
-            "Whether share groups may write undeliverable records to this topic." + NOT_YET));
+    static final Setting DEAD_LETTERS = add(
+            Setting.bool(
+                    "errors.deadletterqueue.group.enable",
+                    false,
+                    "Whether share groups may write undeliverable records to this topic. Has no effect, because dead letter topics are not supported."));
 
     static final Setting FILE_DELETE_DELAY_MS = add(
             Setting.int64(

@@ -184,6 +184,8 @@ class BrokerConfigTest {
                         "group.initial.rebalance.delay.ms",
                         "group.consumer.assignment.interval.ms",
                         "group.streams.assignment.interval.ms",
+                        "group.share.assignment.interval.ms",
+                        "share.coordinator.state.topic.num.partitions",
                         "group.streams.initial.rebalance.delay.ms",
                         "offsets.topic.num.partitions",
                         "transaction.state.log.num.partitions");

@@ -92,12 +92,16 @@ class ConfigurationPageTest {
             page.append(row(topic.setting(), names));
         }
         page.append(
-                "\n## Groups of the consumer protocol\n\nThese settings can be changed for individual groups (`kafka-configs --entity-type groups`, `splashdam"
+                "\n## Groups\n\nThese settings can be changed for individual groups (`kafka-configs --entity-type groups`, `splashdam"
                         + " configs --group ID`). A change takes effect with the next heartbeat. The broker limits the values"
-                        + " (`group.consumer.min.…`, `group.consumer.max.…`). The settings are kept when the group is deleted.\n\n");
+                        + " (such as `group.consumer.min.…` and `group.share.max.…`). The settings are kept when the group is deleted.\n\n");
         page.append("| group | broker | default | allowed | meaning |\n|---|---|---|---|---|\n");
         for (GroupSettings.GroupSetting group : GroupSettings.all().values()) {
-            page.append(row(group.setting(), code(group.brokerSetting().name())));
+            page.append(row(
+                    group.setting(),
+                    group.brokerSetting() == null
+                            ? ""
+                            : code(group.brokerSetting().name())));
         }
         page.append("\n## Broker\n\n| key | default | allowed | meaning |\n|---|---|---|---|\n");
         for (Setting setting : sorted(brokerOnly())) {

@@ -49,6 +49,23 @@ class GroupSettingsAgainstKafkaTest {
             " 45000 ",
             "5000.0",
             "abc",
+            "2",
+            "10",
+            "11",
+            "99",
+            "100",
+            "4000",
+            "4001",
+            "earliest",
+            "LATEST",
+            "none",
+            "by_duration",
+            "by_duration:",
+            "by_duration:PT1H",
+            "by_duration:-PT1H",
+            "by_duration:1h",
+            "read_committed",
+            "READ_COMMITTED",
             "sticky",
             "zone,rack",
             "zone,zone",
@@ -56,26 +73,26 @@ class GroupSettingsAgainstKafkaTest {
             "true");
 
     @Test
-    void theNamesAreThoseOfKafkasConsumerAndStreamsGroups() {
+    void theNamesAreThoseOfKafkasConsumerStreamsAndShareGroups() {
         Set<String> kafkas = new HashSet<>();
         for (String name : GroupConfig.configNames()) {
-            if (name.matches("(consumer|streams)\\..*") && !GroupConfig.isInternal(name)) {
+            if (name.matches("(consumer|streams|share)\\..*") && !GroupConfig.isInternal(name)) {
                 kafkas.add(name);
             }
         }
         assertThat(GroupSettings.all()).containsOnlyKeys(kafkas);
         GroupSettings.all()
                 .forEach((name, each) -> assertThat(GroupConfig.brokerSynonym(name))
-                        .isEqualTo(Optional.of(each.brokerSetting().name())));
+                        .isEqualTo(Optional.ofNullable(each.brokerSetting()).map(Setting::name)));
     }
 
     @Test
-    void settingsForOtherGroupTypesAreRejected() {
+    void settingsForDeadLettersAreRejected() {
         for (String name : GroupConfig.configNames()) {
-            if (!name.matches("(consumer|streams)\\..*")) {
+            if (!name.matches("(consumer|streams|share)\\..*")) {
                 assertThatThrownBy(() -> changed(broker(Map.of()), Map.of(), name, "1"))
                         .isInstanceOf(ConfigException.class)
-                        .hasMessageContaining("are not supported yet");
+                        .hasMessageContaining("dead letter topics");
             }
         }
     }
@@ -98,7 +115,7 @@ class GroupSettingsAgainstKafkaTest {
         SplittableRandom random = new SplittableRandom(seed);
         List<String> differences = new ArrayList<>();
         for (int round = 0; round < Soak.size(30_000, 500); round++) {
-            String type = round % 2 == 0 ? "consumer." : "streams.";
+            String type = List.of("consumer.", "streams.", "share.").get(round % 3);
             Map<String, String> broker = randomBroker(type, random);
             Map<String, String> own = new HashMap<>();
             for (String name : GroupSettings.all().keySet()) {
@@ -139,7 +156,7 @@ class GroupSettingsAgainstKafkaTest {
         Properties effective = GroupConfig.evaluate(stored, "g", kafka(broker), shares(broker));
         ConsumerGroupTimes ours = ConsumerGroupTimes.of(broker(broker).consumer(), own);
         StreamsGroupSettings streams = StreamsGroupSettings.of(broker(broker).streams(), own);
-        Map<String, Integer> values = Map.of(
+        Map<String, Integer> values = new HashMap<>(Map.of(
                 "consumer.session.timeout.ms",
                 ours.sessionTimeoutMs(),
                 "consumer.heartbeat.interval.ms",
@@ -155,7 +172,15 @@ class GroupSettingsAgainstKafkaTest {
                 "streams.initial.rebalance.delay.ms",
                 streams.initialRebalanceDelayMs(),
                 "streams.num.standby.replicas",
-                streams.standbyReplicas());
+                streams.standbyReplicas()));
+        var share = broker(broker).share();
+        for (GroupDefault each : List.of(
+                share.sessionTimeoutMs(),
+                share.heartbeatIntervalMs(),
+                share.assignmentIntervalMs(),
+                share.recordLockDurationMs())) {
+            values.put(each.name(), each.effective(own));
+        }
         effective.forEach((name, value) -> {
             if (!String.valueOf(values.get(name)).equals(String.valueOf(value))) {
                 differences.add(

@@ -49,13 +49,13 @@ class ImageConverterTest {
         after(
                 setting(TOPIC, "a", "unknown", "1"),
                 setting(BROKER, "", "num.io.threads", "3"),
-                setting(GROUP, "g", "share.session.timeout.ms", "50000"));
+                setting(GROUP, "g", "errors.deadletterqueue.topic.name", "dlq.a"));
         ClusterImage image =
                 after(setting(TOPIC, "a", "retention.ms", "5"), setting(BROKER, "", "min.insync.replicas", "2"));
         assertThat(image.topic("a").configs()).isEqualTo(Map.of("retention.ms", "5"));
         assertThat(image.brokerConfigs("")).isEqualTo(Map.of("min.insync.replicas", "2"));
         assertThat(image.groupConfigs("g")).isEmpty();
-        assertThat(ignored).containsExactlyInAnyOrder("unknown", "num.io.threads", "share.session.timeout.ms");
+        assertThat(ignored).containsExactlyInAnyOrder("unknown", "num.io.threads", "errors.deadletterqueue.topic.name");
     }
 
     @Test

@@ -123,7 +123,8 @@ class ConsumerProtocolAgainstKafkaTest {
                     base.offsetsTopicPartitions(),
                     base.offsetsTopicSegmentBytes(),
                     consumer,
-                    base.streams());
+                    base.streams(),
+                    base.share());
             ours = new GroupShard(
                     config,
                     1_000_000,

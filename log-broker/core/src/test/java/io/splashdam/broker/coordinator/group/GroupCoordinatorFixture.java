@@ -177,7 +177,8 @@ public final class GroupCoordinatorFixture {
                 1,
                 1 << 20,
                 consumerConfig(),
-                BrokerConfig.of(Map.of()).group().streams());
+                BrokerConfig.of(Map.of()).group().streams(),
+                BrokerConfig.of(Map.of()).group().share());
     }
 
     static ConsumerGroupConfig consumerConfig() {

@@ -150,6 +150,10 @@ final class AdminSteps {
                         1,
                         side -> change(GROUP, "gs", SET, "share.session.timeout.ms", "50000"))
                 .ask(
+                        "set a group's offset reset wrongly",
+                        1,
+                        side -> change(GROUP, "gs", SET, "share.auto.offset.reset", "none"))
+                .ask(
                         "give back what a group was not told",
                         1,
                         side -> change(GROUP, "gs", DELETE, "consumer.assignment.interval.ms", null))

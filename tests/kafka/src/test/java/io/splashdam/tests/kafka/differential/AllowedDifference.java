@@ -136,11 +136,11 @@ enum AllowedDifference {
             "returns the greatest timestamp of the remaining records; Kafka returns the deleted record",
             "the returned offset can be fetched"),
     SETTINGS_OF_OTHER_GROUPS(
-            "(set a group's that is for share groups|describe all of a group).*",
-            "responses.*errorCode|.*configs(\\.count|\\[(share|errors|consumer\\.assignor)\\..*)",
-            "group configs for share groups",
+            "describe all of a group.*",
+            ".*configs(\\.count|\\[(share\\.assignor|errors|consumer\\.assignor)\\..*)",
+            "group configs for dead letters",
             "INVALID_CONFIG, and not described",
-            "this type of group is not supported"),
+            "dead letter topics are not supported"),
     FIRST_ENDPOINT_EPOCH(
             "streams: .*",
             "endpointInformationEpoch",

@@ -32,6 +32,7 @@ class DifferentialIT {
         "group.consumer.assignment.interval.ms=0",
         "group.initial.rebalance.delay.ms=0",
         "group.streams.assignment.interval.ms=0",
+        "group.share.assignment.interval.ms=0",
         "group.streams.initial.rebalance.delay.ms=0",
         "group.consumer.assignor.offload.enable=false",
         "offsets.topic.num.partitions=4",
