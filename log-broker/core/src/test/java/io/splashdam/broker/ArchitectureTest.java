@@ -41,7 +41,7 @@ class ArchitectureTest {
             Set.of("controller", "coordinator.routing"),
             Set.of("coordinator.group", "coordinator.transaction"),
             Set.of("coordinator.group.offset"),
-            Set.of("coordinator.group.streams"),
+            Set.of("coordinator.group.streams", "coordinator.group.share"),
             Set.of("coordinator.group.consumer"),
             Set.of("coordinator.group.classic"),
             Set.of("coordinator", "coordinator.assignor", "quorum", "follower", "access", "quota"),

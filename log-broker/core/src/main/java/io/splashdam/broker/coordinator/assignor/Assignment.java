@@ -34,6 +34,28 @@ public record Assignment(SortedMap<UUID, SortedSet<Integer>> partitions) {
         return numbers == null ? Collections.emptySortedSet() : numbers;
     }
 
+    /** Returns the partitions that are in this assignment or in the other one. */
+    public Assignment plus(Assignment other) {
+        Map<UUID, SortedSet<Integer>> sum = new TreeMap<>();
+        for (Assignment part : List.of(this, other)) {
+            part.partitions.forEach((topicId, numbers) -> sum.computeIfAbsent(topicId, id -> new TreeSet<>()).addAll(numbers));
+        }
+        return of(sum);
+    }
+
+    /** Returns the partitions that are in this assignment, but not in the other one. */
+    public Assignment minus(Assignment other) {
+        Map<UUID, List<Integer>> rest = new TreeMap<>();
+        partitions.forEach((topicId, numbers) -> rest.put(topicId, numbers.stream().filter(number -> !other.of(topicId).contains(number)).toList()));
+        return of(rest);
+    }
+
+    /** Returns the partitions of some of the topics. */
+    public Assignment ofTopics(Predicate<UUID> isWanted) {
+        SortedMap<UUID, SortedSet<Integer>> wanted = new TreeMap<>(partitions);
+        return wanted.keySet().removeIf(isWanted.negate()) ? of(wanted) : this;
+    }
+
     /** Returns whether no partition is assigned. */
     public boolean isEmpty() {
         return partitions.isEmpty();

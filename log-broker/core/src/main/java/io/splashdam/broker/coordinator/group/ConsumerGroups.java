@@ -125,10 +125,10 @@ final class ConsumerGroups {
 
     ConsumerHeartbeatResponse heartbeat(ConsumerHeartbeatRequest request, DecisionBuilder decisionBuilder) {
         ConsumerGroup group = store.consumerGroup(request.groupId());
-        if (store.streamsGroup(request.groupId()) != null) {
+        if (group == null && store.epochGroup(request.groupId()) != null) {
             return ConsumerHeartbeatResponse.failed(
                     ErrorCode.GROUP_ID_NOT_FOUND,
-                    "Group " + request.groupId() + " uses the streams protocol. Give the consumer another group.id.");
+                    "Group " + request.groupId() + " is a streams group or a share group. Give the consumer another group.id.");
         }
         if (request.isLeaving()) {
             return group == null ? notFound(request.groupId()) : leave(group, request, decisionBuilder);

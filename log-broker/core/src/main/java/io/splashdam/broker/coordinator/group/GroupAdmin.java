@@ -29,15 +29,17 @@ public final class GroupAdmin {
     private static final int BLOCKS_PER_PAGE = 8_192;
 
     private final GroupRequests requests;
+    private final ShareGroupRequests shares;
     private final GroupSwap swap;
     private final ConsumerGroupConfig config;
 
     /** The group of each member that runs in this process. */
     private final Map<Object, String> embeddedMembers = new ConcurrentHashMap<>();
 
-    GroupAdmin(GroupRequests requests, GroupSwap swap, ConsumerGroupConfig config) {
+    GroupAdmin(GroupRequests requests, ShareGroupRequests shares, GroupSwap swap, ConsumerGroupConfig config) {
         this.requests = requests;
-        this.swap = swap;
+        this.shares = shares;
+this.swap = swap;
         this.config = config;
     }
 
@@ -97,7 +99,7 @@ public final class GroupAdmin {
      * Each page is sorted by id. There is only one, unless thousands of groups are swapped out.
      *
      * @param states names of states, in upper or lower case; empty for all
-     * @param types {@code classic}, {@code consumer} or {@code streams}, in upper or lower case; empty for all
+     * @param types {@code classic}, {@code consumer}, {@code streams} or {@code share}, in upper or lower case; empty for all
      * @param pages returns an error to end the listing with it
      */
     public CompletionStage<ErrorCode> listGroups(
@@ -180,13 +182,16 @@ public final class GroupAdmin {
      * the request.
      */
     public CompletionStage<List<ErrorCode>> deleteGroups(List<String> groupIds) {
-        return Slices.map(
-                groupIds,
-                groupId -> requests.submit(
+        return Slices.map(groupIds, this::deleteGroup);
+    }
+
+    private CompletionStage<ErrorCode> deleteGroup(String groupId) {
+        CompletionStage<ErrorCode> ofOtherTypes = requests.submit(
                         groupId,
                         RequestSize.BASE_BYTES,
                         (shard, pendingRequest, now) -> shard.delete(groupId, pendingRequest, now),
-                        error -> error));
+                        error -> error);
+        return ofOtherTypes.thenCompose(error -> error == ErrorCode.GROUP_ID_NOT_FOUND ? shares.deleteGroup(groupId) : ofOtherTypes);
     }
 
     /**

@@ -71,6 +71,7 @@ public final class GroupCoordinator extends Coordinator {
     private final GroupRequests requests;
     private final GroupSwap swap;
     private final GroupAdmin admin;
+    private final SharePersister persister;
     private final Owner owner;
 
     /**
@@ -80,6 +81,7 @@ public final class GroupCoordinator extends Coordinator {
      * @param random generates member ids; should be hard to predict
      * @param images returns the current cluster metadata; called by the coordinator's thread
      * @param swapFile holds the idle groups
+     * @param persister changes the state of share groups
      */
     public GroupCoordinator(
             GroupConfig config,
@@ -89,20 +91,21 @@ public final class GroupCoordinator extends Coordinator {
             GroupListener listener,
             Supplier<ClusterImage> images,
             Budgets budgets,
-            SwapFile swapFile) {
+            SwapFile swapFile, SharePersister persister) {
         super(THREAD_NAME);
         CoordinatorRuntimeConfig limits = new CoordinatorRuntimeConfig(
                 config.pendingMaxBytes(), maxBatchBytes, CoordinatorRuntimeConfig.RELOAD_BACKOFF_MS);
         this.config = config.consumer();
         this.partitioner = partitioner;
         this.owner = Owner.NONE;
+this.persister = persister;
         this.swap = new GroupSwap(budgets, swapFile, random, listener);
         this.runtime = new CoordinatorRuntime<>(
                 limits,
                 () -> new GroupShard(
                         config, limits.maxDecisionBytes(), random, listener, images, GroupMemory.of(budgets), swap));
         this.requests = new GroupRequests(runtime, partitioner);
-        this.admin = new GroupAdmin(requests, swap, this.config);
+        this.admin = new GroupAdmin(requests, shares(), swap, this.config);
     }
 
     /** Creates a view of a runtime, also for tests that inspect the shards. */
@@ -111,20 +114,21 @@ public final class GroupCoordinator extends Coordinator {
             ShardPartitioner partitioner,
             GroupSwap swap,
             ConsumerGroupConfig config,
-            Owner owner) {
+            SharePersister persister, Owner owner) {
         super(THREAD_NAME);
         this.owner = owner;
+this.persister = persister;
         this.runtime = runtime;
         this.partitioner = partitioner;
         this.config = config;
         this.swap = swap;
         this.requests = new GroupRequests(runtime, partitioner);
-        this.admin = new GroupAdmin(requests, swap, config);
+        this.admin = new GroupAdmin(requests, shares(), swap, config);
     }
 
     /** Returns a view for the requests of a client. The groups and offsets that they create count for its owner. */
     public GroupCoordinator onBehalfOf(Owner client) {
-        return new GroupCoordinator(runtime, partitioner, swap, config, client);
+        return new GroupCoordinator(runtime, partitioner, swap, config, persister, client);
     }
 
     private GroupShard claimMembers(GroupShard shard, String groupId, ClockReading now) {
@@ -158,6 +162,11 @@ public final class GroupCoordinator extends Coordinator {
     /** Returns the operations that concern several groups, such as listing, describing and deleting them. */
     public GroupAdmin admin() {
         return admin;
+    }
+
+    /** Returns the operations on share groups. */
+    public ShareGroupRequests shares() {
+        return new ShareGroupRequests(requests, persister, owner);
     }
 
     // ---- members

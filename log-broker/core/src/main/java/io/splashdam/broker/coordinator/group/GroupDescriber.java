@@ -141,6 +141,10 @@ final class GroupDescriber {
             return new ListedGroup(
                     groupId, ListedGroup.STREAMS, streams.state().kafkaName(), ListedGroup.STREAMS, owner);
         }
+        ShareGroup share = store.shareGroup(groupId);
+        if (share != null) {
+            return new ListedGroup(groupId, ListedGroup.SHARE, share.state(), ListedGroup.SHARE, owner);
+        }
         if (classic != null) {
             String state = classic.state().kafkaName();
             return new ListedGroup(groupId, orEmpty(classic.protocolType()), state, ListedGroup.CLASSIC, owner);

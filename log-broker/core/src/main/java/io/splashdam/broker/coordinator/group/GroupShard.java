@@ -72,6 +72,7 @@ public final class GroupShard implements CoordinatorShard {
     private final ClassicGroups classics;
     private final ConsumerGroups consumers;
     private final StreamsGroups streams;
+    private final ShareGroups shares;
     private final GroupSwap swap;
     private final IdleGroups idle;
     private boolean isLoaded;
@@ -103,6 +104,7 @@ public final class GroupShard implements CoordinatorShard {
                 config, maxDecisionBytes, store, groups, classicRebalance, random, listener, images, memory.members());
         this.streams = new StreamsGroups(
                 config.streams(), maxDecisionBytes, store, groups, random, listener, images, memory.members());
+        this.shares = new ShareGroups(config.share(), maxDecisionBytes, store, groups::containsKey, listener, images, memory.members());
         this.swap = swap;
         this.idle = new IdleGroups(store, memory, classics, consumers, expiry, images, swap);
         swap.add(idle);
@@ -179,6 +181,7 @@ public final class GroupShard implements CoordinatorShard {
         classics.onLoaded(decisionBuilder);
         consumers.onLoaded(now);
         streams.onLoaded(now);
+shares.onLoaded(decisionBuilder);
         expiry.start(now);
         ClusterImage image = images.get();
         for (String groupId : store.groupsWithOffsets()) {
@@ -211,7 +214,8 @@ public final class GroupShard implements CoordinatorShard {
         EpochGroup other = store.epochGroup(request.groupId());
         ClassicGroup group = other == null ? classics.get(request.groupId()) : null;
         ErrorCode error = classics.check(request);
-        if (error.isNone() && other != null && !other.isEmpty()) {
+        boolean isTaken = other != null && !(other.isEmpty() && other.commitsOffsets());
+ if (error.isNone() && isTaken) {
             if (!(other instanceof ConsumerGroup consumerGroup)) {
                 return Decision.respond(pendingRequest, JoinResponse.failed(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, ""));
             }
@@ -321,7 +325,7 @@ public final class GroupShard implements CoordinatorShard {
             ClockReading now) {
         EpochGroup other = store.epochGroup(groupId);
         ClassicGroup group = other == null ? classics.get(groupId) : null;
-        if (group == null && other == null) {
+        if (group == null && (other == null || !other.commitsOffsets())) {
             return Decision.respond(pendingRequest, new DeleteOffsetsResponse(ErrorCode.GROUP_ID_NOT_FOUND, List.of()));
         }
         if (group != null && group.size() > 0 && !group.isConsumerGroup()) {
@@ -347,16 +351,18 @@ public final class GroupShard implements CoordinatorShard {
     Decision topicDeleted(String topic, PendingRequest<ErrorCode> pendingRequest, ClockReading now) {
         DecisionBuilder decisionBuilder = new DecisionBuilder(now);
         DeletedTopics.deleteOffsets(topic, store, images.get(), decisionBuilder);
+shares.forgetDeletedTopics(decisionBuilder);
         decisionBuilder.respond(pendingRequest, ErrorCode.NONE);
         return decisionBuilder.decision();
     }
 
     // ---- administration
 
+    /** Deletes a group, unless it is a share group. */
     Decision delete(String groupId, PendingRequest<ErrorCode> pendingRequest, ClockReading now) {
         EpochGroup other = store.epochGroup(groupId);
         ClassicGroup group = other == null ? classics.get(groupId) : null;
-        if (group == null && other == null) {
+        if (group == null && (other == null || !other.commitsOffsets())) {
             return Decision.respond(pendingRequest, ErrorCode.GROUP_ID_NOT_FOUND);
         }
         if (other != null && !other.isEmpty() || group != null && !group.isIn(ClassicGroupState.EMPTY)) {
@@ -429,6 +435,7 @@ public final class GroupShard implements CoordinatorShard {
     @Override
     public long nextDeadlineMs() {
         long nextMs = Math.min(classics.wakeUps().nextMs(), expiry.nextCheckMs());
+        nextMs = Math.min(nextMs, shares.nextDeadlineMs());
         return Math.min(nextMs, Math.min(consumers.nextDeadlineMs(), streams.nextDeadlineMs()));
     }
 
@@ -445,11 +452,16 @@ public final class GroupShard implements CoordinatorShard {
         classics.onTime(MAX_GROUPS_PER_STEP, decisionBuilder);
         consumers.onTime(MAX_GROUPS_PER_STEP, decisionBuilder);
         streams.onTime(MAX_GROUPS_PER_STEP, decisionBuilder);
+        shares.onTime(MAX_GROUPS_PER_STEP, decisionBuilder);
         if (isCheckDue) {
             expiry.check(decisionBuilder);
         }
         return decisionBuilder.decision();
     }
+
+    ShareGroups shares() {
+return shares;
+}
 
     IdleGroups idle() {
         return idle;

@@ -10,7 +10,7 @@ import java.util.Locale;
  * @param protocolType for example {@code consumer} or {@code connect}; empty for a group that only has committed
  *     offsets
  * @param state Kafka's name of the state
- * @param type {@link #CLASSIC}, {@link #CONSUMER} or {@link #STREAMS}
+ * @param type {@link #CLASSIC}, {@link #CONSUMER}, {@link #STREAMS} or {@link #SHARE}
  * @param owner the user for whom the group is counted
  */
 public record ListedGroup(String groupId, String protocolType, String state, String type, Owner owner) {
@@ -20,6 +20,9 @@ public record ListedGroup(String groupId, String protocolType, String state, Str
     public static final String CONSUMER = "consumer";
     /** The type, and also the protocol type, of groups with the streams protocol (KIP-1071). */
     public static final String STREAMS = "streams";
+
+    /** The type, and also the protocol type, of share groups (KIP-932). */
+    public static final String SHARE = "share";
 
     /** The state of a group without members, in all protocols. */
     static final String EMPTY = "Empty";

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A group whose members have their own epochs: a group with the consumer protocol (KIP-848) or the streams protocol
- * (KIP-1071). Offsets and timers are handled in the same way for both.
+ * (KIP-1071), or a share group (KIP-932). Offsets and timers are handled in the same way for all of them.
  */
 public interface EpochGroup {
     /** The epoch of a new group. As in Kafka, it is 1, so that the epoch of every member is greater than 0. */
@@ -43,6 +43,11 @@ public interface EpochGroup {
 
     /** Returns whether any member reads the topic. */
     boolean isSubscribedTo(String topic);
+
+    /** Returns false for a share group. It has no committed offsets, does not expire, and keeps its id while it is empty. */
+    default boolean commitsOffsets() {
+        return true;
+    }
 
     /** Returns the epoch since which a member owns a partition, or null if it does not own the partition. */
     @Nullable

@@ -47,6 +47,7 @@ public final class GroupStore {
     private final Map<String, Stored> groups = new HashMap<>();
     private final Map<String, ConsumerGroup> consumerGroups = new HashMap<>();
     private final Map<String, StreamsGroup> streamsGroups = new HashMap<>();
+    private final Map<String, ShareGroup> shareGroups = new HashMap<>();
     private final Map<String, SortedMap<String, SortedMap<Integer, StoredOffset>>> offsets = new HashMap<>();
 
     /**
@@ -100,6 +101,9 @@ public final class GroupStore {
         if (ConsumerGroupRecords.isOneOf(version)) {
             return replayConsumerGroup(version, key, record.value());
         }
+        if (ShareGroupRecords.isOneOf(version)) {
+            return replayShareGroup(version, key, record.value());
+        }
         return StreamsGroupRecords.isOneOf(version) ? replayStreamsGroup(version, key, record.value()) : null;
     }
 
@@ -110,8 +114,20 @@ public final class GroupStore {
         boolean isKnown =
                 version >= OffsetCommitRecords.OLDEST_KEY_VERSION && version <= GroupMetadataRecords.KEY_VERSION
                         || ConsumerGroupRecords.isOneOf(version)
-                        || StreamsGroupRecords.isOneOf(version);
+                        || ShareGroupRecords.isOneOf(version) || StreamsGroupRecords.isOneOf(version);
         return isKnown ? key.string() : null;
+    }
+
+    private String replayShareGroup(short type, SchemaReader key, byte @Nullable [] value) {
+        String groupId = key.string();
+        long before = sizeBytes(shareGroups.get(groupId));
+        if (ShareGroupRecords.isGroupTombstone(type, value)) {
+            shareGroups.remove(groupId);
+        } else if (value != null || shareGroups.containsKey(groupId)) {
+            ShareGroupRecords.replay(type, key, value, shareGroups.computeIfAbsent(groupId, ShareGroup::new));
+        }
+        memory.members().add(groupId, sizeBytes(shareGroups.get(groupId)) - before);
+        return groupId;
     }
 
     private String replayStreamsGroup(short type, SchemaReader key, byte @Nullable [] value) {
@@ -290,11 +306,25 @@ public final class GroupStore {
         return streamsGroups.values();
     }
 
-    /** Returns the group with this id if it uses the consumer or streams protocol, otherwise null. */
+    /** Returns the group with this id if it is a share group, otherwise null. */
+    @Nullable
+    public ShareGroup shareGroup(String groupId) {
+        return shareGroups.get(groupId);
+    }
+
+    /** Returns a live view of the share groups. */
+    public Collection<ShareGroup> shareGroups() {
+        return shareGroups.values();
+    }
+
+    /** Returns the group with this id, or null if there is none or it is a classic group. */
     @Nullable
     public EpochGroup epochGroup(String groupId) {
-        ConsumerGroup group = consumerGroups.get(groupId);
-        return group == null ? streamsGroups.get(groupId) : group;
+        EpochGroup group = consumerGroups.get(groupId);
+        if (group == null) {
+            group = streamsGroups.get(groupId);
+        }
+        return group == null ? shareGroups.get(groupId) : group;
     }
 
     /** Returns the ids of all groups with committed offsets, for all protocols. */
@@ -320,7 +350,7 @@ public final class GroupStore {
         return groups.containsKey(groupId)
                 || offsets.containsKey(groupId)
                 || consumerGroups.containsKey(groupId)
-                || streamsGroups.containsKey(groupId)
+                || streamsGroups.containsKey(groupId) || shareGroups.containsKey(groupId)
                 || pending.hasGroup(groupId);
     }
 
@@ -338,8 +368,7 @@ public final class GroupStore {
 
     /** While a compacted log is replayed, a group can have the records of several protocols. */
     private Stream<EpochGroup> epochGroups(String groupId) {
-        return Stream.<EpochGroup>concat(
-                Stream.ofNullable(consumerGroups.get(groupId)), Stream.ofNullable(streamsGroups.get(groupId)));
+        return Stream.of(consumerGroups, streamsGroups, shareGroups).flatMap(byId -> Stream.<EpochGroup>ofNullable(byId.get(groupId)));
     }
 
     Stream<StoredOffset> allOffsets(String groupId) {
@@ -390,6 +419,7 @@ public final class GroupStore {
         groups.forEach((groupId, stored) -> contents.put("group " + groupId, stored.group()));
         consumerGroups.forEach((groupId, group) -> contents.put("consumer group " + groupId, group.contents()));
         streamsGroups.forEach((groupId, group) -> contents.put("streams group " + groupId, group.contents()));
+        shareGroups.forEach((groupId, group) -> contents.put("share group " + groupId, group.contents()));
         offsets.forEach((groupId, topics) ->
                 topics.forEach((topic, partitions) -> partitions.forEach((partition, stored) ->
                         contents.put("offset " + groupId + " " + topic + " " + partition, stored.offset()))));

@@ -84,7 +84,8 @@ public final class OffsetCommitter {
             DecisionBuilder decisionBuilder) {
         boolean hasMember =
                 request.generation() >= 0 || !request.memberId().isEmpty() || request.groupInstanceId() != null;
-        ErrorCode error = !hasMember
+        boolean isShareGroup = consumers != null && !consumers.commitsOffsets();
+        ErrorCode error = !hasMember && !isShareGroup
                 ? ErrorCode.NONE
                 : consumers != null ? check(consumers, request) : checkNamed(classic, request);
         if (!error.isNone()) {
@@ -118,6 +119,9 @@ public final class OffsetCommitter {
      * owned the partitions since then. It was sent before the member received the new epoch.
      */
     private static ErrorCode check(EpochGroup group, CommitRequest request) {
+        if (!group.commitsOffsets()) {
+            return ErrorCode.GROUP_ID_NOT_FOUND;
+        }
         if (request.generation() < 0 && group.isEmpty()) {
             return ErrorCode.NONE;
         }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /**
  * Deletes expired offsets, as defined by {@link OffsetRetention}, and empty groups without offsets. A check of all
  * groups starts every {@code offsets.retention.check.interval.ms}. It is divided into several steps.
- * {@link PermanentGroups} are left out.
+ * {@link PermanentGroups} and share groups are left out.
  *
  * <p>Owned by its {@code GroupShard}.
  */
@@ -74,7 +74,7 @@ public final class OffsetExpiry {
         return Stream.of(
                         groups.keySet().stream(),
                         store.consumerGroups().stream().map(EpochGroup::groupId),
-                        store.streamsGroups().stream().map(EpochGroup::groupId))
+                        store.streamsGroups().stream().map(EpochGroup::groupId), store.shareGroups().stream().map(EpochGroup::groupId))
                 .flatMap(ids -> ids.filter(isWanted))
                 .distinct()
                 .toList();
@@ -157,7 +157,7 @@ public final class OffsetExpiry {
                 groupId,
                 decisionBuilder,
                 (topic, offset) -> retention.isExpired(group, topic, offset, decisionBuilder.now()));
-        if (kept == 0 && group.isEmpty()) {
+        if (kept == 0 && group.isEmpty() && group.commitsOffsets()) {
             group.tombstones().forEach(decisionBuilder::append);
         }
     }

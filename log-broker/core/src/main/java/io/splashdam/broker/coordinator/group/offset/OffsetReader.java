@@ -34,7 +34,7 @@ public final class OffsetReader {
      */
     private static ErrorCode check(@Nullable EpochGroup group, FetchOffsetsRequest request) {
         String memberId = request.memberId();
-        if (group == null || memberId == null && request.memberEpoch() < 0) {
+        if (group == null || !group.commitsOffsets() || memberId == null && request.memberEpoch() < 0) {
             return ErrorCode.NONE;
         }
         EpochGroup.Member member = memberId == null ? null : group.member(memberId);

@@ -1,0 +1,30 @@
+package io.splashdam.broker.coordinator.group.share;
+
+/**
+ * Describes what the share coordinator must do for a share group. A group has at most one change in progress.
+ *
+ * @param stateEpoch a group epoch that no earlier change had. The share coordinator therefore rejects an earlier
+ *     initialization that arrives late, which would erase the progress of the group
+ * @param startOffsets the partitions, each with its new start offset or {@link ShareState#UNKNOWN}
+ */
+public record StateChange(String groupId, Kind kind, int stateEpoch, Map<SharePartitionKey, Long> startOffsets) {
+    /** Lists the reasons for a change. */
+    public enum Kind {
+        /** A member subscribes to partitions that have no state yet. */
+        INITIALIZE,
+
+        /** An administrator sets start offsets. */
+        RESET,
+
+        /** An administrator deletes the state of some topics. */
+        DELETE_OFFSETS,
+
+        /** An administrator deletes the group. */
+        DELETE_GROUP
+    }
+
+    /** Returns whether the state of the partitions is deleted. Otherwise, it is initialized. */
+    public boolean isDeletion() {
+        return kind == Kind.DELETE_OFFSETS || kind == Kind.DELETE_GROUP;
+    }
+}
