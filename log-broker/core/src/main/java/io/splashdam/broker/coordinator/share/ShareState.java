@@ -9,12 +9,19 @@ import java.util.List;
  * @param startOffset all records before it are complete; {@link #UNKNOWN} until the first fetch has chosen it
  * @param deliveryCompleteCount the number of offsets from the start offset on that are acknowledged or archived, or
  *     {@link #UNKNOWN}
+ * @param exhaustedCount the number of records that have used up their deliveries since the state was initialized. Kafka
+ *     does not have this number. Records and messages carry it in the tagged field {@link #EXHAUSTED_TAG}, which is
+ *     omitted if the number is 0. A change contains the total, and not the difference
  * @param batches sorted by offset. Records without a batch are available, and were never delivered
  */
-public record ShareState(int stateEpoch, long startOffset, int deliveryCompleteCount, List<StateBatch> batches) {
+public record ShareState(
+        int stateEpoch, long startOffset, int deliveryCompleteCount, long exhaustedCount, List<StateBatch> batches) {
     /** Stands for a number that is not known. */
     public static final int UNKNOWN = -1;
 
+    /** The tag of the field with {@code exhaustedCount}, which has eight bytes. Kafka ignores it. */
+    public static final int EXHAUSTED_TAG = 21_330;
+
     /** The state in the result of a request that has failed. */
-    public static final ShareState NONE = new ShareState(0, UNKNOWN, UNKNOWN, List.of());
+    public static final ShareState NONE = new ShareState(0, UNKNOWN, UNKNOWN, 0, List.of());
 }
