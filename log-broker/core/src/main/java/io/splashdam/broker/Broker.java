@@ -25,6 +25,8 @@ import io.splashdam.broker.controller.Topics;
 import io.splashdam.broker.coordinator.group.GroupCoordinator;
 import io.splashdam.broker.coordinator.host.Coordinators;
 import io.splashdam.broker.coordinator.routing.TransactionVerifier;
+import io.splashdam.broker.coordinator.share.ShareCoordinator;
+import io.splashdam.broker.coordinator.share.SharePersister;
 import io.splashdam.broker.coordinator.transaction.MarkerWriter;
 import io.splashdam.broker.coordinator.transaction.TransactionCoordinator;
 import io.splashdam.broker.limit.Budgets;
@@ -128,7 +130,7 @@ public final class Broker implements AutoCloseable {
         groupSettings = new GroupConfigChanges(controller, config, metadataMemory);
         LocalStorage storage = new LocalStorage(directory, partitions, ring, config, monitoring.topics());
         coordinators = startup.createCoordinators(loaded, this::image, storage, topics, monitoring);
-        mode.start(storage, image, this::publish, groups().admin()::onTopicDeleted, coordinators);
+        mode.start(storage, image, this::publish, coordinators::onTopicDeleted, coordinators);
         coordinators.start(startup.expiryClock()::read).forEach(supervisor::add);
 
         ClusterClient clusterClient = startup.createClusterClient(loaded, this::image);
@@ -334,6 +336,16 @@ public final class Broker implements AutoCloseable {
     /** Returns the group coordinator. It creates {@code __consumer_offsets} when the first group needs it. */
     public GroupCoordinator groups() {
         return coordinators.groups();
+    }
+
+    /** Returns the share coordinator of this broker. It has no thread until {@code __share_group_state} exists. */
+    public ShareCoordinator shareCoordinator() {
+        return coordinators.shares();
+    }
+
+    /** Returns the access to the share coordinators of all brokers. It creates their topic for the first request. */
+    public SharePersister sharePersister() {
+        return coordinators.sharePersister();
     }
 
     /** Returns the in-process client. */

@@ -324,7 +324,7 @@ final class BrokerStartup {
         return closeOnShutdown(
                 peers == null
                         ? Coordinators.ofSingleNode(components, topics)
-                        : Coordinators.ofCluster(components, peers));
+                        : Coordinators.ofCluster(components, peers, topics::findOrCreateShareState));
     }
 
     /** Returns null if no registry is configured. Its module is then not looked for. */

@@ -43,7 +43,7 @@ class ArchitectureTest {
             Set.of("coordinator.group.offset"),
             Set.of("coordinator.group.streams"),
             Set.of("coordinator.group.consumer"),
-            Set.of("coordinator.group.classic"),
+            Set.of("coordinator.group.classic", "coordinator.share"),
             Set.of("coordinator", "coordinator.assignor", "quorum", "follower", "access", "quota"),
             Set.of("ring"),
             Set.of("partition", "config", "log.repair"),
@@ -76,6 +76,7 @@ class ArchitectureTest {
         "io.splashdam.broker.limit..",
         "io.splashdam.broker.coordinator.assignor..",
         "io.splashdam.broker.coordinator.group..",
+        "io.splashdam.broker.coordinator.share..",
         "io.splashdam.broker.coordinator.transaction.."
     };
 

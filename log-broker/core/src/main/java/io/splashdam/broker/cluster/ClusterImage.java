@@ -22,6 +22,8 @@ public final class ClusterImage {
     public static final String OFFSETS_TOPIC = "__consumer_offsets";
     /** The internal topic that stores the state of transactions. */
     public static final String TRANSACTIONS_TOPIC = "__transaction_state";
+    /** The internal topic that stores the delivery state of share groups. */
+    public static final String SHARE_STATE_TOPIC = "__share_group_state";
     /** The internal topic of the schema registry. It is protected even if this node does not run a registry. */
     public static final String SCHEMAS_TOPIC = "__schemas";
 

@@ -40,7 +40,7 @@ public record TopicImage(
         configs = Map.copyOf(configs);
     }
 
-    /** Returns whether this is {@code __consumer_offsets}, {@code __transaction_state} or {@code __schemas}. */
+    /** Returns whether this is the topic of a coordinator or of the schema registry. */
     public boolean isInternal() {
         return isInternal(name);
     }
@@ -49,6 +49,7 @@ public record TopicImage(
     public static boolean isInternal(String name) {
         return name.equals(ClusterImage.OFFSETS_TOPIC)
                 || name.equals(ClusterImage.TRANSACTIONS_TOPIC)
+                || name.equals(ClusterImage.SHARE_STATE_TOPIC)
                 || name.equals(ClusterImage.SCHEMAS_TOPIC);
     }
 

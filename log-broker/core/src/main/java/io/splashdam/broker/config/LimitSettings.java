@@ -36,6 +36,11 @@ final class LimitSettings {
             10,
             Unit.BYTES,
             "The maximum size of all transactional ids, with the partitions of their open transactions.");
+    private static final Limit SHARE_STATE = limit(
+            "share.coordinator.state.max.bytes",
+            10,
+            Unit.BYTES,
+            "The maximum size of the delivery state that the share coordinator keeps for all share groups.");
     private static final Limit FETCH_SESSIONS =
             limit("fetch.sessions.max.bytes", 4, Unit.BYTES, "The maximum size of all fetch sessions.");
     private static final Limit TOPICS = limit(
@@ -84,7 +89,17 @@ final class LimitSettings {
 
     static void forEach(Consumer<Setting> action) {
         for (Limit limit : List.of(
-                TOTAL, PRODUCERS, MEMBERS, OFFSETS, TRANSACTIONS, FETCH_SESSIONS, TOPICS, SCHEMAS, REPORTS, SECURITY)) {
+                TOTAL,
+                PRODUCERS,
+                MEMBERS,
+                OFFSETS,
+                TRANSACTIONS,
+                SHARE_STATE,
+                FETCH_SESSIONS,
+                TOPICS,
+                SCHEMAS,
+                REPORTS,
+                SECURITY)) {
             action.accept(limit.setting());
         }
     }
@@ -97,6 +112,7 @@ final class LimitSettings {
                 MEMBERS.partOf(total, settings, machine),
                 OFFSETS.partOf(total, settings, machine),
                 TRANSACTIONS.partOf(total, settings, machine),
+                SHARE_STATE.partOf(total, settings, machine),
                 FETCH_SESSIONS.partOf(total, settings, machine),
                 TOPICS.partOf(total, settings, machine),
                 SCHEMAS.partOf(total, settings, machine),

@@ -206,13 +206,14 @@ final class ShareSettings {
             0,
             500,
             "The number of changes of a share partition after which its whole state is written again."));
-    static final Setting PRUNE_INTERVAL_MS = add(Setting.int32(
-            "share.coordinator.state.topic.prune.interval.ms",
-            MS,
-            "300000",
-            1,
-            NO_LIMIT,
-            "The interval at which records that are no longer needed are deleted from __share_group_state."));
+    static final Setting PRUNE_INTERVAL_MS = add(
+            Setting.int32(
+                    "share.coordinator.state.topic.prune.interval.ms",
+                    MS,
+                    "300000",
+                    1,
+                    NO_LIMIT,
+                    "The interval at which records that are no longer needed are deleted from __share_group_state, if they are at least half of all. 100,000 such records are deleted earlier."));
     static final Setting COLD_SNAPSHOT_INTERVAL_MS = add(
             Setting.int32(
                     "share.coordinator.cold.partition.snapshot.interval.ms",
@@ -220,7 +221,7 @@ final class ShareSettings {
                     "300000",
                     1,
                     NO_LIMIT,
-                    "The interval at which the state of idle share partitions is written again, so that older records can be deleted."));
+                    "The interval at which the state of idle share partitions is written again. That is a part of pruning, so the longer of the two intervals applies."));
 
     private ShareSettings() {}
 

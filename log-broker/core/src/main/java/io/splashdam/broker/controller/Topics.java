@@ -10,6 +10,7 @@ import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.config.ConfigChange;
 import io.splashdam.broker.config.DynamicBrokerConfig;
 import io.splashdam.broker.config.ReplicationDefaults;
+import io.splashdam.broker.config.ShareCoordinatorConfig;
 import io.splashdam.broker.config.TopicConfig;
 import io.splashdam.broker.config.TransactionConfig;
 import io.splashdam.broker.controller.Controller.Outcome;
@@ -183,6 +184,7 @@ public final class Topics {
         return switch (request.name()) {
             case ClusterImage.OFFSETS_TOPIC, ClusterImage.SCHEMAS_TOPIC -> defaults.offsetsTopicFactor();
             case ClusterImage.TRANSACTIONS_TOPIC -> defaults.transactionsTopicFactor();
+            case ClusterImage.SHARE_STATE_TOPIC -> defaults.shareStateTopicFactor();
             default -> defaults.factor();
         };
     }
@@ -335,6 +337,22 @@ public final class Topics {
             configs.put("unclean.leader.election.enable", "false");
         }
         return findOrCreate(new NewTopic(ClusterImage.TRANSACTIONS_TOPIC, transaction.topicPartitions(), -1, configs));
+    }
+
+    /** Creates {@code __share_group_state} if it does not exist. Its coordinator deletes the obsolete records. */
+    public CompletableFuture<Outcome> findOrCreateShareState() {
+        ShareCoordinatorConfig share = config.current().shareCoordinator();
+        Map<String, String> configs = new HashMap<>(Map.of(
+                "cleanup.policy", "delete",
+                "retention.ms", "-1",
+                "retention.bytes", "-1",
+                "compression.type", "producer",
+                "segment.bytes", String.valueOf(share.topicSegmentBytes())));
+        if (image.get().isCluster()) {
+            int minIsr = config.current().replicationDefaults().shareStateTopicMinIsr();
+            configs.put("min.insync.replicas", String.valueOf(minIsr));
+        }
+        return findOrCreate(new NewTopic(ClusterImage.SHARE_STATE_TOPIC, share.topicPartitions(), -1, configs));
     }
 
     private CompletableFuture<Outcome> findOrCreate(NewTopic request) {

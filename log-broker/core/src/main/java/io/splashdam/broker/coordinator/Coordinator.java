@@ -1,13 +1,19 @@
 package io.splashdam.broker.coordinator;
 
 import io.splashdam.broker.supervision.Supervised;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Implements the life cycle of the group coordinator and of the transaction coordinator. */
+/** Implements the life cycle of the group, transaction and share coordinators. */
 public abstract class Coordinator implements AutoCloseable {
     private final String threadName;
-    private @Nullable ShardThread thread;
+    private volatile @Nullable ShardThread thread;
+
+    /** The clock of a thread that starts with the first election. Elections and the shutdown run on different threads. */
+    private @Nullable Supplier<ClockReading> deferredClock;
+
+    private boolean wasElected;
 
     protected Coordinator(String threadName) {
         this.threadName = threadName;
@@ -19,6 +25,7 @@ public abstract class Coordinator implements AutoCloseable {
     /** Makes this broker the coordinator for a partition. See {@link CoordinatorRuntime#elect}. */
     public void elect(int partition, int leaderEpoch, ShardLog log) {
         runtime().elect(partition, leaderEpoch, log);
+        onElected();
     }
 
     /** Gives up a partition. See {@link CoordinatorRuntime#resign}. */
@@ -32,6 +39,26 @@ public abstract class Coordinator implements AutoCloseable {
         thread = started;
         started.start();
         return started;
+    }
+
+    /** Starts the thread like {@link #start}, but only when this broker becomes the coordinator for a partition. */
+    public synchronized Supervised startWhenElected(Supplier<ClockReading> clock) {
+        deferredClock = clock;
+        if (wasElected) {
+            onElected();
+        }
+        return () -> {
+            ShardThread started = thread;
+            return started == null ? List.of() : started.threads();
+        };
+    }
+
+    private synchronized void onElected() {
+        wasElected = true;
+        if (deferredClock != null) {
+            start(deferredClock);
+            deferredClock = null;
+        }
     }
 
     /**
@@ -73,6 +100,9 @@ public abstract class Coordinator implements AutoCloseable {
     /** Stops the coordinator. Waiting requests fail. Blocks until the coordinator's thread has ended. */
     @Override
     public void close() {
+        synchronized (this) {
+            deferredClock = null;
+        }
         ShardThread started = thread;
         if (started == null) {
             runtime().close();

@@ -87,7 +87,7 @@ final class ShardContext<S extends CoordinatorShard> {
     private record PendingCompletion(
             long batch,
             @Nullable Completion<?> completion,
-            @Nullable Effect effect) {}
+            @Nullable Runnable effect) {}
 
     /** What all shards of a runtime have in common. */
     record Shared<S>(
@@ -190,6 +190,7 @@ final class ShardContext<S extends CoordinatorShard> {
      * together with other decisions of this step.
      */
     private void apply(S active, Decision decision, ClockReading now) {
+        List<Runnable> actions = prepareEffects(decision);
         TransactionWrite transaction = decision.transaction();
         if (transaction != null) {
             applyTransaction(active, decision, transaction, now);
@@ -197,12 +198,24 @@ final class ShardContext<S extends CoordinatorShard> {
             applyRecords(active, decision, now);
         }
         long batch = collected.isEmpty() ? appended : appended + 1;
-        for (Effect effect : decision.effects()) {
-            pendingCompletions.add(new PendingCompletion(batch, null, effect));
+        for (Runnable action : actions) {
+            pendingCompletions.add(new PendingCompletion(batch, null, action));
         }
         for (Completion<?> completion : decision.completions()) {
             pendingCompletions.add(new PendingCompletion(batch, completion, null));
         }
+    }
+
+    /** Must be called before the records of the decision are appended, so that a deletion does not include them. */
+    private List<Runnable> prepareEffects(Decision decision) {
+        List<Runnable> actions = new ArrayList<>();
+        for (Effect effect : decision.effects()) {
+            actions.add(
+                    effect instanceof DeleteEarlierRecords
+                            ? log.prepareDeletion(partition)
+                            : () -> effects.accept(effect, term));
+        }
+        return actions;
     }
 
     /** Appends the records of a transaction as a batch of its own, after the records collected so far. */
@@ -269,8 +282,8 @@ final class ShardContext<S extends CoordinatorShard> {
         }
         for (CoordinatorRecord record : decision.records()) {
             if (collectedBytes + record.sizeBytes() > config.maxDecisionBytes()) {
-                // Only a decision that is larger than a batch is split. It consists of tombstones, which need not be in
-                // the same batch.
+                // Only a decision that is larger than a batch is split. It consists of tombstones or snapshots, which
+                // need not be in the same batch.
                 appendCollected();
             }
             active.replay(record, now);
@@ -361,12 +374,12 @@ final class ShardContext<S extends CoordinatorShard> {
         while (!pendingCompletions.isEmpty() && pendingCompletions.peek().batch() <= committed) {
             PendingCompletion next = pendingCompletions.poll();
             Completion<?> completion = next.completion();
-            Effect effect = next.effect();
+            Runnable effect = next.effect();
             if (completion != null) {
                 deliver(completion);
             }
             if (effect != null) {
-                effects.accept(effect, term);
+                effect.run();
             }
             released++;
         }

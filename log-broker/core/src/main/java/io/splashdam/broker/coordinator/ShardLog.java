@@ -30,6 +30,14 @@ public interface ShardLog {
     }
 
     /**
+     * Returns an action that deletes the records that are committed now. The action returns immediately, and may have
+     * no effect, for example after the leader has changed.
+     */
+    default Runnable prepareDeletion(int partition) {
+        throw new UnsupportedOperationException("Expected a log that can be pruned, but found " + this);
+    }
+
+    /**
      * Reads the whole partition and passes its records to {@code into}, in order. Blocks until the end is reached. Must
      * not be called while an append to the partition is in progress.
      */

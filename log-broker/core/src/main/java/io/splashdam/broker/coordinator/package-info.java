@@ -1,6 +1,6 @@
 /**
- * A small framework for coordinators, which keep their state in the partitions of an internal topic: consumer groups
- * and transactions.
+ * A small framework for coordinators, which keep their state in the partitions of an internal topic: groups,
+ * transactions and the state of share partitions.
  *
  * <pre>
  *  request ─► queue ─► Operation.decide ─► records ─► replay ─► ShardLog.append ══► committed

@@ -7,6 +7,7 @@ import java.util.List;
  *
  * @param total all other kinds together, except {@code reports} and {@code security}
  * @param members the groups with their members
+ * @param shareState the share partitions in the share coordinator
  * @param topics the topics with their partitions, and the settings of topics and groups
  * @param reports what applications in other processes report for the console
  * @param security the users, ACLs and quotas
@@ -18,6 +19,7 @@ public record Budgets(
         Budget members,
         Budget offsets,
         Budget transactions,
+        Budget shareState,
         Budget fetchSessions,
         Budget topics,
         Budget schemas,
@@ -37,12 +39,23 @@ public record Budgets(
                 Budget.unlimited(),
                 Budget.unlimited(),
                 Budget.unlimited(),
+                Budget.unlimited(),
                 Long.MAX_VALUE);
     }
 
     /** Returns all budgets. */
     public List<Budget> all() {
         return List.of(
-                total, producers, members, offsets, transactions, fetchSessions, topics, schemas, reports, security);
+                total,
+                producers,
+                members,
+                offsets,
+                transactions,
+                shareState,
+                fetchSessions,
+                topics,
+                schemas,
+                reports,
+                security);
     }
 }

@@ -3,6 +3,7 @@ package io.splashdam.broker.peer;
 import io.splashdam.broker.access.Authentication;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.coordinator.routing.SharePeers;
 import io.splashdam.broker.coordinator.routing.TransactionPeers;
 import io.splashdam.broker.follower.LeaderConnection;
 import io.splashdam.broker.local.BrokerRequests;
@@ -17,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** Sends requests to the other brokers of a cluster. Thread-safe; only {@link #close} blocks. */
-public interface Peers extends TransactionPeers, AutoCloseable {
+public interface Peers extends TransactionPeers, SharePeers, AutoCloseable {
     /** The tagged field of DescribeCluster that asks for a broker's system time. The response has 8 bytes, in ms. */
     int WALL_CLOCK_TAG = 21_316;
 

@@ -45,7 +45,7 @@ public final class SimulatedReplication {
                 new TopicMetrics());
         var listeners = new Replication.Listeners(
                 ports.publisher().andThen(image -> coordinators.onMetadataChanged()),
-                coordinators.groups().admin()::onTopicDeleted,
+                coordinators::onTopicDeleted,
                 coordinators,
                 () -> {
                     throw new AssertionError("Expected no log to fail", directory.failure());

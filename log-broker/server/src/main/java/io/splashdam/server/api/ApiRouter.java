@@ -26,6 +26,7 @@ import io.splashdam.server.api.request.RequestThrottle;
 import io.splashdam.server.api.request.RequestTimer;
 import io.splashdam.server.api.request.Routes;
 import io.splashdam.server.api.security.SecurityApis;
+import io.splashdam.server.api.share.ShareApis;
 import io.splashdam.server.api.topic.TopicApis;
 import io.splashdam.server.api.transaction.TransactionApis;
 import io.splashdam.server.net.Connection;
@@ -114,6 +115,7 @@ public final class ApiRouter implements FrameHandler {
         TopicApis.addTo(table, broker, listener);
         GroupApis.addTo(table, broker, listener, lookup);
         TransactionApis.addTo(table, broker);
+        ShareApis.addTo(table, broker);
         ConfigApis.addTo(table, broker, listener);
         SecurityApis.addTo(table, broker);
         ClusterApis.addTo(table, broker, listener, apis);

@@ -15,6 +15,9 @@ import io.splashdam.broker.cluster.Node;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.ReplicationConfig;
+import io.splashdam.broker.coordinator.share.SharePartitionKey;
+import io.splashdam.broker.coordinator.share.SharePersister;
+import io.splashdam.broker.coordinator.share.StateRequest;
 import io.splashdam.broker.coordinator.transaction.AddPartitionsRequest;
 import io.splashdam.broker.follower.LeaderConnection;
 import io.splashdam.broker.local.BrokerRequests;
@@ -138,6 +141,14 @@ public final class NetworkPeers implements Peers, Supervised {
                         TransactionMessages.ADD_PARTITIONS_VERSION)
                 .thenApply(response ->
                         TransactionMessages.results(transactions, (AddPartitionsToTxnResponseData) response));
+    }
+
+    @Override
+    public CompletableFuture<Map<SharePartitionKey, SharePersister.Result>> sendShareState(
+            int brokerId, List<StateRequest> requests) {
+        StateRequest first = requests.get(0);
+        return send(brokerId, ShareStateRequests.encode(requests), ShareStateRequests.version(first))
+                .thenApply(response -> ShareStateResponses.decode(first.key().groupId(), response));
     }
 
     @Override

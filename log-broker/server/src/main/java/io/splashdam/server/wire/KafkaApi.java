@@ -18,6 +18,7 @@ import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.DeleteAclsRequestData;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.message.DeleteRecordsRequestData;
+import org.apache.kafka.common.message.DeleteShareGroupStateRequestData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DescribeAclsRequestData;
 import org.apache.kafka.common.message.DescribeClientQuotasRequestData;
@@ -38,6 +39,7 @@ import org.apache.kafka.common.message.GetTelemetrySubscriptionsRequestData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
+import org.apache.kafka.common.message.InitializeShareGroupStateRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
 import org.apache.kafka.common.message.ListConfigResourcesRequestData;
@@ -52,6 +54,8 @@ import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.PushTelemetryRequestData;
+import org.apache.kafka.common.message.ReadShareGroupStateRequestData;
+import org.apache.kafka.common.message.ReadShareGroupStateSummaryRequestData;
 import org.apache.kafka.common.message.RemoveRaftVoterRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
@@ -63,6 +67,7 @@ import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.message.UnregisterBrokerRequestData;
 import org.apache.kafka.common.message.UnregisterControllerRequestData;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData;
+import org.apache.kafka.common.message.WriteShareGroupStateRequestData;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
@@ -133,6 +138,11 @@ enum KafkaApi {
     DESCRIBE_TOPIC_PARTITIONS(75, 0, 0, 0),
     ADD_RAFT_VOTER(80, 0, 1, 0),
     REMOVE_RAFT_VOTER(81, 0, 0, 0),
+    INITIALIZE_SHARE_GROUP_STATE(83, 0, 0, 0),
+    READ_SHARE_GROUP_STATE(84, 0, 0, 0),
+    WRITE_SHARE_GROUP_STATE(85, 0, 1, 0),
+    DELETE_SHARE_GROUP_STATE(86, 0, 0, 0),
+    READ_SHARE_GROUP_STATE_SUMMARY(87, 0, 1, 0),
     STREAMS_GROUP_HEARTBEAT(88, 0, 1, 0),
     STREAMS_GROUP_DESCRIBE(89, 0, 1, 0),
     STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE(93, 0, 0, 0),
@@ -280,6 +290,11 @@ enum KafkaApi {
             case UNREGISTER_BROKER -> new UnregisterBrokerRequestData();
             case ADD_RAFT_VOTER -> new AddRaftVoterRequestData();
             case REMOVE_RAFT_VOTER -> new RemoveRaftVoterRequestData();
+            case INITIALIZE_SHARE_GROUP_STATE -> new InitializeShareGroupStateRequestData();
+            case READ_SHARE_GROUP_STATE -> new ReadShareGroupStateRequestData();
+            case WRITE_SHARE_GROUP_STATE -> new WriteShareGroupStateRequestData();
+            case DELETE_SHARE_GROUP_STATE -> new DeleteShareGroupStateRequestData();
+            case READ_SHARE_GROUP_STATE_SUMMARY -> new ReadShareGroupStateSummaryRequestData();
             case UNREGISTER_CONTROLLER -> new UnregisterControllerRequestData();
         };
     }

@@ -1,6 +1,7 @@
 package io.splashdam.broker.coordinator.host;
 
 import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.cluster.TransactionVersion;
@@ -9,6 +10,7 @@ import io.splashdam.broker.config.TopicConfig;
 import io.splashdam.broker.controller.Controller;
 import io.splashdam.broker.controller.Topics;
 import io.splashdam.broker.coordinator.ClockReading;
+import io.splashdam.broker.coordinator.Coordinator;
 import io.splashdam.broker.coordinator.GroupListener;
 import io.splashdam.broker.coordinator.ShardLog;
 import io.splashdam.broker.coordinator.ShardPartitioner;
@@ -16,10 +18,14 @@ import io.splashdam.broker.coordinator.SwapFile;
 import io.splashdam.broker.coordinator.group.GroupCoordinator;
 import io.splashdam.broker.coordinator.routing.Leaders;
 import io.splashdam.broker.coordinator.routing.MarkerRouter;
+import io.splashdam.broker.coordinator.routing.SharePeers;
+import io.splashdam.broker.coordinator.routing.ShareStateRouter;
 import io.splashdam.broker.coordinator.routing.TransactionMarkers;
 import io.splashdam.broker.coordinator.routing.TransactionPeers;
 import io.splashdam.broker.coordinator.routing.TransactionVerifier;
 import io.splashdam.broker.coordinator.routing.VerificationGuards;
+import io.splashdam.broker.coordinator.share.ShareCoordinator;
+import io.splashdam.broker.coordinator.share.SharePersister;
 import io.splashdam.broker.coordinator.transaction.MarkerWriter;
 import io.splashdam.broker.coordinator.transaction.TransactionCoordinator;
 import io.splashdam.broker.limit.Budgets;
@@ -30,13 +36,16 @@ import io.splashdam.broker.ring.Ring;
 import io.splashdam.broker.supervision.Supervised;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects the group coordinator and the transaction coordinator to the partitions of a broker, and to other brokers.
+ * Connects the group, transaction and share coordinators to the partitions of a broker, and to other brokers.
  * The leader of a partition of an internal topic is the coordinator for the keys in it.
  *
  * <p>Thread-safe. The coordinators run on their own threads after {@link #start}. A simulation calls {@link #doWork}
@@ -50,6 +59,11 @@ public final class Coordinators implements LeadershipListener, AutoCloseable {
     private final TransactionMarkers markers;
     private final MarkerRouter router;
     private final TransactionVerifier verifier;
+    private final ShareCoordinator shares;
+    private final ShareStateRouter shareRouter;
+
+    /** Whether a single node has elected its share coordinator, which it does when the state topic exists. */
+    private final AtomicBoolean hasShareShards = new AtomicBoolean();
 
     /**
      * Holds the parts of a broker that coordinators use.
@@ -74,11 +88,24 @@ public final class Coordinators implements LeadershipListener, AutoCloseable {
             Components broker,
             ShardPartitioner ofGroups,
             ShardPartitioner ofTransactions,
-            @Nullable TransactionPeers peers) {
+            @Nullable TransactionPeers peers,
+            @Nullable SharePeers sharePeers,
+            Supplier<? extends CompletionStage<?>> createShareTopic) {
         this.broker = broker;
         int maxBatchBytes = TopicConfig.defaults().maxMessageBytes();
         VerificationGuards guards = new VerificationGuards();
         leaders = new Leaders(broker.image(), broker.partitions());
+        shares = new ShareCoordinator(
+                broker.config().shareCoordinator(),
+                maxBatchBytes,
+                broker.image(),
+                broker.budgets().shareState());
+        shareRouter = new ShareStateRouter(
+                leaders,
+                shares,
+                sharePeers,
+                createShareTopic,
+                delayMs -> CompletableFuture.delayedExecutor(delayMs, TimeUnit.MILLISECONDS, Runnable::run));
         groups = new GroupCoordinator(
                 broker.config().group(),
                 ofGroups,
@@ -102,13 +129,20 @@ public final class Coordinators implements LeadershipListener, AutoCloseable {
         verifier = new TransactionVerifier(leaders, guards, broker.ring(), groups, transactions, peers);
     }
 
-    /** Creates the coordinators of a cluster node. They have no shards until {@link #onElected} is called. */
-    public static Coordinators ofCluster(Components broker, TransactionPeers peers) {
+    /**
+     * Creates the coordinators of a cluster node. They have no shards until {@link #onElected} is called.
+     *
+     * @param createShareTopic creates {@code __share_group_state} unless it exists
+     */
+    public static <P extends TransactionPeers & SharePeers> Coordinators ofCluster(
+            Components broker, P peers, Supplier<? extends CompletionStage<?>> createShareTopic) {
         return new Coordinators(
                 broker,
                 ShardPartitioner.ofCluster(broker.image(), ClusterImage.OFFSETS_TOPIC),
                 ShardPartitioner.ofCluster(broker.image(), ClusterImage.TRANSACTIONS_TOPIC),
-                peers);
+                peers,
+                peers,
+                createShareTopic);
     }
 
     /** Creates the coordinators of a single node. They have all shards, and create their topics at the first write. */
@@ -119,7 +153,12 @@ public final class Coordinators implements LeadershipListener, AutoCloseable {
         int groupShards = offsets == null ? broker.config().group().offsetsTopicPartitions() : offsets.partitions();
         int transactionShards = states == null ? broker.config().transaction().topicPartitions() : states.partitions();
         Coordinators all = new Coordinators(
-                broker, ShardPartitioner.of(groupShards), ShardPartitioner.of(transactionShards), null);
+                broker,
+                ShardPartitioner.of(groupShards),
+                ShardPartitioner.of(transactionShards),
+                null,
+                null,
+                topics::findOrCreateShareState);
         ShardLog offsetsLog = all.singleNodeLog(ClusterImage.OFFSETS_TOPIC, topics::findOrCreateOffsets);
         for (int number = 0; number < groupShards; number++) {
             all.groups.elect(number, offsets == null ? 0 : image.leaderEpoch(offsets), offsetsLog);
@@ -128,7 +167,24 @@ public final class Coordinators implements LeadershipListener, AutoCloseable {
         for (int number = 0; number < transactionShards; number++) {
             all.transactions.elect(number, states == null ? 0 : image.leaderEpoch(states), statesLog);
         }
+        all.electShareShardsOfSingleNode();
         return all;
+    }
+
+    private void electShareShardsOfSingleNode() {
+        ClusterImage image = broker.image().get();
+        TopicImage topic = image.topic(ClusterImage.SHARE_STATE_TOPIC);
+        if (image.isCluster() || topic == null || hasShareShards.getAndSet(true)) {
+            return;
+        }
+        ShardLog log = new InternalTopicLog(
+                number -> leaders.local(new TopicPartition(topic.name(), number)),
+                broker.ring(),
+                broker.clock(),
+                () -> CompletableFuture.completedFuture(ErrorCode.COORDINATOR_NOT_AVAILABLE));
+        for (int number = 0; number < topic.partitions(); number++) {
+            shares.elect(number, image.leaderEpoch(topic), log);
+        }
     }
 
     private ShardLog singleNodeLog(String topic, Supplier<CompletionStage<Controller.Outcome>> create) {
@@ -139,43 +195,55 @@ public final class Coordinators implements LeadershipListener, AutoCloseable {
                 () -> create.get().thenApply(Controller.Outcome::error));
     }
 
-    /** Starts one thread for each coordinator, and returns them. */
+    /** Starts one thread for each coordinator, and returns them. That of the share coordinator waits for its topic. */
     public List<Supervised> start(Supplier<ClockReading> clock) {
-        return List.of(groups.start(clock), transactions.start(clock));
+        return List.of(groups.start(clock), transactions.start(clock), shares.startWhenElected(clock));
     }
 
-    /** Runs one step of both coordinators on the caller's thread. Returns the number of things done. */
+    /** Runs one step of all coordinators on the caller's thread. Returns the number of things done. */
     public int doWork(ClockReading now) {
-        return groups.doWork(now) + transactions.doWork(now);
+        return groups.doWork(now) + transactions.doWork(now) + shares.doWork(now);
     }
 
     /** Must be called after the image with the election has been published: shards take missing topics as deleted. */
     @Override
     public void onElected(Partition partition) {
-        if (partition.topic().equals(ClusterImage.OFFSETS_TOPIC)) {
-            groups.elect(partition.number(), partition.leaderEpoch(), logOf(partition));
-        } else if (partition.topic().equals(ClusterImage.TRANSACTIONS_TOPIC)) {
-            transactions.elect(partition.number(), partition.leaderEpoch(), logOf(partition));
+        Coordinator coordinator = coordinatorOf(partition);
+        if (coordinator != null) {
+            ShardLog log = new ReplicatedShardLog(partition, broker.ring(), broker.clock());
+            coordinator.elect(partition.number(), partition.leaderEpoch(), log);
         }
-    }
-
-    private ShardLog logOf(Partition partition) {
-        return new ReplicatedShardLog(partition, broker.ring(), broker.clock());
     }
 
     @Override
     public void onResigned(Partition partition) {
-        if (partition.topic().equals(ClusterImage.OFFSETS_TOPIC)) {
-            groups.resign(partition.number());
-        } else if (partition.topic().equals(ClusterImage.TRANSACTIONS_TOPIC)) {
-            transactions.resign(partition.number());
+        Coordinator coordinator = coordinatorOf(partition);
+        if (coordinator != null) {
+            coordinator.resign(partition.number());
         }
+    }
+
+    private @Nullable Coordinator coordinatorOf(Partition partition) {
+        return switch (partition.topic()) {
+            case ClusterImage.OFFSETS_TOPIC -> groups;
+            case ClusterImage.TRANSACTIONS_TOPIC -> transactions;
+            case ClusterImage.SHARE_STATE_TOPIC -> shares;
+            default -> null;
+        };
+    }
+
+    /** Deletes the offsets and the share state of a topic. Must be called after an image without it has been published. */
+    public void onTopicDeleted(String topic) {
+        groups.admin().onTopicDeleted(topic);
+        shares.onTopicDeleted();
     }
 
     /** Stops waiting for brokers that are no longer leaders. Must be called after each image has been published. */
     public void onMetadataChanged() {
         router.onMetadataChanged();
         verifier.onMetadataChanged();
+        shareRouter.onMetadataChanged();
+        electShareShardsOfSingleNode();
     }
 
     /** Returns the group coordinator. */
@@ -188,6 +256,16 @@ public final class Coordinators implements LeadershipListener, AutoCloseable {
         return transactions;
     }
 
+    /** Returns the share coordinator of this broker. */
+    public ShareCoordinator shares() {
+        return shares;
+    }
+
+    /** Returns the access to the share coordinators of all brokers. */
+    public SharePersister sharePersister() {
+        return shareRouter;
+    }
+
     /** Returns the writer of markers for the partitions that this broker leads. */
     public MarkerWriter markers() {
         return markers;
@@ -198,9 +276,11 @@ public final class Coordinators implements LeadershipListener, AutoCloseable {
         return verifier;
     }
 
-    /** Stops both coordinators. Waiting requests fail. */
+    /** Stops all coordinators. Waiting requests fail. */
     @Override
     public void close() {
+        shareRouter.close();
+        shares.close();
         transactions.close();
         groups.close();
     }

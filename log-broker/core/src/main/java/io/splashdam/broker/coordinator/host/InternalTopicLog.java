@@ -168,6 +168,22 @@ final class InternalTopicLog implements ShardLog {
         }
     }
 
+    @Override
+    public Runnable prepareDeletion(int partition) {
+        Partition from = location.of(partition);
+        return from == null ? () -> {} : deletionOfCommitted(from, ring);
+    }
+
+    /** Returns an action that advances the log start offset to the current high watermark. Followers copy that offset. */
+    static Runnable deletionOfCommitted(Partition from, Ring ring) {
+        long highWatermark = from.highWatermark();
+        return () -> ring.run(nowMs -> {
+            if (!from.isClosed()) {
+                from.advanceStartOffset(highWatermark);
+            }
+        });
+    }
+
     /** Passes all records below the high watermark to {@code into}. */
     static void replay(Partition from, LogReplay into) {
         try (LocalReader reader = new LocalReader(from, from.startOffset(), IsolationLevel.READ_UNCOMMITTED)) {

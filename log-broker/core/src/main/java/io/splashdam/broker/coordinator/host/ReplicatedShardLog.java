@@ -65,6 +65,11 @@ final class ReplicatedShardLog implements ShardLog {
         ring.submit(() -> ring.tryAppend(partition, batch, InternalTopicLog.ruleOf(transaction), reply));
     }
 
+    @Override
+    public Runnable prepareDeletion(int number) {
+        return InternalTopicLog.deletionOfCommitted(partition, ring);
+    }
+
     private final class Reply implements AppendCallback {
         private final Owner owner;
         private final Consumer<AppendOutcome> whenKnown;

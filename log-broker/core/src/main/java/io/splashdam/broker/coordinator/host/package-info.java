@@ -2,7 +2,7 @@
  * Runs the coordinators on the partitions of a broker.
  *
  * <pre>
- *   Coordinators ─► group or transaction coordinator ─► InternalTopicLog (single node) or ReplicatedShardLog (cluster) ─► ring
+ *   Coordinators ─► a coordinator ─► InternalTopicLog (single node) or ReplicatedShardLog (cluster) ─► ring
  * </pre>
  *
  * <p>{@code Coordinators} is thread-safe. Each log is used by the thread of its coordinator.

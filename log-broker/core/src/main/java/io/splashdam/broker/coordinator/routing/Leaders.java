@@ -4,12 +4,13 @@ import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.PartitionImage;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.coordinator.share.SharePartitionKey;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.partition.Partitions;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the leaders of partitions by the names that transactions use. Thread-safe. */
+/** Finds the leaders of partitions by their names. Thread-safe. */
 public final class Leaders {
     private final Supplier<ClusterImage> image;
     private final Partitions partitions;
@@ -36,6 +37,10 @@ public final class Leaders {
         return topic == null || name.partition() < 0 || name.partition() >= topic.partitions()
                 ? null
                 : now.partition(topic, name.partition());
+    }
+
+    boolean exists(SharePartitionKey key) {
+        return key.existsIn(image.get());
     }
 
     boolean isLeader(int brokerId, TopicPartition name) {

@@ -26,7 +26,7 @@ public final class MarkerRouter implements MarkerSender {
 
     private final Leaders leaders;
     private final MarkerWriter local;
-    private final @Nullable PeerQueues<TransactionPeers.Markers> remote;
+    private final @Nullable PeerQueues<TransactionPeers.Markers, Map<TopicPartition, ErrorCode>> remote;
 
     /**
      * Creates a router.
@@ -38,7 +38,7 @@ public final class MarkerRouter implements MarkerSender {
         this.local = local;
         this.remote = peers == null
                 ? null
-                : new PeerQueues<>(peers::writeTxnMarkers, each -> each.marker().producerId());
+                : new PeerQueues<>(peers::writeTxnMarkers, each -> each.marker().producerId(), Map.of());
     }
 
     @Override

@@ -1,7 +1,5 @@
 package io.splashdam.broker.coordinator.routing;
 
-import io.splashdam.broker.cluster.ErrorCode;
-import io.splashdam.broker.cluster.TopicPartition;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,29 +13,29 @@ import java.util.function.Function;
 
 /**
  * Batches the requests of one API for each broker. One batch per broker is in flight, and the next one collects what
- * arrives meanwhile. The senders limit the queues: each transaction or client request has one entry per broker.
+ * arrives meanwhile. The senders limit the queues.
  *
  * <p>Thread-safe. Requests come from network and coordinator threads, so a lock guards the queues. It is not held while
  * batches are sent or results are completed.
  */
-final class PeerQueues<Q> {
+final class PeerQueues<Q, R> {
     private static final int MAX_REQUESTS_PER_BATCH = 1_000;
 
-    private final Transport<Q> transport;
+    private final Transport<Q, R> transport;
     private final Function<Q, Object> keyOf;
-    private final Map<Integer, List<Pending<Q>>> waiting = new HashMap<>();
-    private final Map<Integer, List<Pending<Q>>> inFlight = new HashMap<>();
+    private final R noResponse;
+    private final Map<Integer, List<Pending<Q, R>>> waiting = new HashMap<>();
+    private final Map<Integer, List<Pending<Q, R>>> inFlight = new HashMap<>();
 
-    /** A method of {@link TransactionPeers}. */
-    interface Transport<Q> {
-        CompletableFuture<List<Map<TopicPartition, ErrorCode>>> send(int brokerId, List<Q> batch);
+    /** Sends a batch. The result has one element for each request, in the same order. */
+    interface Transport<Q, R> {
+        CompletableFuture<List<R>> send(int brokerId, List<Q> batch);
     }
 
-    private record Pending<Q>(
-            Q request, BooleanSupplier isCurrent, CompletableFuture<Map<TopicPartition, ErrorCode>> result) {
-        void abandonIfObsolete() {
+    private record Pending<Q, R>(Q request, BooleanSupplier isCurrent, CompletableFuture<R> result) {
+        void abandonIfObsolete(R noResponse) {
             if (!isCurrent.getAsBoolean()) {
-                result.complete(Map.of());
+                result.complete(noResponse);
             }
         }
     }
@@ -46,65 +44,66 @@ final class PeerQueues<Q> {
      * Creates empty queues.
      *
      * @param keyOf returns what identifies a request in the response, and therefore must be unique within a batch
+     * @param noResponse the result of a request that the broker has not answered
      */
-    PeerQueues(Transport<Q> transport, Function<Q, Object> keyOf) {
+    PeerQueues(Transport<Q, R> transport, Function<Q, Object> keyOf, R noResponse) {
         this.transport = transport;
         this.keyOf = keyOf;
+        this.noResponse = noResponse;
     }
 
     /**
      * Sends a request with the next batch.
      *
      * @param isCurrent returns whether the broker is still the right receiver
-     * @return completes with the error of each partition; the map is empty if there is no response
      */
-    CompletionStage<Map<TopicPartition, ErrorCode>> send(int brokerId, Q request, BooleanSupplier isCurrent) {
-        Pending<Q> pending = new Pending<>(request, isCurrent, new CompletableFuture<>());
+    CompletionStage<R> send(int brokerId, Q request, BooleanSupplier isCurrent) {
+        Pending<Q, R> pending = new Pending<>(request, isCurrent, new CompletableFuture<>());
         synchronized (this) {
             waiting.computeIfAbsent(brokerId, id -> new ArrayList<>()).add(pending);
         }
         // The metadata may have changed since the caller chose the broker.
-        pending.abandonIfObsolete();
+        pending.abandonIfObsolete(noResponse);
         sendNextBatch(brokerId);
         return pending.result();
     }
 
     /** Completes the requests whose receiver has been replaced, so that they do not wait for a silent broker. */
     void abandonObsolete() {
-        List<Pending<Q>> all = new ArrayList<>();
+        List<Pending<Q, R>> all = new ArrayList<>();
         synchronized (this) {
             waiting.values().forEach(all::addAll);
             inFlight.values().forEach(all::addAll);
         }
-        all.forEach(Pending::abandonIfObsolete);
+        all.forEach(each -> each.abandonIfObsolete(noResponse));
     }
 
     private void sendNextBatch(int brokerId) {
-        List<Pending<Q>> batch = takeBatch(brokerId);
+        List<Pending<Q, R>> batch = takeBatch(brokerId);
         if (batch.isEmpty()) {
             return;
         }
-        CompletionStage<List<Map<TopicPartition, ErrorCode>>> response =
+        CompletionStage<List<R>> response =
                 transport.send(brokerId, batch.stream().map(Pending::request).toList());
         response.whenComplete((results, failure) -> {
             synchronized (this) {
                 inFlight.remove(brokerId);
             }
             for (int i = 0; i < batch.size(); i++) {
-                batch.get(i).result().complete(failure == null ? results.get(i) : Map.of());
+                batch.get(i).result().complete(failure == null ? results.get(i) : noResponse);
             }
             sendNextBatch(brokerId);
         });
     }
 
-    private synchronized List<Pending<Q>> takeBatch(int brokerId) {
+    private synchronized List<Pending<Q, R>> takeBatch(int brokerId) {
         if (inFlight.containsKey(brokerId)) {
             return List.of();
         }
-        List<Pending<Q>> batch = new ArrayList<>();
-        List<Pending<Q>> later = new ArrayList<>();
+        List<Pending<Q, R>> batch = new ArrayList<>();
+        List<Pending<Q, R>> later = new ArrayList<>();
         Set<Object> keys = new HashSet<>();
-        for (Pending<Q> each : waiting.getOrDefault(brokerId, List.of())) {
+        for (Pending<Q, R> each : waiting.getOrDefault(brokerId, List.of())) {
             if (!each.result().isDone()) {
                 boolean fits = batch.size() < MAX_REQUESTS_PER_BATCH && keys.add(keyOf.apply(each.request()));
                 (fits ? batch : later).add(each);

@@ -39,7 +39,7 @@ public final class TransactionVerifier {
     private final Ring ring;
     private final GroupCoordinator groups;
     private final TransactionCoordinator local;
-    private final @Nullable PeerQueues<AddPartitionsRequest> remote;
+    private final @Nullable PeerQueues<AddPartitionsRequest, Map<TopicPartition, ErrorCode>> remote;
 
     /**
      * Creates a verifier.
@@ -60,7 +60,7 @@ public final class TransactionVerifier {
         this.local = local;
         this.remote = peers == null
                 ? null
-                : new PeerQueues<>(peers::addPartitionsToTxn, AddPartitionsRequest::transactionalId);
+                : new PeerQueues<>(peers::addPartitionsToTxn, AddPartitionsRequest::transactionalId, Map.of());
     }
 
     /**

@@ -1,5 +1,5 @@
 /**
- * Connects transaction coordinators with the leaders of partitions, which may be on the same broker or on another one.
+ * Connects coordinators with the leaders of partitions, which may be on the same broker or on another one.
  *
  * <pre>
  *  first batch ─► TransactionVerifier ─ AddPartitionsToTxn ─► coordinator
@@ -7,10 +7,12 @@
  *                 guard ◄─ ends ─ TransactionMarkers ◄─ WriteTxnMarkers ─ MarkerRouter
  *                   │ is checked by
  *                 append
+ *
+ *  share partition or group ─► ShareStateRouter ─► share coordinator, directly or through RemoteShareCoordinators
  * </pre>
  *
- * <p>The classes are thread-safe and have no threads or timers. The coordinator repeats markers that fail, and clients
- * repeat requests whose verification fails.
+ * <p>The classes are thread-safe and have no threads. The coordinator repeats markers that fail, and clients repeat
+ * requests whose verification fails. Only {@code ShareStateRouter} repeats requests by itself.
  */
 @NullMarked
 package io.splashdam.broker.coordinator.routing;

@@ -11,19 +11,40 @@ import java.util.concurrent.CompletionStage;
  * or may not be stored.
  */
 public interface SharePersister {
-    /** Holds a state, which is {@link ShareState#NONE} if there is an error. */
-    record Result(ErrorCode error, ShareState state) {}
+    /**
+     * Holds a state, which is {@link ShareState#NONE} if there is an error.
+     *
+     * @param leaderEpoch the stored leader epoch in a summary, and otherwise 0
+     */
+    record Result(ErrorCode error, ShareState state, int leaderEpoch) {
+        /** Creates a result that is not a summary. */
+        public Result(ErrorCode error, ShareState state) {
+            this(error, state, 0);
+        }
+
+        /** Returns a result without a state. */
+        public static Result of(ErrorCode error) {
+            return new Result(error, ShareState.NONE);
+        }
+    }
 
     /** Creates or resets the state, for the group coordinator. The start offset may be {@link ShareState#UNKNOWN}. */
     CompletionStage<ErrorCode> initialize(SharePartitionKey key, int stateEpoch, long startOffset);
 
-    /** Reads the state for the leader of the partition, and fences the leaders of earlier epochs. */
+    /**
+     * Reads the state for the leader of the partition, and fences the leaders of earlier epochs. The result has no
+     * delivery complete count. The error is INVALID_REQUEST if the state is not initialized.
+     */
     CompletionStage<Result> read(SharePartitionKey key, int leaderEpoch);
 
-    /** Stores a change. Its batches replace what is stored for their offsets. Completes when it is committed. */
+    /**
+     * Stores a change, and completes when it is committed. The start offset never decreases. A batch replaces what is
+     * stored for its offsets if it has a higher delivery count, or the same count and a later {@link DeliveryState}. The
+     * order of concurrent writes therefore does not matter.
+     */
     CompletionStage<ErrorCode> write(SharePartitionKey key, int leaderEpoch, ShareState change);
 
-    /** Reads the state without its batches, and fences no leader. */
+    /** Reads the state without its batches, and fences no leader. A missing state is {@link ShareState#NONE}. */
     CompletionStage<Result> readSummary(SharePartitionKey key);
 
     /** Deletes the state. */

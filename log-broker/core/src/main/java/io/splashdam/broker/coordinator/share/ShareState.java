@@ -24,4 +24,30 @@ public record ShareState(
 
     /** The state in the result of a request that has failed. */
     public static final ShareState NONE = new ShareState(0, UNKNOWN, UNKNOWN, 0, List.of());
+
+    /**
+     * Returns this state with a change applied. Applying it to an earlier change gives one change with the effect of
+     * both.
+     */
+    public ShareState with(ShareState change) {
+        long start = Math.max(startOffset, change.startOffset);
+        return new ShareState(
+                stateEpoch,
+                start,
+                completeCountWith(change),
+                Math.max(exhaustedCount, change.exhaustedCount),
+                StateBatches.combine(batches, change.batches, start));
+    }
+
+    /** The count belongs to its start offset. For the same start offset it only grows. */
+    private int completeCountWith(ShareState change) {
+        if (change.startOffset == startOffset) {
+            return Math.max(deliveryCompleteCount, change.deliveryCompleteCount);
+        }
+        return change.startOffset > startOffset ? change.deliveryCompleteCount : deliveryCompleteCount;
+    }
+
+    ShareState withBatches(List<StateBatch> others) {
+        return new ShareState(stateEpoch, startOffset, deliveryCompleteCount, exhaustedCount, others);
+    }
 }

@@ -18,7 +18,11 @@ import io.splashdam.broker.coordinator.group.offset.CommitRequest;
 import io.splashdam.broker.coordinator.group.offset.CommitRequest.PartitionCommit;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsRequest;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsResponse;
+import io.splashdam.broker.coordinator.routing.SharePeers;
 import io.splashdam.broker.coordinator.routing.TransactionPeers;
+import io.splashdam.broker.coordinator.share.SharePartitionKey;
+import io.splashdam.broker.coordinator.share.SharePersister;
+import io.splashdam.broker.coordinator.share.StateRequest;
 import io.splashdam.broker.coordinator.transaction.AddPartitionsRequest;
 import io.splashdam.broker.limit.Budget;
 import io.splashdam.broker.limit.Budgets;
@@ -48,14 +52,16 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.LinkedBlockingQueue;
 
 /**
  * Broker 1 of a cluster, with real logs and coordinators on the test's thread. The test plays the controller and the
  * other brokers. Each topic has one partition with the replicas 1, 2 and 3, of which 1 and 2 are in sync.
  */
-final class CoordinatorNode implements TransactionPeers, AutoCloseable {
+final class CoordinatorNode implements TransactionPeers, SharePeers, AutoCloseable {
     static final TopicPartition OFFSETS = new TopicPartition(ClusterImage.OFFSETS_TOPIC, 0);
     static final TopicPartition STATES = new TopicPartition(ClusterImage.TRANSACTIONS_TOPIC, 0);
     static final TopicPartition A = new TopicPartition("a", 0);
@@ -65,6 +71,7 @@ final class CoordinatorNode implements TransactionPeers, AutoCloseable {
 
     final Queue<Sent<Markers>> sentMarkers = new ArrayDeque<>();
     final Queue<Sent<AddPartitionsRequest>> sentVerifications = new ArrayDeque<>();
+    final BlockingQueue<SentShareState> sentShareState = new LinkedBlockingQueue<>();
     final Coordinators coordinators;
     final InlineRing ring;
     final InstantSource clock = InstantSource.fixed(Instant.EPOCH);
@@ -88,6 +95,12 @@ final class CoordinatorNode implements TransactionPeers, AutoCloseable {
     /** A request to another broker. */
     record Sent<Q>(int brokerId, List<Q> batch, CompletableFuture<List<Map<TopicPartition, ErrorCode>>> response) {}
 
+    /** A request to the share coordinator of another broker. */
+    record SentShareState(
+            int brokerId,
+            List<StateRequest> requests,
+            CompletableFuture<Map<SharePartitionKey, SharePersister.Result>> response) {}
+
     CoordinatorNode() {
         try {
             directory = LogDirectory.open(new MemoryDisk(), new LogDirectoryConfig(1, 4 << 20), clock, new Random(1));
@@ -108,7 +121,8 @@ final class CoordinatorNode implements TransactionPeers, AutoCloseable {
                         GroupListener.NONE,
                         Budgets.unlimited(),
                         GroupCoordinatorFixture.swapFile()),
-                this);
+                this,
+                CompletableFuture::new);
     }
 
     // ---- the controller
@@ -183,6 +197,14 @@ final class CoordinatorNode implements TransactionPeers, AutoCloseable {
         return record(sentVerifications, brokerId, transactions);
     }
 
+    @Override
+    public CompletableFuture<Map<SharePartitionKey, SharePersister.Result>> sendShareState(
+            int brokerId, List<StateRequest> requests) {
+        SentShareState sent = new SentShareState(brokerId, requests, new CompletableFuture<>());
+        sentShareState.add(sent);
+        return sent.response();
+    }
+
     private static <Q> CompletableFuture<List<Map<TopicPartition, ErrorCode>>> record(
             Queue<Sent<Q>> queue, int brokerId, List<Q> batch) {
         Sent<Q> sent = new Sent<>(brokerId, batch, new CompletableFuture<>());
@@ -252,6 +274,7 @@ final class CoordinatorNode implements TransactionPeers, AutoCloseable {
     public void close() throws IOException {
         assertThat(coordinators.groups().unexpectedErrors()).isZero();
         assertThat(coordinators.transactions().unexpectedErrors()).isZero();
+        assertThat(coordinators.shares().unexpectedErrors()).isZero();
         coordinators.close();
         ring.close();
         directory.close();

@@ -76,7 +76,7 @@ final class SimulatedBroker {
                 GroupListener.NONE,
                 Budgets.unlimited(),
                 GroupCoordinatorFixture.swapFile());
-        coordinators = Coordinators.ofCluster(components, peers);
+        coordinators = Coordinators.ofCluster(components, peers, CompletableFuture::new);
         IsrChannel controller = cluster.observed(machine.session());
         replication = new SimulatedReplication(
                 directory,

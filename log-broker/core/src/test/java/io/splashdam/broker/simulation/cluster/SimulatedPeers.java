@@ -2,6 +2,9 @@ package io.splashdam.broker.simulation.cluster;
 
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.coordinator.share.SharePartitionKey;
+import io.splashdam.broker.coordinator.share.SharePersister;
+import io.splashdam.broker.coordinator.share.StateRequest;
 import io.splashdam.broker.coordinator.transaction.AddPartitionsRequest;
 import io.splashdam.broker.coordinator.transaction.AddPartitionsResponse;
 import io.splashdam.broker.follower.LeaderConnection;
@@ -37,6 +40,12 @@ final class SimulatedPeers implements Peers {
     SimulatedPeers(Cluster cluster, SimulatedProcess process) {
         this.cluster = cluster;
         this.process = process;
+    }
+
+    @Override
+    public CompletableFuture<Map<SharePartitionKey, SharePersister.Result>> sendShareState(
+            int brokerId, List<StateRequest> requests) {
+        throw new AssertionError("Expected no share groups in the simulation, but got " + requests);
     }
 
     @Override

@@ -183,6 +183,7 @@ record Metadata(
         CompletableFuture<Outcome> creation = switch (name) {
             case ClusterImage.OFFSETS_TOPIC -> topicOperations.findOrCreateOffsets();
             case ClusterImage.TRANSACTIONS_TOPIC -> topicOperations.findOrCreateTransactions();
+            case ClusterImage.SHARE_STATE_TOPIC -> topicOperations.findOrCreateShareState();
             default -> createForClient(name, requestContext);
         };
         if (!images.get().isCluster()) {

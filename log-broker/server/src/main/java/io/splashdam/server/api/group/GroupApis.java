@@ -43,7 +43,8 @@ public final class GroupApis {
         routes.add(
                 10,
                 FindCoordinatorRequestData.class,
-                new FindCoordinator(listener, images, topics, groups, broker.transactions()));
+                new FindCoordinator(
+                        listener, images, topics, groups, broker.transactions(), broker.shareCoordinator()));
         routes.add(11, JoinGroupRequestData.class, new JoinGroup(groups));
         routes.add(12, HeartbeatRequestData.class, new Heartbeat(groups));
         routes.add(13, LeaveGroupRequestData.class, new LeaveGroup(groups));

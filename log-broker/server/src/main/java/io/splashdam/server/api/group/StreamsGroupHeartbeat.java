@@ -50,7 +50,7 @@ record StreamsGroupHeartbeat(
             ClusterImage.OFFSETS_TOPIC,
             ClusterImage.TRANSACTIONS_TOPIC,
             ClusterImage.SCHEMAS_TOPIC,
-            "__share_group_state");
+            ClusterImage.SHARE_STATE_TOPIC);
 
     static boolean isEnabled(ClusterImage image) {
         return Feature.STREAMS_VERSION.finalizedLevel(image) > 0;
