@@ -46,6 +46,7 @@ import io.splashdam.broker.peer.Peers;
 import io.splashdam.broker.quota.ClientQuotas;
 import io.splashdam.broker.replica.LocalStorage;
 import io.splashdam.broker.ring.Ring;
+import io.splashdam.broker.share.SharePartitions;
 import io.splashdam.broker.supervision.Supervisor;
 import io.splashdam.broker.telemetry.RemoteReports;
 import java.io.IOException;
@@ -79,6 +80,7 @@ public final class Broker implements AutoCloseable {
     private final BrokerConfigChanges brokerConfigChanges;
     private final GroupConfigChanges groupSettings;
     private final Coordinators coordinators;
+    private final SharePartitions shares;
     private final LocalClient client;
     private final BrokerShutdown shutdown;
     private final Supervisor supervisor;
@@ -132,6 +134,7 @@ public final class Broker implements AutoCloseable {
         coordinators = startup.createCoordinators(loaded, this::image, storage, topics, monitoring);
         mode.start(storage, image, this::publish, coordinators::onTopicDeleted, coordinators);
         coordinators.start(startup.expiryClock()::read).forEach(supervisor::add);
+        shares = startup.createSharePartitions(this::image, coordinators, monitoring);
 
         ClusterClient clusterClient = startup.createClusterClient(loaded, this::image);
         client = startup.createClient(this::image, ring, topics, coordinators, security, clusterClient);
@@ -346,6 +349,11 @@ public final class Broker implements AutoCloseable {
     /** Returns the access to the share coordinators of all brokers. It creates their topic for the first request. */
     public SharePersister sharePersister() {
         return coordinators.sharePersister();
+    }
+
+    /** Returns the share partitions that this broker leads. They have no thread until a member fetches. */
+    public SharePartitions shares() {
+        return shares;
     }
 
     /** Returns the in-process client. */

@@ -57,6 +57,7 @@ import io.splashdam.broker.ring.DisruptorRing;
 import io.splashdam.broker.ring.InlineRing;
 import io.splashdam.broker.ring.Ring;
 import io.splashdam.broker.ring.RingLimits;
+import io.splashdam.broker.share.SharePartitions;
 import io.splashdam.broker.supervision.Progress.Trait;
 import io.splashdam.broker.supervision.Supervised;
 import io.splashdam.broker.supervision.SupervisedExecutor;
@@ -325,6 +326,14 @@ final class BrokerStartup {
                 peers == null
                         ? Coordinators.ofSingleNode(components, topics)
                         : Coordinators.ofCluster(components, peers, topics::findOrCreateShareState));
+    }
+
+    SharePartitions createSharePartitions(
+            Supplier<ClusterImage> images, Coordinators coordinators, BrokerMonitoring monitoring) {
+        var shares = new SharePartitions(
+                initial.group().share(), images, partitions, coordinators.sharePersister(), budgets, expiryClock::read);
+        monitoring.metrics().add(shares.metrics());
+        return closeOnShutdown(supervisor.add(shares));
     }
 
     /** Returns null if no registry is configured. Its module is then not looked for. */

@@ -41,6 +41,11 @@ final class LimitSettings {
             10,
             Unit.BYTES,
             "The maximum size of the delivery state that the share coordinator keeps for all share groups.");
+    private static final Limit SHARE_PARTITIONS = limit(
+            "share.partitions.max.bytes",
+            8,
+            Unit.BYTES,
+            "The maximum memory for share sessions, and for the locks of the records that their members hold.");
     private static final Limit FETCH_SESSIONS =
             limit("fetch.sessions.max.bytes", 4, Unit.BYTES, "The maximum size of all fetch sessions.");
     private static final Limit TOPICS = limit(
@@ -95,6 +100,7 @@ final class LimitSettings {
                 OFFSETS,
                 TRANSACTIONS,
                 SHARE_STATE,
+                SHARE_PARTITIONS,
                 FETCH_SESSIONS,
                 TOPICS,
                 SCHEMAS,
@@ -113,6 +119,11 @@ final class LimitSettings {
                 OFFSETS.partOf(total, settings, machine),
                 TRANSACTIONS.partOf(total, settings, machine),
                 SHARE_STATE.partOf(total, settings, machine),
+                new Budget(
+                        ShareSettings.MAX_SHARE_SESSIONS.name(),
+                        settings.int32(ShareSettings.MAX_SHARE_SESSIONS),
+                        listener),
+                SHARE_PARTITIONS.partOf(total, settings, machine),
                 FETCH_SESSIONS.partOf(total, settings, machine),
                 TOPICS.partOf(total, settings, machine),
                 SCHEMAS.partOf(total, settings, machine),

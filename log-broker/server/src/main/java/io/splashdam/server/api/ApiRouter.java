@@ -7,6 +7,7 @@ import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.Node;
 import io.splashdam.broker.config.DynamicBrokerConfig;
 import io.splashdam.broker.quota.ClientQuotas;
+import io.splashdam.broker.share.SharePartitions;
 import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.broker.telemetry.RemoteReports;
 import io.splashdam.server.api.cluster.ClusterApis;
@@ -63,8 +64,8 @@ import org.jspecify.annotations.Nullable;
 public final class ApiRouter implements FrameHandler {
     private static final RepeatLog log = RepeatLog.of(ApiRouter.class);
 
-    /** JoinGroup and SyncGroup, whose responses wait for other members of the group. */
-    private static final Set<Short> WAITS_FOR_GROUP = Set.of((short) 11, (short) 14);
+    /** JoinGroup and SyncGroup, whose responses wait for other members of the group, and ShareFetch. */
+    private static final Set<Short> WAITS_BY_DESIGN = Set.of((short) 11, (short) 14, (short) 78);
 
     private final AdvertisedListener listener;
     private final PartitionLookup lookup;
@@ -76,6 +77,7 @@ public final class ApiRouter implements FrameHandler {
     private final RequestTimer watch;
     private final Produce produce;
     private final Fetch fetch;
+    private final SharePartitions shares;
     private final SharedThreads sharedThreads;
     private final RemoteReports reports;
 
@@ -108,6 +110,7 @@ public final class ApiRouter implements FrameHandler {
                 new FetchSources(lookup, listener, sessions, config, broker.controlPlane()),
                 broker::onFollowerFetch,
                 broker.clock());
+        shares = broker.shares();
         sharedThreads = new SharedThreads(broker);
         reports = broker.remoteReports();
         Routes table = this::route;
@@ -115,7 +118,7 @@ public final class ApiRouter implements FrameHandler {
         TopicApis.addTo(table, broker, listener);
         GroupApis.addTo(table, broker, listener, lookup);
         TransactionApis.addTo(table, broker);
-        ShareApis.addTo(table, broker);
+        ShareApis.addTo(table, broker, listener, lookup);
         ConfigApis.addTo(table, broker, listener);
         SecurityApis.addTo(table, broker);
         ClusterApis.addTo(table, broker, listener, apis);
@@ -267,12 +270,13 @@ public final class ApiRouter implements FrameHandler {
         } else {
             ResponseErrors.visit(response, timedRequest::error);
         }
-        timedRequest.ended(WAITS_FOR_GROUP.contains(header.apiKey()) ? Long.MAX_VALUE : 0);
+        timedRequest.ended(WAITS_BY_DESIGN.contains(header.apiKey()) ? Long.MAX_VALUE : 0);
     }
 
     @Override
     public void onClose(Connection connection) {
         fetch.onClose(connection);
+        shares.onClose(connection);
         sharedThreads.onClose(connection);
         reports.onClose(connection);
         ClientSession.of(connection, listener, authorizer, quotas, lookup).onClose();
@@ -289,10 +293,11 @@ public final class ApiRouter implements FrameHandler {
     }
 
     /**
-     * Completes all waiting Fetch requests with the records that are available. To be called before the listener
+     * Completes all waiting Fetch and ShareFetch requests with the records that are available. To be called before the listener
      * closes.
      */
     public void completeWaitingFetches() {
         fetch.close();
+        shares.completeWaitingFetches();
     }
 }

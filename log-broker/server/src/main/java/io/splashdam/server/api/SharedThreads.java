@@ -15,6 +15,7 @@ final class SharedThreads {
     private final SharedThread groups;
     private final SharedThread transactions;
     private final SharedThread append;
+    private final SharedThread sharePartitions;
 
     /** Its queue would keep the requests of closed connections, which no other limit counts. */
     private final SharedThread controller =
@@ -28,6 +29,7 @@ final class SharedThreads {
         groups = new SharedThread((response, task) -> broker.groups().afterQueuedRequests(task));
         transactions =
                 new SharedThread((response, task) -> broker.transactions().afterQueuedRequests(task));
+        sharePartitions = new SharedThread((response, task) -> broker.shares().afterQueuedRequests(task));
         append = new SharedThread((response, task) -> broker.ring().run(nowMs -> task.run()));
     }
 
@@ -42,7 +44,8 @@ final class SharedThreads {
     }
 
     void onClose(Connection connection) {
-        List.of(groups, transactions, append, controller, listings).forEach(thread -> thread.onClose(connection));
+        List.of(groups, transactions, append, sharePartitions, controller, listings)
+                .forEach(thread -> thread.onClose(connection));
     }
 
     private @Nullable SharedThread threadOf(DecodedRequest.Request request) {
@@ -64,6 +67,7 @@ final class SharedThreads {
             case OFFSET_COMMIT, TXN_OFFSET_COMMIT -> isLarge ? groups : null;
             case LIST_TRANSACTIONS, DESCRIBE_TRANSACTIONS -> transactions;
             case ADD_PARTITIONS_TO_TXN -> isLarge ? transactions : null;
+            case SHARE_FETCH, SHARE_ACKNOWLEDGE -> isLarge ? sharePartitions : null;
             case DESCRIBE_PRODUCERS -> append;
             case CREATE_TOPICS, DELETE_TOPICS, CREATE_PARTITIONS, ALTER_CONFIGS, INCREMENTAL_ALTER_CONFIGS ->
                 controller;

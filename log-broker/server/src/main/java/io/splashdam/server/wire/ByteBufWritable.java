@@ -9,7 +9,7 @@ import org.apache.kafka.common.protocol.Writable;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the protocol's primitive types to a buffer. */
-final class ByteBufWritable implements Writable {
+class ByteBufWritable implements Writable {
     private final ByteBuf buffer;
 
     ByteBufWritable(ByteBuf buffer) {

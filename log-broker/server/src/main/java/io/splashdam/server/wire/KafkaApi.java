@@ -59,6 +59,8 @@ import org.apache.kafka.common.message.ReadShareGroupStateSummaryRequestData;
 import org.apache.kafka.common.message.RemoveRaftVoterRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
+import org.apache.kafka.common.message.ShareAcknowledgeRequestData;
+import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.StreamsGroupTopologyDescriptionUpdateRequestData;
@@ -136,6 +138,8 @@ enum KafkaApi {
     PUSH_TELEMETRY(72, 0, 0, 0),
     LIST_CONFIG_RESOURCES(74, 0, 1, 0),
     DESCRIBE_TOPIC_PARTITIONS(75, 0, 0, 0),
+    SHARE_FETCH(78, 1, 2, 0),
+    SHARE_ACKNOWLEDGE(79, 1, 2, 0),
     ADD_RAFT_VOTER(80, 0, 1, 0),
     REMOVE_RAFT_VOTER(81, 0, 0, 0),
     INITIALIZE_SHARE_GROUP_STATE(83, 0, 0, 0),
@@ -288,6 +292,8 @@ enum KafkaApi {
             case ALTER_PARTITION_REASSIGNMENTS -> new AlterPartitionReassignmentsRequestData();
             case LIST_PARTITION_REASSIGNMENTS -> new ListPartitionReassignmentsRequestData();
             case UNREGISTER_BROKER -> new UnregisterBrokerRequestData();
+            case SHARE_FETCH -> new ShareFetchRequestData();
+            case SHARE_ACKNOWLEDGE -> new ShareAcknowledgeRequestData();
             case ADD_RAFT_VOTER -> new AddRaftVoterRequestData();
             case REMOVE_RAFT_VOTER -> new RemoveRaftVoterRequestData();
             case INITIALIZE_SHARE_GROUP_STATE -> new InitializeShareGroupStateRequestData();

@@ -32,9 +32,9 @@ public final class ResponseEncoder {
         ObjectSerializationCache cache = new ObjectSerializationCache();
         MessageSizeAccumulator size = new MessageSizeAccumulator();
         response.addSize(size, cache, bodyVersion);
-        Payload payload = Payload.withHead(5 + size.totalSize());
+        Payload payload = Payload.withHead(5 + size.totalSize() - FileRegionRecords.bytesIn(response));
         writeHeader(header, payload);
-        response.write(new ByteBufWritable(payload.head()), cache, bodyVersion);
+        response.write(new PayloadWritable(payload), cache, bodyVersion);
         return payload;
     }
 

@@ -1,16 +1,14 @@
 package io.splashdam.server.api.record;
 
 import io.splashdam.broker.cluster.ErrorCode;
-import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.log.EpochEnd;
 import io.splashdam.broker.log.OffsetOutOfRangeException;
-import io.splashdam.broker.log.disk.CorruptLogException;
 import io.splashdam.broker.log.segment.AbortedTransaction;
 import io.splashdam.broker.log.segment.LogSlice;
 import io.splashdam.broker.partition.FetchCheck;
 import io.splashdam.broker.partition.IsolationLevel;
 import io.splashdam.broker.partition.Partition;
-import io.splashdam.broker.supervision.RepeatLog;
+import io.splashdam.broker.partition.ReadFailures;
 import io.splashdam.server.wire.FetchRequest;
 import io.splashdam.server.wire.FetchedPartition;
 import java.io.IOException;
@@ -26,8 +24,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by the event loop that reads. The slice is released by {@link #toResponse} or {@link #release}.
  */
 final class PartitionRead {
-    private static final RepeatLog log = RepeatLog.of(PartitionRead.class);
-
     private final FetchedPartition response;
     private final long offset;
     private final @Nullable Partition partition;
@@ -100,7 +96,7 @@ final class PartitionRead {
         } catch (OffsetOutOfRangeException e) {
             return refused(response, wanted, from.isClosed() ? from.errorWhenClosed() : ErrorCode.OFFSET_OUT_OF_RANGE);
         } catch (IOException e) {
-            return refused(response, wanted, storageError(from, wanted.fetchOffset(), e));
+            return refused(response, wanted, ReadFailures.report(from, wanted.fetchOffset(), e));
         }
     }
 
@@ -126,20 +122,6 @@ final class PartitionRead {
 
     private static FetchedPartition newResponse(FetchRequest.FetchPartition wanted) {
         return new FetchedPartition(wanted.topic(), wanted.partition());
-    }
-
-    private static ErrorCode storageError(Partition from, long offset, IOException e) {
-        if (from.isClosed()) {
-            return from.errorWhenClosed();
-        }
-        if (e.getClass() == IOException.class && !from.log().isFailed()) {
-            // A sector that cannot be read has no exception of its own.
-            from.log().damage().report(offset, "the log cannot be read: " + FailureText.of(e));
-        } else if (!(e instanceof CorruptLogException)) {
-            // Damage has already been logged, and only once, because clients repeat their requests.
-            log.error("Cannot read {} at offset {}", from, offset, e);
-        }
-        return ErrorCode.KAFKA_STORAGE_ERROR;
     }
 
     int bytes() {
@@ -172,7 +154,7 @@ final class PartitionRead {
                 from.reportRead(bytes);
             }
         } catch (IOException e) {
-            return response.error(storageError(from, offset, e));
+            return response.error(ReadFailures.report(from, offset, e));
         }
         if (from.isClosed()) {
             // The log may have been truncated and written again during the read.

@@ -57,6 +57,14 @@ public final class RequestThrottle {
         return quota == null ? Integer.MAX_VALUE : (int) quota.burst();
     }
 
+    /** Charges records that are sent even if they exceed the quota. */
+    public void chargeFetch(long bytes) {
+        var quota = quotas.apply(QuotaType.FETCH);
+        if (quota != null) {
+            raise(quota.use((double) bytes));
+        }
+    }
+
     /** Returns whether these records may be sent. */
     public boolean admitFetch(long bytes) {
         var quota = quotas.apply(QuotaType.FETCH);

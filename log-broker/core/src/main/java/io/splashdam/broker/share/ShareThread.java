@@ -1,0 +1,15 @@
+package io.splashdam.broker.share;
+
+import io.splashdam.broker.coordinator.ClockReading;
+
+/** Represents the thread that owns the share partitions, with its clock. A simulation has its own implementation. */
+interface ShareThread {
+    /** Returns the current time. */
+    ClockReading now();
+
+    /** Runs a task on the thread, after those that are queued. Can be called by any thread. */
+    void execute(Runnable task);
+
+    /** Runs a task on the thread after a delay. Returns an action that cancels it. */
+    Runnable schedule(Runnable task, long delayMs);
+}

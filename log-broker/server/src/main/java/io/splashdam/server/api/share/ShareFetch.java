@@ -1,0 +1,209 @@
+package io.splashdam.server.api.share;
+
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.coordinator.share.SharePartitionKey;
+import io.splashdam.broker.log.segment.LogSlice;
+import io.splashdam.broker.share.SharePartitions;
+import io.splashdam.broker.share.ShareRequest;
+import io.splashdam.broker.share.ShareResponse;
+import io.splashdam.broker.share.delivery.Demand;
+import io.splashdam.server.api.request.AdvertisedListener;
+import io.splashdam.server.api.request.Futures;
+import io.splashdam.server.api.request.PartitionLookup;
+import io.splashdam.server.api.request.RequestContext;
+import io.splashdam.server.api.request.RequestHandler;
+import io.splashdam.server.api.request.TopicIds;
+import io.splashdam.server.wire.FileRegionRecords;
+import io.splashdam.server.wire.NodeEndpoint;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.ShareFetchRequestData;
+import org.apache.kafka.common.message.ShareFetchResponseData;
+import org.apache.kafka.common.message.ShareFetchResponseData.PartitionData;
+import org.apache.kafka.common.message.ShareFetchResponseData.ShareFetchableTopicResponse;
+import org.apache.kafka.common.record.internal.BaseRecords;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+
+/**
+ * ShareFetch (key 78), versions 1 and 2: acknowledges records of a share group, and acquires further ones (KIP-932).
+ * Waits for records if there are none.
+ *
+ * <ul>
+ * <li>2: the acquire mode {@code record_limit} (KIP-1206), and the renewal of locks (KIP-1222)
+ * </ul>
+ *
+ * <p>A client above its quota receives its records, and is muted afterwards. Kafka withholds them although they are
+ * locked, which costs each of them a delivery.
+ *
+ * <p>Requires READ on the group, and on each topic.
+ */
+final class ShareFetch implements RequestHandler<ShareFetchRequestData> {
+    private static final byte RECORD_LIMIT = 1;
+
+    private final SharePartitions shares;
+    private final PartitionLookup lookup;
+    private final AdvertisedListener listener;
+
+    ShareFetch(SharePartitions shares, PartitionLookup lookup, AdvertisedListener listener) {
+        this.shares = shares;
+        this.lookup = lookup;
+        this.listener = listener;
+    }
+
+    @Override
+    public CompletionStage<ShareFetchResponseData> handle(ShareFetchRequestData request, RequestContext context) {
+        var call = new ShareCall(lookup, context, request.groupId(), request.memberId(), request.isRenewAck());
+        ErrorCode refusal = call.check();
+        if (!refusal.isNone()) {
+            return Futures.completed(failed(refusal));
+        }
+
+        List<SharePartitionKey> added = new ArrayList<>();
+        for (ShareFetchRequestData.FetchTopic topic : request.topics()) {
+            for (ShareFetchRequestData.FetchPartition partition : topic.partitions()) {
+                SharePartitionKey key = call.keyOf(topic.topicId(), partition.partitionIndex());
+                added.add(key);
+                if (!partition.acknowledgementBatches().isEmpty()) {
+                    call.acknowledge(key, batchesOf(partition));
+                }
+            }
+        }
+        if (!isConsistent(request, call)) {
+            return Futures.completed(failed(ErrorCode.INVALID_REQUEST));
+        }
+
+        ShareRequest valid = call.toRequest(request.shareSessionEpoch(), fetchOf(request, added, call, context));
+        return shares.submit(valid)
+                .thenApplyAsync(response -> toWire(call, valid, response, context), context.turns()::executeFirst);
+    }
+
+    private static List<ShareCall.Batch> batchesOf(ShareFetchRequestData.FetchPartition partition) {
+        return partition.acknowledgementBatches().stream()
+                .map(batch -> new ShareCall.Batch(batch.firstOffset(), batch.lastOffset(), batch.acknowledgeTypes()))
+                .toList();
+    }
+
+    /** A new session has nothing to acknowledge, and a renewal must not wait for records. */
+    private static boolean isConsistent(ShareFetchRequestData request, ShareCall call) {
+        if (request.shareSessionEpoch() == ShareRequest.OPEN && call.hasAcknowledgements()) {
+            return false;
+        }
+        boolean asksForRecords = request.maxRecords() != 0
+                || request.maxBytes() != 0
+                || request.minBytes() != 0
+                || request.maxWaitMs() != 0;
+        return !request.isRenewAck() || !asksForRecords;
+    }
+
+    private ShareRequest.Fetch fetchOf(
+            ShareFetchRequestData request, List<SharePartitionKey> added, ShareCall call, RequestContext context) {
+        List<SharePartitionKey> forgotten = new ArrayList<>();
+        for (ShareFetchRequestData.ForgottenTopic topic : request.forgottenTopicsData()) {
+            topic.partitions().forEach(partition -> forgotten.add(call.keyOf(topic.topicId(), partition)));
+        }
+        int allowedBytes = Math.min(
+                lookup.config().current().fetch().maxBytes(), context.throttle().maxFetchBytes());
+        int maxBytes = Math.min(request.maxBytes(), Math.max(1, allowedBytes));
+        var demand = new Demand(request.maxRecords(), request.batchSize(), request.shareAcquireMode() == RECORD_LIMIT);
+        return new ShareRequest.Fetch(
+                added, forgotten, demand, request.maxWaitMs(), Math.min(request.minBytes(), maxBytes), maxBytes);
+    }
+
+    private static ShareFetchResponseData failed(ErrorCode error) {
+        return new ShareFetchResponseData().setErrorCode(error.code());
+    }
+
+    /** Runs on the event loop. The response takes over the records. */
+    private ShareFetchResponseData toWire(
+            ShareCall call, ShareRequest request, ShareResponse response, RequestContext context) {
+        if (!response.error().isNone()) {
+            return failed(response.error());
+        }
+        var wire = new ShareFetchResponseData().setAcquisitionLockTimeoutMs(shares.lockDurationMs(request.groupId()));
+        Map<SharePartitionKey, PartitionData> partitions = new LinkedHashMap<>();
+        call.results(response)
+                .forEach((key, error) -> partitions
+                        .computeIfAbsent(key, ShareFetch::newPartition)
+                        .setAcknowledgeErrorCode(error.code())
+                        .setAcknowledgeErrorMessage(ShareCall.messageOf(error)));
+        long bytes = 0;
+        for (ShareResponse.Delivery delivery : response.deliveries()) {
+            bytes += delivery.records().bytes();
+            addRecords(partitions.computeIfAbsent(delivery.key(), ShareFetch::newPartition), delivery, bytes);
+        }
+        context.throttle().chargeFetch(bytes);
+
+        partitions.forEach((key, partition) -> {
+            if (partition.errorCode() == ErrorCode.NOT_LEADER_OR_FOLLOWER.code()) {
+                nameLeader(key, partition, wire);
+            }
+            topicOf(wire, key).partitions().add(partition);
+        });
+        return wire;
+    }
+
+    private static PartitionData newPartition(SharePartitionKey key) {
+        return new PartitionData().setPartitionIndex(key.partition()).setRecords(MemoryRecords.EMPTY);
+    }
+
+    private void addRecords(PartitionData partition, ShareResponse.Delivery delivery, long bytesOfResponse) {
+        try {
+            partition.setErrorCode(delivery.error().code()).setRecords(recordsOf(delivery.records(), bytesOfResponse));
+        } catch (IOException e) {
+            // The locks expire, and the next read of these records reports the cause.
+            partition.setErrorCode(ErrorCode.KAFKA_STORAGE_ERROR.code());
+            return;
+        }
+        for (var each : delivery.acquired()) {
+            partition
+                    .acquiredRecords()
+                    .add(new ShareFetchResponseData.AcquiredRecords()
+                            .setFirstOffset(each.offsets().first())
+                            .setLastOffset(each.offsets().last())
+                            .setDeliveryCount((short) each.deliveryCount()));
+        }
+    }
+
+    /** Copies the records of a small response and those of a log in memory. The kernel sends all others. */
+    private BaseRecords recordsOf(LogSlice slice, long bytesOfResponse) throws IOException {
+        FileChannel file = slice.isEmpty() ? null : slice.file().channel();
+        if (file != null && bytesOfResponse >= lookup.config().current().fetch().sendfileMinBytes()) {
+            return new FileRegionRecords(file, slice.position(), slice.bytes(), slice::release);
+        }
+        try {
+            return MemoryRecords.readableRecords(slice.read());
+        } finally {
+            slice.release();
+        }
+    }
+
+    private void nameLeader(SharePartitionKey key, PartitionData partition, ShareFetchResponseData wire) {
+        CurrentLeader leader = CurrentLeader.of(key, listener);
+        partition.currentLeader().setLeaderId(leader.id()).setLeaderEpoch(leader.epoch());
+        NodeEndpoint endpoint = leader.endpoint();
+        if (endpoint != null && wire.nodeEndpoints().find(endpoint.nodeId()) == null) {
+            wire.nodeEndpoints()
+                    .add(new ShareFetchResponseData.NodeEndpoint()
+                            .setNodeId(endpoint.nodeId())
+                            .setHost(endpoint.host())
+                            .setPort(endpoint.port())
+                            .setRack(endpoint.rack()));
+        }
+    }
+
+    private static ShareFetchableTopicResponse topicOf(ShareFetchResponseData wire, SharePartitionKey key) {
+        Uuid topicId = TopicIds.toWire(key.topicId());
+        ShareFetchableTopicResponse topic = wire.responses().find(topicId);
+        if (topic == null) {
+            topic = new ShareFetchableTopicResponse().setTopicId(topicId);
+            wire.responses().add(topic);
+        }
+        return topic;
+    }
+}
