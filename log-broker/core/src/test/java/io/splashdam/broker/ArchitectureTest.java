@@ -37,13 +37,13 @@ class ArchitectureTest {
             Set.of("telemetry", "monitoring"),
             Set.of("console", "replica", "maintenance", "coordinator.host", "backup.remote"),
             Set.of("peer"),
-            Set.of("metrics", "local"),
-            Set.of("controller", "coordinator.routing"),
+            Set.of("metrics", "local", "share"),
+            Set.of("controller", "share.delivery", "coordinator.routing"),
             Set.of("coordinator.group", "coordinator.transaction"),
             Set.of("coordinator.group.offset"),
             Set.of("coordinator.group.streams", "coordinator.group.share"),
             Set.of("coordinator.group.consumer"),
-            Set.of("coordinator.group.classic"),
+            Set.of("coordinator.group.classic", "coordinator.share"),
             Set.of("coordinator", "coordinator.assignor", "quorum", "follower", "access", "quota"),
             Set.of("ring"),
             Set.of("partition", "config", "log.repair"),
@@ -74,8 +74,10 @@ class ArchitectureTest {
         "io.splashdam.broker.cluster..",
         "io.splashdam.broker.observe..",
         "io.splashdam.broker.limit..",
+        "io.splashdam.broker.share.delivery..",
         "io.splashdam.broker.coordinator.assignor..",
         "io.splashdam.broker.coordinator.group..",
+        "io.splashdam.broker.coordinator.share..",
         "io.splashdam.broker.coordinator.transaction.."
     };
 
