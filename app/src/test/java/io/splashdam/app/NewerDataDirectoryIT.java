@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The directories contain nothing but their version, so that any file or folder that is created stands out. */
 @Timeout(120)
 class NewerDataDirectoryIT {
-    private static final String[] REFUSAL = {"format version 3", "reads up to 2", "use the newer version"};
+    private static final String[] REFUSAL = {"format version 4", "reads up to 3", "use the newer version"};
 
     @TempDir
     Path temp;
@@ -61,7 +61,7 @@ class NewerDataDirectoryIT {
     private Map<Path, String> write(String file) throws IOException {
         Path path = temp.resolve("data").resolve(file);
         Files.createDirectories(path.getParent());
-        Files.write(path, CheckedText.encode("format.version=3\n").array());
+        Files.write(path, CheckedText.encode("format.version=4\n").array());
         return content();
     }
 

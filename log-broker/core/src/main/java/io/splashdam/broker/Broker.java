@@ -81,6 +81,7 @@ public final class Broker implements AutoCloseable {
     private final GroupConfigChanges groupSettings;
     private final Coordinators coordinators;
     private final SharePartitions shares;
+    private final ShareGroupActivation shareActivation;
     private final LocalClient client;
     private final BrokerShutdown shutdown;
     private final Supervisor supervisor;
@@ -121,6 +122,7 @@ public final class Broker implements AutoCloseable {
         image = loaded.image();
         startup.applyMetadata(image, security, monitoring);
         recoveryReport = startup.recoverLogs(directory, loaded);
+        Replicas.raiseFormat(directory, image);
         monitoring.onRecovered(recoveryReport, descriptors);
 
         quotas = new ClientQuotas(config().quota(), () -> image.security(), () -> System.nanoTime() / 1_000_000);
@@ -136,6 +138,7 @@ public final class Broker implements AutoCloseable {
         coordinators.start(startup.expiryClock()::read).forEach(supervisor::add);
         shares = startup.createSharePartitions(this::image, coordinators, monitoring);
 
+        shareActivation = new ShareGroupActivation(this::image, controller, topics, peers);
         ClusterClient clusterClient = startup.createClusterClient(loaded, this::image);
         client = startup.createClient(this::image, ring, topics, coordinators, security, clusterClient);
         UnreadOffsets unread = new UnreadOffsets(this::image, groups(), peers);
@@ -334,6 +337,16 @@ public final class Broker implements AutoCloseable {
     /** Returns the verifier for the first writes of transactions. */
     public TransactionVerifier verifier() {
         return coordinators.verifier();
+    }
+
+    /** Returns the step that precedes the first share group. */
+    public ShareGroupActivation shareActivation() {
+        return shareActivation;
+    }
+
+    /** Returns the start offsets and the lag of share groups. */
+    public ShareOffsets shareOffsets() {
+        return new ShareOffsets(this::image, partitions, sharePersister(), peers);
     }
 
     /** Returns the group coordinator. It creates {@code __consumer_offsets} when the first group needs it. */

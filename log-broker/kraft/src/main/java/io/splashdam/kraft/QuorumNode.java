@@ -74,7 +74,6 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
     private final QuorumDirectory directory;
     private final NodeAuthentication authentication;
     private final ClientSecurity toControllers;
-    private final ClientSecurity toBrokers;
     private final RaftNode raft;
     private final ControllerChannel requests;
     private volatile boolean isClosed;
@@ -114,7 +113,7 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
             authentication =
                     components.add(new NodeAuthentication(new DynamicBrokerConfig(config), new AuditLog(clock), clock));
             toControllers = authentication.client(cluster.controllerListenerName());
-            toBrokers = cluster.isBroker() ? authentication.client(cluster.interBrokerListener()) : toControllers;
+            ClientSecurity toBrokers = cluster.isBroker() ? authentication.client(cluster.interBrokerListener()) : toControllers;
             convertSingleNode(disk, clock);
             console = components.add(new NodeConsole(config, authentication, supervisor, waiting::reason));
             directory.load();
@@ -247,7 +246,7 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
         while (true) {
             try {
                 Compatibility.checkAcls(raft.image().get(), config.authorizer());
-                Compatibility.check(raft.image().get(), config, toBrokers);
+                Compatibility.check(raft.image().get(), config);
                 return;
             } catch (JoinRefusedException e) {
                 close();

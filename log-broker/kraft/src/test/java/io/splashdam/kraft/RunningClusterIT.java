@@ -66,12 +66,12 @@ class RunningClusterIT {
                             "kraft.version",
                             "transaction.version",
                             "group.version",
-                            "streams.version",
+                            "streams.version", "share.version",
                             "eligible.leader.replicas.version");
-            var share = Map.of("share.version", new FeatureUpdate((short) 1, FeatureUpdate.UpgradeType.UPGRADE));
+            var share = Map.of("share.version", new FeatureUpdate((short) 2, FeatureUpdate.UpgradeType.UPGRADE));
             assertThatThrownBy(direct.updateFeatures(share, new UpdateFeaturesOptions())
                             .all()::get)
-                    .hasMessageContaining("does not support");
+                    .hasMessageContaining("only supports versions 0-1");
         }
         assertThat(cluster.broker(1).image().brokerConfigs("")).containsEntry("min.insync.replicas", "2");
     }

@@ -208,7 +208,7 @@ class AdministrationIT {
         short level = finalized.get("metadata.version").maxVersionLevel();
         update("metadata.version", level).get();
         assertFails(update("metadata.version", (short) (level + 1)), InvalidUpdateVersionException.class);
-        assertFails(update("share.version", (short) 1), InvalidUpdateVersionException.class);
+        assertFails(update("share.version", (short) 2), InvalidUpdateVersionException.class);
     }
 
     private KafkaFuture<Void> update(String feature, short level) {

@@ -348,6 +348,11 @@ public final class ClusterImage {
         return features;
     }
 
+    /** Returns whether the feature {@code share.version} is on, as it always is on a single node. */
+    public boolean allowsShareGroups() {
+        return !isCluster() || features().levels().getOrDefault(Features.SHARE_VERSION, 0) > 0;
+    }
+
     /**
      * Returns an epoch that increases with each change of a feature and with each start. Clients use the features with
      * the highest epoch.

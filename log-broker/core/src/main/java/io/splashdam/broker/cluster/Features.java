@@ -10,6 +10,9 @@ import java.util.Map;
  * @param changes the number of changes
  */
 public record Features(Map<String, Integer> levels, int changes) {
+    /** The name of the feature that enables share groups. */
+    public static final String SHARE_VERSION = "share.version";
+
     static final Features DEFAULTS = new Features(Map.of(), 0);
 
     /** Returns the level of {@code transaction.version}. The default is 2. */

@@ -5,8 +5,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The version of each container of stored data. docs/internals/formats.md lists what each version covers, and when it is raised. */
 public enum FormatVersion {
-    /** Format 1 was never released. Its single nodes hashed group ids differently from Kafka (ADR 24). */
-    DATA_DIRECTORY(2, "or another directory"),
+    /**
+     * Format 1 was never released. Its single nodes hashed group ids differently from Kafka (ADR 24). Format 3 has share
+     * groups. A directory without them is written as format 2.
+     */
+    DATA_DIRECTORY(3, "or another directory"),
     /** Format 2 stores a segment in several files. A backup without such a segment is written as format 1. */
     BACKUP(2, "or another backup"),
     SAVEPOINT(1, "or another savepoint"),

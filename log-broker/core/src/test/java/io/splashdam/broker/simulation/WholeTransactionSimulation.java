@@ -528,7 +528,7 @@ final class WholeTransactionSimulation {
                 GroupListener.NONE,
                 () -> image,
                 Budgets.unlimited(),
-                GroupCoordinatorFixture.swapFile());
+                GroupCoordinatorFixture.swapFile(), new ManualPersister());
         TransactionCoordinator transactions = new TransactionCoordinator(
                 settings.transaction(),
                 ShardPartitioner.of(2),

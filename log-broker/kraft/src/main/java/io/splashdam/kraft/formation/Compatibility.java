@@ -24,8 +24,7 @@ import org.apache.kafka.metadata.VersionRange;
 
 /** Refuses a cluster that uses what this broker does not support. */
 public final class Compatibility {
-    /** The first version that filters by the type of group. */
-    private static final int LIST_GROUPS_VERSION = 5;
+    private static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
 
     private Compatibility() {}
 
@@ -40,20 +39,16 @@ public final class Compatibility {
         }
     }
 
-    /** Checks the metadata and the groups of a cluster that a broker joins for the first time. */
-    public static void check(MetadataImage image, BrokerConfig config, ClientSecurity toBrokers) throws IOException {
+    /** Checks the metadata of a cluster that a broker joins for the first time. */
+    public static void check(MetadataImage image, BrokerConfig config) throws JoinRefusedException {
         checkTopics(image);
+checkGroups(image);
         String listener = Objects.requireNonNull(config.cluster()).interBrokerListener();
         List<BrokerRegistration> brokers = image.cluster().brokers().values().stream()
                 .filter(broker -> broker.id() != config.nodeId() && !broker.fenced())
                 .toList();
         for (BrokerRegistration broker : brokers) {
             checkListeners(broker, listener, config);
-        }
-        if (FeatureLevels.allowsShareGroups(image.features().finalizedVersions())) {
-            for (BrokerRegistration broker : brokers) {
-                checkGroups(broker.node(listener).orElseThrow(), listener, toBrokers);
-            }
         }
     }
 
@@ -96,28 +91,13 @@ public final class Compatibility {
         }
     }
 
-    /** Kafka enables share groups by default, so only the brokers can tell whether they are in use. */
-    private static void checkGroups(Node broker, String listener, ClientSecurity security) throws IOException {
-        var request = new ListGroupsRequestData().setTypesFilter(List.of("share"));
-        var address = new Endpoint(listener, broker.host(), broker.port());
-        ListGroupsResponseData response;
-        try (var connection = new BlockingConnection(address, security)) {
-            response = (ListGroupsResponseData) connection.send(request, LIST_GROUPS_VERSION);
-        } catch (IOException e) {
-            throw new IOException(
-                    "broker " + broker.id() + " does not answer at " + address.address() + " (" + FailureText.of(e)
-                            + ")",
-                    e);
-        }
-        if (response.errorCode() != Errors.NONE.code()) {
-            throw new IOException(
-                    "broker " + broker.id() + " cannot list its groups (" + Errors.forCode(response.errorCode()) + ")");
-        }
-        if (!response.groups().isEmpty()) {
-            var group = response.groups().get(0);
-            throw new JoinRefusedException("the cluster has the " + group.groupType() + " group " + group.groupId()
-                    + ", but such groups are not supported yet: delete them before this broker joins,"
-                    + " which loses their offsets");
+    private static void checkGroups(MetadataImage image) throws JoinRefusedException {
+        for (ConfigResource resource : image.configs().resourceData().keySet()) {
+            String topic = image.configs().configMapForResource(resource).getOrDefault(DEAD_LETTER_TOPIC, "");
+            if (resource.type() == ConfigResource.Type.GROUP && !topic.isBlank()) {
+                throw new JoinRefusedException("the group " + resource.name() + " has " + DEAD_LETTER_TOPIC + "=" + topic
+                        + ", but dead letter topics of share groups are not supported: remove the setting before this broker joins");
+            }
         }
     }
 }

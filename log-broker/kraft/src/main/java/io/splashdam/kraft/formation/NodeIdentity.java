@@ -44,7 +44,7 @@ public record NodeIdentity(
 
     Fields toFields() {
         return new Fields()
-                .with(DirectoryFormat.KEY, FormatVersion.DATA_DIRECTORY.current())
+                .with(DirectoryFormat.KEY, DirectoryFormat.WITHOUT_SHARE_GROUPS)
                 .with("node.id", nodeId)
                 .with("directory.id", directoryId)
                 .with("cluster.id", clusterId)

@@ -17,23 +17,18 @@ public final class FeatureLevels {
     private FeatureLevels() {}
 
     /**
-     * Returns the levels that a broker registers. They include share groups, because Kafka enables them by
-     * default and would reject the broker otherwise.
+     * Returns the levels that a broker registers. They include the level for dead letter topics of share groups, because
+     * a cluster of Kafka may have it without using it, and would reject the broker otherwise.
      */
     public static Map<String, VersionRange> ofBroker() {
         return new TreeMap<>(QuorumFeatures.defaultSupportedFeatureMap(false));
     }
 
-    /** Returns the levels that a controller accepts. Share groups cannot be enabled. */
+    /** Returns the levels that a controller accepts. Dead letter topics cannot be enabled. */
     public static Map<String, VersionRange> ofController() {
         Map<String, VersionRange> features = ofBroker();
-        features.remove(SHARE_GROUPS);
+        features.put(SHARE_GROUPS, VersionRange.of(0, 1));
         return features;
-    }
-
-    /** Returns whether share groups are enabled. */
-    public static boolean allowsShareGroups(Map<String, Short> finalized) {
-        return finalized.getOrDefault(SHARE_GROUPS, (short) 0) > 0;
     }
 
     /** Returns the first records of a new cluster. */
@@ -48,7 +43,7 @@ public final class FeatureLevels {
                         Feature.GROUP_VERSION.featureName(),
                         (short) 1,
                         Feature.STREAMS_VERSION.featureName(),
-                        (short) 1),
+                        (short) 1, SHARE_GROUPS, (short) 1),
                 "Splashdam");
     }
 

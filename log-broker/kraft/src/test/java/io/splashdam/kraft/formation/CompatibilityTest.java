@@ -41,6 +41,13 @@ class CompatibilityTest {
     }
 
     @Test
+    void groupWithADeadLetterTopicIsRefused() {
+        assertRefused(
+                Images.setting(ConfigResource.Type.GROUP, "g", "errors.deadletterqueue.topic.name", "dlq.jobs"),
+                "the group g has errors.deadletterqueue.topic.name=dlq.jobs");
+    }
+
+    @Test
     void listenerWithAnotherProtocolIsRefused() {
         var broker = new RegisterBrokerRecord().setBrokerId(2).setFenced(false);
         broker.endPoints()
@@ -54,8 +61,7 @@ class CompatibilityTest {
         MetadataImage image = Images.after(Images.withTopics("t"), record);
         assertThatThrownBy(() -> Compatibility.check(
                         image,
-                        BrokerConfig.of(Map.of("controller.quorum.bootstrap.servers", "localhost:9093")),
-                        ClientSecurity.PLAINTEXT))
+                        BrokerConfig.of(Map.of("controller.quorum.bootstrap.servers", "localhost:9093"))))
                 .isInstanceOf(JoinRefusedException.class)
                 .hasMessageContaining(reason);
     }

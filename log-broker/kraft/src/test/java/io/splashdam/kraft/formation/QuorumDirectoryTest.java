@@ -90,12 +90,12 @@ class QuorumDirectoryTest {
     void newerFormatIsNotRepairedAlthoughItsChecksumIsUnknown() throws Exception {
         for (String path :
                 List.of(QuorumDirectory.IDENTITY, QuorumDirectory.IDENTITY + ".copy", "splashdam.properties")) {
-            Path file = Files.writeString(root.resolve(path), "format.version=3\nsha=1\n");
+            Path file = Files.writeString(root.resolve(path), "format.version=4\nsha=1\n");
 
             assertThatThrownBy(() -> load(1))
-                    .hasMessageContainingAll("format version 3", "reads up to 2", "use the newer version");
+                    .hasMessageContainingAll("format version 4", "reads up to 3", "use the newer version");
 
-            assertThat(file).hasContent("format.version=3\nsha=1\n");
+            assertThat(file).hasContent("format.version=4\nsha=1\n");
             Files.delete(file);
             assertThat(load(1)).isEqualTo(MEMBER);
         }
@@ -106,7 +106,7 @@ class QuorumDirectoryTest {
         Path file = root.resolve(QuorumDirectory.IDENTITY);
         String sound = Files.readString(file);
         assertThat(sound).contains("format.version=2");
-        Files.writeString(file, sound.replace("format.version=2", "format.version=3"));
+        Files.writeString(file, sound.replace("format.version=2", "format.version=4"));
 
         assertThat(load(1)).isEqualTo(MEMBER);
 

@@ -1,6 +1,7 @@
 package io.splashdam.server.forward;
 
 import io.splashdam.broker.access.Caller;
+import io.splashdam.broker.cluster.Features;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
@@ -174,6 +175,15 @@ public final class ForwardingController implements Controller {
 
     @Override
     public CompletableFuture<Outcome> setTransactionVersion(int level, FeatureChange how, boolean validateOnly) {
+        return setFeature(TransactionVersion.FEATURE, level, how, validateOnly, image -> image.features().transactionVersion() == level);
+    }
+
+    @Override
+    public CompletableFuture<Outcome> enableShareGroups() {
+        return setFeature(Features.SHARE_VERSION, 1, FeatureChange.UPGRADE, false, ClusterImage::allowsShareGroups);
+    }
+
+    private CompletableFuture<Outcome> setFeature(String feature, int level, FeatureChange how, boolean validateOnly, Predicate<ClusterImage> isSet) {
         byte upgradeType = switch (how) {
             case UPGRADE -> 1;
             case SAFE_DOWNGRADE -> 2;
@@ -183,13 +193,13 @@ public final class ForwardingController implements Controller {
                 new UpdateFeaturesRequestData().setValidateOnly(validateOnly).setTimeoutMs(TIMEOUT_MS);
         request.featureUpdates()
                 .add(new FeatureUpdateKey()
-                        .setFeature(TransactionVersion.FEATURE)
+                        .setFeature(feature)
                         .setMaxVersionLevel((short) level)
                         .setUpgradeType(upgradeType));
         return client.call(request, UPDATE_FEATURES_VERSION, UpdateFeaturesResponseData.class, response -> {
             Outcome outcome = ControllerClient.outcomeOf(response.errorCode(), response.errorMessage());
             return published.awaitChange(
-                    outcome, validateOnly, image -> image.features().transactionVersion() == level);
+                    outcome, validateOnly, isSet);
         });
     }
 

@@ -198,6 +198,13 @@ public final class NetworkPeers implements Peers, Supervised {
     }
 
     @Override
+    public CompletableFuture<Boolean> servesShareGroups(int brokerId) {
+        short apiKey = new ShareGroupHeartbeatRequestData().apiKey();
+        return send(brokerId, new ApiVersionsRequestData(), (short) 0)
+                .thenApply(response -> ((ApiVersionsResponseData) response).apiKeys().find(apiKey) != null);
+    }
+
+    @Override
     public BrokerRequests clientRequests() {
         return new ClientRequests(this, clientSettings);
     }

@@ -1,5 +1,6 @@
 package io.splashdam.server.wire;
 
+import io.splashdam.broker.cluster.Features;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.TransactionVersion;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,9 @@ public enum Feature {
     GROUP_VERSION("group.version", 1, 1),
     /** Level 1 is the streams protocol (KIP-1071), which Kafka Streams with group.protocol=streams requires. */
     STREAMS_VERSION("streams.version", 1, 1),
+    /** Level 1 is share groups (KIP-932). Level 2, which adds dead letter topics, is not supported. */
+    SHARE_VERSION(Features.SHARE_VERSION, 1, 1),
+
     /**
      * At level 2, the producer epoch is increased with each transaction, and Produce requests add partitions to the
      * transaction (KIP-890). Older clients work as before.

@@ -140,6 +140,8 @@ enum KafkaApi {
     DESCRIBE_TOPIC_PARTITIONS(75, 0, 0, 0),
     SHARE_FETCH(78, 1, 2, 0),
     SHARE_ACKNOWLEDGE(79, 1, 2, 0),
+    SHARE_GROUP_HEARTBEAT(76, 1, 1, 0),
+    SHARE_GROUP_DESCRIBE(77, 1, 1, 0),
     ADD_RAFT_VOTER(80, 0, 1, 0),
     REMOVE_RAFT_VOTER(81, 0, 0, 0),
     INITIALIZE_SHARE_GROUP_STATE(83, 0, 0, 0),
@@ -149,6 +151,9 @@ enum KafkaApi {
     READ_SHARE_GROUP_STATE_SUMMARY(87, 0, 1, 0),
     STREAMS_GROUP_HEARTBEAT(88, 0, 1, 0),
     STREAMS_GROUP_DESCRIBE(89, 0, 1, 0),
+    DESCRIBE_SHARE_GROUP_OFFSETS(90, 0, 1, 0),
+    ALTER_SHARE_GROUP_OFFSETS(91, 0, 0, 0),
+    DELETE_SHARE_GROUP_OFFSETS(92, 0, 0, 0),
     STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE(93, 0, 0, 0),
     UNREGISTER_CONTROLLER(94, 0, 0, 0);
 
@@ -282,6 +287,11 @@ enum KafkaApi {
             case DESCRIBE_PRODUCERS -> new DescribeProducersRequestData();
             case CONSUMER_GROUP_HEARTBEAT -> new ConsumerGroupHeartbeatRequestData();
             case CONSUMER_GROUP_DESCRIBE -> new ConsumerGroupDescribeRequestData();
+            case SHARE_GROUP_HEARTBEAT -> new ShareGroupHeartbeatRequestData();
+            case SHARE_GROUP_DESCRIBE -> new ShareGroupDescribeRequestData();
+            case DESCRIBE_SHARE_GROUP_OFFSETS -> new DescribeShareGroupOffsetsRequestData();
+            case ALTER_SHARE_GROUP_OFFSETS -> new AlterShareGroupOffsetsRequestData();
+            case DELETE_SHARE_GROUP_OFFSETS -> new DeleteShareGroupOffsetsRequestData();
             case STREAMS_GROUP_HEARTBEAT -> new StreamsGroupHeartbeatRequestData();
             case STREAMS_GROUP_DESCRIBE -> new StreamsGroupDescribeRequestData();
             case STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE -> new StreamsGroupTopologyDescriptionUpdateRequestData();

@@ -114,7 +114,7 @@ public final class Coordinators implements LeadershipListener, AutoCloseable {
                 broker.groupListener(),
                 broker.image(),
                 broker.budgets(),
-                broker.swapFile());
+                broker.swapFile(), shareRouter);
         markers = new TransactionMarkers(leaders, guards, broker.ring(), groups, broker.clock());
         router = new MarkerRouter(leaders, markers, peers);
         transactions = new TransactionCoordinator(

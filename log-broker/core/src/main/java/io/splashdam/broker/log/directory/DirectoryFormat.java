@@ -16,6 +16,11 @@ import java.util.regex.Pattern;
 public final class DirectoryFormat {
     public static final String KEY = "format.version";
 
+    /** The format of a directory until it has share groups. Splashdam 0.2.0 reads it. */
+    public static final int WITHOUT_SHARE_GROUPS = 2;
+
+    static final int WITH_SHARE_GROUPS = 3;
+
     /** A node that is only a controller does not have the first file, and a single node does not have the others. */
     private static final List<String> FILES =
             List.of(DirectoryIdentity.FILE, "quorum/node.properties", "quorum/node.properties.copy");
@@ -30,10 +35,12 @@ public final class DirectoryFormat {
             Matcher version = VERSION.matcher(UTF_8.decode(LogFiles.read(disk, path)));
             if (version.find()) {
                 String found = version.group();
-                // If the checksum is that of our own version, the number is merely damaged. Any other mismatch may be
+                // If the checksum is that of a known version, the number is merely damaged. Any other mismatch may be
                 // part of the newer format.
-                String own = version.replaceFirst(String.valueOf(FormatVersion.DATA_DIRECTORY.current()));
-                if (CheckedText.decode(UTF_8.encode(own)) == null) {
+                boolean isDamaged = IntStream.rangeClosed(WITHOUT_SHARE_GROUPS, FormatVersion.DATA_DIRECTORY.current())
+                        .mapToObj(known -> version.replaceFirst(String.valueOf(known)))
+                        .anyMatch(text -> CheckedText.decode(UTF_8.encode(text)) != null);
+                if (!isDamaged) {
                     check(disk, found);
                 }
             }

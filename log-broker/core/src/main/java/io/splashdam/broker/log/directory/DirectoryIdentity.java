@@ -25,12 +25,11 @@ import org.slf4j.LoggerFactory;
  * The file {@code splashdam.properties}: the cluster and node that own a data directory, and its format. It is written
  * before all other files.
  */
-record DirectoryIdentity(String clusterId, int nodeId, long journalId, boolean isReplicated) {
+record DirectoryIdentity(int format, String clusterId, int nodeId, long journalId, boolean isReplicated) {
     static final String FILE = "splashdam.properties";
 
     private static final Logger log = LoggerFactory.getLogger(DirectoryIdentity.class);
 
-    private static final int FORMAT = FormatVersion.DATA_DIRECTORY.current();
 
     /** A file that Apache Kafka writes to each of its data directories. */
     private static final String OF_KAFKA = "meta.properties";
@@ -71,7 +70,7 @@ record DirectoryIdentity(String clusterId, int nodeId, long journalId, boolean i
             clusterId = PartitionMetadata.encode(new UUID(random.nextLong(), random.nextLong()));
         }
         long journalId = JournalScan.findJournalId(disk, random.nextLong());
-        return new DirectoryIdentity(clusterId, config.nodeId(), journalId, config.isReplicated()).write(disk);
+        return new DirectoryIdentity(DirectoryFormat.WITHOUT_SHARE_GROUPS, clusterId, config.nodeId(), journalId, config.isReplicated()).write(disk);
     }
 
     private static CorruptLogException damaged(String what) {
@@ -79,7 +78,12 @@ record DirectoryIdentity(String clusterId, int nodeId, long journalId, boolean i
     }
 
     private DirectoryIdentity replicated() {
-        return new DirectoryIdentity(clusterId, nodeId, journalId, true);
+        return new DirectoryIdentity(format, clusterId, nodeId, journalId, true);
+    }
+
+    /** Stores a format unless the directory has that one or a later one, and returns the resulting identity. */
+    DirectoryIdentity raiseFormat(int required, Disk disk) throws IOException {
+        return format >= required ? this : new DirectoryIdentity(required, clusterId, nodeId, journalId, isReplicated).write(disk);
     }
 
     /** Replaces the file, and returns this object. */
@@ -91,7 +95,7 @@ record DirectoryIdentity(String clusterId, int nodeId, long journalId, boolean i
 
     private String text() {
         return "# Identifies the owner of this data directory. Do not edit.\n"
-                + "format.version=" + FORMAT + "\ncluster.id=" + clusterId
+                + "format.version=" + format + "\ncluster.id=" + clusterId
                 + "\nnode.id=" + nodeId + "\njournal.id=" + journalId + "\n"
                 + (isReplicated ? "replicated=true\n" : "");
     }
@@ -102,7 +106,7 @@ record DirectoryIdentity(String clusterId, int nodeId, long journalId, boolean i
         long format = number(properties, DirectoryFormat.KEY);
         DirectoryFormat.check(disk, String.valueOf(format));
         // The key marks a directory whose conversion from format 1 was interrupted.
-        if (format < FORMAT || properties.containsKey("misplaced.keys")) {
+        if (format < DirectoryFormat.WITHOUT_SHARE_GROUPS || properties.containsKey("misplaced.keys")) {
             throw new DirectoryUnusableException("data=" + disk + " has data of format.version=1, which no release"
                     + " of Splashdam reads: use the build that wrote it, or another directory");
         }
@@ -123,7 +127,7 @@ record DirectoryIdentity(String clusterId, int nodeId, long journalId, boolean i
             throw new DirectoryUnusableException("data=" + disk + " holds replicas of cluster.id=" + clusterId
                     + ", which a single node cannot serve: choose another directory");
         }
-        return new DirectoryIdentity(clusterId, nodeId, number(properties, "journal.id"), isReplicated);
+        return new DirectoryIdentity((int) format, clusterId, nodeId, number(properties, "journal.id"), isReplicated);
     }
 
     private static long number(Properties properties, String key) throws CorruptLogException {

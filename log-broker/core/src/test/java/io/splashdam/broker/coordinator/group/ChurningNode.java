@@ -94,7 +94,7 @@ final class ChurningNode {
                     return image;
                 },
                 budgets,
-                swapFile);
+                swapFile, new ManualPersister());
         transactions = new TransactionCoordinator(
                 config.transaction(),
                 partitioner,

@@ -67,6 +67,7 @@ public final class GroupCoordinatorFixture {
     final int partitions;
     private final List<GroupShard> shards = new ArrayList<>();
     private final List<@Nullable GroupShard> live = new ArrayList<>();
+    final ManualPersister persister = new ManualPersister();
     final Budgets budgets;
     long nowMs;
     long wallMs;
@@ -144,8 +145,7 @@ public final class GroupCoordinatorFixture {
                 }),
                 ShardPartitioner.of(partitions),
                 swap,
-                config.consumer(),
-                Owner.NONE);
+                config.consumer(), persister, Owner.NONE);
         for (int partition = 0; partition < partitions; partition++) {
             coordinator.elect(partition, 0, new Watched(log));
         }

@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
@@ -269,6 +270,27 @@ final class KafkaGroupCoordinator {
                     .setErrorCode(Errors.forException(e).code())
                     .setErrorMessage(e.getMessage()));
         }
+    }
+
+    /** Sends a heartbeat of a share group, and confirms the initialization that it begins. */
+    ShareGroupHeartbeatResponseData heartbeat(ShareGroupHeartbeatRequestData request) {
+        try {
+            var result = commit(shard.shareGroupHeartbeat(context(1), request));
+            result.getValue().ifPresent(parameters -> {
+                Map<Uuid, Set<Integer>> partitions = new HashMap<>();
+                for (var topic : parameters.groupTopicPartitionData().topicsData()) {
+                    partitions.put(topic.topicId(), topic.partitions().stream().map(each -> each.partition()).collect(Collectors.toSet()));
+                }
+                commit(shard.initializeShareGroupState(request.groupId(), partitions));
+            });
+            return result.getKey();
+        } catch (ApiException e) {
+            return new ShareGroupHeartbeatResponseData().setErrorCode(Errors.forException(e).code());
+        }
+    }
+
+    void forgetShareState(UUID topicId) {
+        commit(shard.maybeCleanupShareGroupState(Set.of(new Uuid(topicId.getMostSignificantBits(), topicId.getLeastSignificantBits()))));
     }
 
     String streamsState(String groupId) {

@@ -16,7 +16,7 @@ import org.apache.kafka.common.message.DeleteGroupsResponseData.DeletableGroupRe
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
- * DeleteGroups (key 42), versions 0 to 3: deletes empty groups of both protocols with their offsets.
+ * DeleteGroups (key 42), versions 0 to 3: deletes empty groups of all types, with their offsets or share state.
  *
  * <p>Version 1 adds the throttle time. Version 2 is flexible. Version 3 adds error messages.
  *

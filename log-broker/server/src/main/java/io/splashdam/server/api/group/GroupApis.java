@@ -55,6 +55,8 @@ public final class GroupApis {
         routes.add(47, OffsetDeleteRequestData.class, new OffsetDelete(images, groups));
         routes.add(68, ConsumerGroupHeartbeatRequestData.class, new ConsumerGroupHeartbeat(groups));
         routes.add(69, ConsumerGroupDescribeRequestData.class, new ConsumerGroupDescribe(images, admin));
+        routes.add(76, ShareGroupHeartbeatRequestData.class, new ShareGroupHeartbeat(broker.shareActivation(), groups));
+        routes.add(77, ShareGroupDescribeRequestData.class, new ShareGroupDescribe(images, groups.shares()));
         routes.add(
                 88,
                 StreamsGroupHeartbeatRequestData.class,
@@ -63,6 +65,9 @@ public final class GroupApis {
                 89,
                 StreamsGroupDescribeRequestData.class,
                 new StreamsGroupDescribe(images, admin, reports.descriptions()));
+        routes.add(90, DescribeShareGroupOffsetsRequestData.class, new DescribeShareGroupOffsets(images, groups.shares(), broker.shareOffsets()));
+        routes.add(91, AlterShareGroupOffsetsRequestData.class, new AlterShareGroupOffsets(images, broker.shareActivation(), groups));
+        routes.add(92, DeleteShareGroupOffsetsRequestData.class, new DeleteShareGroupOffsets(images, groups.shares()));
         routes.add(
                 93,
                 StreamsGroupTopologyDescriptionUpdateRequestData.class,

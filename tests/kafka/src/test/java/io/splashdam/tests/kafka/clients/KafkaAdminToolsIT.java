@@ -83,7 +83,7 @@ class KafkaAdminToolsIT {
     void apiVersionsAreShown() throws Exception {
         assertThat(tool("BrokerApiVersionsCommand").out())
                 .contains("DescribeQuorum(55): 0 to 2", "DescribeTopicPartitions(75): 0")
-                .contains("StreamsGroupHeartbeat(88): 0 to 1", "ShareGroupHeartbeat(76): UNSUPPORTED");
+                .contains("StreamsGroupHeartbeat(88): 0 to 1", "ShareGroupHeartbeat(76): 1");
     }
 
     private Outcome tool(String name, Object... arguments) throws Exception {

@@ -19,6 +19,13 @@ public record ShareGroupDescription(
                 ErrorCode.NONE, null, group.groupId(), group.state(), group.epoch(), group.assignmentEpoch(), List.copyOf(group.members()), group.statePartitions().initialized());
     }
 
+    /** Returns the initialized partitions, sorted by topic id and number. */
+    public List<SharePartitionKey> sharePartitions() {
+        List<SharePartitionKey> keys = new ArrayList<>();
+        initialized.partitions().forEach((topicId, numbers) -> numbers.forEach(number -> keys.add(new SharePartitionKey(groupId, topicId, number))));
+        return keys;
+    }
+
     /** Returns the description for an error. */
     public static ShareGroupDescription failed(ErrorCode error, @Nullable String message, String groupId) {
         return new ShareGroupDescription(error, message, groupId, "", 0, 0, List.of(), Assignment.EMPTY);

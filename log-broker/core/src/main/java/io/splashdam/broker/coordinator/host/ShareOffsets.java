@@ -1,0 +1,75 @@
+package io.splashdam.broker.coordinator.host;
+
+import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.partition.Partitions;
+import io.splashdam.broker.peer.Peers;
+/**
+ * Finds out how far share groups have come, from the share coordinator and from the leader of each partition (KIP-1226).
+ *
+ * <p>Thread-safe; no method blocks.
+ */
+public final class ShareOffsets {
+    private final Supplier<ClusterImage> images;
+    private final Partitions partitions;
+    private final SharePersister persister;
+    private final @Nullable Peers peers;
+
+    /**
+     * Holds the progress of a share partition. Unknown numbers are {@link ShareState#UNKNOWN}.
+     *
+     * @param startOffset all records before it are complete. It is unknown until the first fetch or a reset
+     * @param lag the number of offsets up to the high watermark that are not complete
+     * @param exhaustedCount the number of records that have used up their deliveries
+     */
+    public record Position(SharePartitionKey key, ErrorCode error, long startOffset, int leaderEpoch, long lag, long exhaustedCount) {
+        /** Returns a position of which nothing is known. */
+        public static Position unknown(SharePartitionKey key, ErrorCode error) {
+            return new Position(key, error, ShareState.UNKNOWN, 0, ShareState.UNKNOWN, 0);
+        }
+    }
+
+    /** @param peers null on a single node */
+    public ShareOffsets(Supplier<ClusterImage> images, Partitions partitions, SharePersister persister, @Nullable Peers peers) {
+        this.images = images;
+        this.partitions = partitions;
+        this.persister = persister;
+        this.peers = peers;
+    }
+
+    /** Returns the positions of initialized share partitions, in the order of the keys. */
+    public CompletionStage<List<Position>> of(List<SharePartitionKey> keys) {
+        return Slices.map(keys, key -> persister.readSummary(key).thenCompose(summary -> positionOf(key, summary)));
+    }
+
+    /** The high watermark is read after the state, so that it covers all records that the state counts. */
+    private CompletionStage<Position> positionOf(SharePartitionKey key, SharePersister.Result summary) {
+        ShareState state = summary.state();
+        LongFunction<Position> withLag = lag -> new Position(key, summary.error(), state.startOffset(), summary.leaderEpoch(), lag, state.exhaustedCount());
+        if (state.startOffset() == ShareState.UNKNOWN || state.deliveryCompleteCount() == ShareState.UNKNOWN) {
+            return CompletableFuture.completedFuture(withLag.apply(ShareState.UNKNOWN));
+        }
+        return highWatermark(key)
+                .thenApply(end -> Math.max(0, end - state.startOffset() - state.deliveryCompleteCount()))
+                .exceptionally(leaderUnavailable -> (long) ShareState.UNKNOWN)
+                .thenApply(withLag::apply);
+    }
+
+    private CompletionStage<Long> highWatermark(SharePartitionKey key) {
+        Partition local = partitions.leader(key.topicId(), key.partition());
+        if (local != null) {
+            return CompletableFuture.completedFuture(local.highWatermark());
+        }
+        ClusterImage image = images.get();
+        TopicImage topic = image.topic(key.topicId());
+        if (peers == null || topic == null) {
+            return CompletableFuture.failedFuture(new IllegalStateException("The topic of " + key + " was deleted"));
+        }
+        return peers.clientRequests()
+                .listOffset(
+                        image.partition(topic, key.partition()).leader(),
+                        new TopicPartition(topic.name(), key.partition()),
+                        BrokerRequests.LATEST,
+                        IsolationLevel.READ_UNCOMMITTED);
+    }
+}
