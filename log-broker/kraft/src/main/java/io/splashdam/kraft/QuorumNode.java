@@ -113,7 +113,8 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
             authentication =
                     components.add(new NodeAuthentication(new DynamicBrokerConfig(config), new AuditLog(clock), clock));
             toControllers = authentication.client(cluster.controllerListenerName());
-            ClientSecurity toBrokers = cluster.isBroker() ? authentication.client(cluster.interBrokerListener()) : toControllers;
+            ClientSecurity toBrokers =
+                    cluster.isBroker() ? authentication.client(cluster.interBrokerListener()) : toControllers;
             convertSingleNode(disk, clock);
             console = components.add(new NodeConsole(config, authentication, supervisor, waiting::reason));
             directory.load();

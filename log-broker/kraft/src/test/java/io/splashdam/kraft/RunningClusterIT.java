@@ -66,7 +66,8 @@ class RunningClusterIT {
                             "kraft.version",
                             "transaction.version",
                             "group.version",
-                            "streams.version", "share.version",
+                            "streams.version",
+                            "share.version",
                             "eligible.leader.replicas.version");
             var share = Map.of("share.version", new FeatureUpdate((short) 2, FeatureUpdate.UpgradeType.UPGRADE));
             assertThatThrownBy(direct.updateFeatures(share, new UpdateFeaturesOptions())

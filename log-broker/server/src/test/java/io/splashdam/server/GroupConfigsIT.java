@@ -68,7 +68,7 @@ class GroupConfigsIT {
     void groupConfigOverridesTheFileAndIsKept() throws Exception {
         assertThat(describe(GROUP).entries())
                 .extracting(ConfigEntry::name)
-                .hasSize(10)
+                .hasSize(19)
                 .contains(SESSION, HEARTBEAT, "consumer.assignment.interval.ms", "streams.num.standby.replicas");
         assertEntry(HEARTBEAT, "6000", ConfigSource.STATIC_BROKER_CONFIG);
         alter(OpType.SET, HEARTBEAT, "7s").get();

@@ -10,6 +10,7 @@ import io.splashdam.broker.coordinator.GroupListener;
 import io.splashdam.broker.coordinator.ShardPartitioner;
 import io.splashdam.broker.coordinator.group.GroupCoordinator;
 import io.splashdam.broker.coordinator.group.GroupCoordinatorFixture;
+import io.splashdam.broker.coordinator.group.ManualPersister;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsRequest;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsResponse;
 import io.splashdam.broker.coordinator.host.ShardLogs;
@@ -528,7 +529,8 @@ final class WholeTransactionSimulation {
                 GroupListener.NONE,
                 () -> image,
                 Budgets.unlimited(),
-                GroupCoordinatorFixture.swapFile(), new ManualPersister());
+                GroupCoordinatorFixture.swapFile(),
+                new ManualPersister());
         TransactionCoordinator transactions = new TransactionCoordinator(
                 settings.transaction(),
                 ShardPartitioner.of(2),

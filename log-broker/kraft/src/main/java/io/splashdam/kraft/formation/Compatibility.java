@@ -2,22 +2,13 @@ package io.splashdam.kraft.formation;
 
 import io.splashdam.broker.config.AuthorizerConfig;
 import io.splashdam.broker.config.BrokerConfig;
-import io.splashdam.broker.config.Endpoint;
 import io.splashdam.broker.config.ListenerConfig;
-import io.splashdam.broker.failure.FailureText;
 import io.splashdam.kraft.metadata.FeatureLevels;
-import io.splashdam.kraft.rpc.BlockingConnection;
-import io.splashdam.server.login.ClientSecurity;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
-import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.message.ListGroupsRequestData;
-import org.apache.kafka.common.message.ListGroupsResponseData;
-import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.metadata.BrokerRegistration;
 import org.apache.kafka.metadata.VersionRange;
@@ -42,7 +33,7 @@ public final class Compatibility {
     /** Checks the metadata of a cluster that a broker joins for the first time. */
     public static void check(MetadataImage image, BrokerConfig config) throws JoinRefusedException {
         checkTopics(image);
-checkGroups(image);
+        checkGroups(image);
         String listener = Objects.requireNonNull(config.cluster()).interBrokerListener();
         List<BrokerRegistration> brokers = image.cluster().brokers().values().stream()
                 .filter(broker -> broker.id() != config.nodeId() && !broker.fenced())
@@ -95,8 +86,9 @@ checkGroups(image);
         for (ConfigResource resource : image.configs().resourceData().keySet()) {
             String topic = image.configs().configMapForResource(resource).getOrDefault(DEAD_LETTER_TOPIC, "");
             if (resource.type() == ConfigResource.Type.GROUP && !topic.isBlank()) {
-                throw new JoinRefusedException("the group " + resource.name() + " has " + DEAD_LETTER_TOPIC + "=" + topic
-                        + ", but dead letter topics of share groups are not supported: remove the setting before this broker joins");
+                throw new JoinRefusedException(
+                        "the group " + resource.name() + " has " + DEAD_LETTER_TOPIC + "=" + topic
+                                + ", but dead letter topics of share groups are not supported: remove the setting before this broker joins");
             }
         }
     }

@@ -43,7 +43,9 @@ public final class FeatureLevels {
                         Feature.GROUP_VERSION.featureName(),
                         (short) 1,
                         Feature.STREAMS_VERSION.featureName(),
-                        (short) 1, SHARE_GROUPS, (short) 1),
+                        (short) 1,
+                        SHARE_GROUPS,
+                        (short) 1),
                 "Splashdam");
     }
 

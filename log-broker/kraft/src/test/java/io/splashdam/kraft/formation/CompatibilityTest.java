@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.kraft.metadata.Images;
-import io.splashdam.server.login.ClientSecurity;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -60,8 +59,7 @@ class CompatibilityTest {
     private static void assertRefused(ApiMessage record, String reason) {
         MetadataImage image = Images.after(Images.withTopics("t"), record);
         assertThatThrownBy(() -> Compatibility.check(
-                        image,
-                        BrokerConfig.of(Map.of("controller.quorum.bootstrap.servers", "localhost:9093"))))
+                        image, BrokerConfig.of(Map.of("controller.quorum.bootstrap.servers", "localhost:9093"))))
                 .isInstanceOf(JoinRefusedException.class)
                 .hasMessageContaining(reason);
     }

@@ -1,9 +1,9 @@
 package io.splashdam.server.forward;
 
 import io.splashdam.broker.access.Caller;
-import io.splashdam.broker.cluster.Features;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.cluster.Features;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.TransactionVersion;
 import io.splashdam.broker.controller.ConfigUpdate;
@@ -18,6 +18,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
@@ -175,7 +176,12 @@ public final class ForwardingController implements Controller {
 
     @Override
     public CompletableFuture<Outcome> setTransactionVersion(int level, FeatureChange how, boolean validateOnly) {
-        return setFeature(TransactionVersion.FEATURE, level, how, validateOnly, image -> image.features().transactionVersion() == level);
+        return setFeature(
+                TransactionVersion.FEATURE,
+                level,
+                how,
+                validateOnly,
+                image -> image.features().transactionVersion() == level);
     }
 
     @Override
@@ -183,7 +189,8 @@ public final class ForwardingController implements Controller {
         return setFeature(Features.SHARE_VERSION, 1, FeatureChange.UPGRADE, false, ClusterImage::allowsShareGroups);
     }
 
-    private CompletableFuture<Outcome> setFeature(String feature, int level, FeatureChange how, boolean validateOnly, Predicate<ClusterImage> isSet) {
+    private CompletableFuture<Outcome> setFeature(
+            String feature, int level, FeatureChange how, boolean validateOnly, Predicate<ClusterImage> isSet) {
         byte upgradeType = switch (how) {
             case UPGRADE -> 1;
             case SAFE_DOWNGRADE -> 2;
@@ -198,8 +205,7 @@ public final class ForwardingController implements Controller {
                         .setUpgradeType(upgradeType));
         return client.call(request, UPDATE_FEATURES_VERSION, UpdateFeaturesResponseData.class, response -> {
             Outcome outcome = ControllerClient.outcomeOf(response.errorCode(), response.errorMessage());
-            return published.awaitChange(
-                    outcome, validateOnly, isSet);
+            return published.awaitChange(outcome, validateOnly, isSet);
         });
     }
 

@@ -1,7 +1,7 @@
 package io.splashdam.server.wire;
 
-import io.splashdam.broker.cluster.Features;
 import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.Features;
 import io.splashdam.broker.cluster.TransactionVersion;
 import org.jspecify.annotations.Nullable;
 

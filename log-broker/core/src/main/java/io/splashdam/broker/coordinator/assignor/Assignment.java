@@ -2,12 +2,14 @@ package io.splashdam.broker.coordinator.assignor;
 
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /**
  * Holds a set of partitions, by topic id. Immutable and sorted; contains no topic without partitions. Two assignments
@@ -38,7 +40,8 @@ public record Assignment(SortedMap<UUID, SortedSet<Integer>> partitions) {
     public Assignment plus(Assignment other) {
         Map<UUID, SortedSet<Integer>> sum = new TreeMap<>();
         for (Assignment part : List.of(this, other)) {
-            part.partitions.forEach((topicId, numbers) -> sum.computeIfAbsent(topicId, id -> new TreeSet<>()).addAll(numbers));
+            part.partitions.forEach((topicId, numbers) ->
+                    sum.computeIfAbsent(topicId, id -> new TreeSet<>()).addAll(numbers));
         }
         return of(sum);
     }
@@ -46,7 +49,11 @@ public record Assignment(SortedMap<UUID, SortedSet<Integer>> partitions) {
     /** Returns the partitions that are in this assignment, but not in the other one. */
     public Assignment minus(Assignment other) {
         Map<UUID, List<Integer>> rest = new TreeMap<>();
-        partitions.forEach((topicId, numbers) -> rest.put(topicId, numbers.stream().filter(number -> !other.of(topicId).contains(number)).toList()));
+        partitions.forEach((topicId, numbers) -> rest.put(
+                topicId,
+                numbers.stream()
+                        .filter(number -> !other.of(topicId).contains(number))
+                        .toList()));
         return of(rest);
     }
 

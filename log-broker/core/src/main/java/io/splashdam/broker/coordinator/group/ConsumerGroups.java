@@ -128,7 +128,8 @@ final class ConsumerGroups {
         if (group == null && store.epochGroup(request.groupId()) != null) {
             return ConsumerHeartbeatResponse.failed(
                     ErrorCode.GROUP_ID_NOT_FOUND,
-                    "Group " + request.groupId() + " is a streams group or a share group. Give the consumer another group.id.");
+                    "Group " + request.groupId()
+                            + " is a streams group or a share group. Give the consumer another group.id.");
         }
         if (request.isLeaving()) {
             return group == null ? notFound(request.groupId()) : leave(group, request, decisionBuilder);

@@ -39,7 +39,7 @@ public final class GroupAdmin {
     GroupAdmin(GroupRequests requests, ShareGroupRequests shares, GroupSwap swap, ConsumerGroupConfig config) {
         this.requests = requests;
         this.shares = shares;
-this.swap = swap;
+        this.swap = swap;
         this.config = config;
     }
 
@@ -187,11 +187,12 @@ this.swap = swap;
 
     private CompletionStage<ErrorCode> deleteGroup(String groupId) {
         CompletionStage<ErrorCode> ofOtherTypes = requests.submit(
-                        groupId,
-                        RequestSize.BASE_BYTES,
-                        (shard, pendingRequest, now) -> shard.delete(groupId, pendingRequest, now),
-                        error -> error);
-        return ofOtherTypes.thenCompose(error -> error == ErrorCode.GROUP_ID_NOT_FOUND ? shares.deleteGroup(groupId) : ofOtherTypes);
+                groupId,
+                RequestSize.BASE_BYTES,
+                (shard, pendingRequest, now) -> shard.delete(groupId, pendingRequest, now),
+                error -> error);
+        return ofOtherTypes.thenCompose(
+                error -> error == ErrorCode.GROUP_ID_NOT_FOUND ? shares.deleteGroup(groupId) : ofOtherTypes);
     }
 
     /**

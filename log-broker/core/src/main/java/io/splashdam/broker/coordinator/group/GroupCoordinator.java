@@ -37,6 +37,7 @@ import io.splashdam.broker.coordinator.group.offset.FetchOffsetsResponse;
 import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatRequest;
 import io.splashdam.broker.coordinator.group.streams.StreamsHeartbeatResponse;
 import io.splashdam.broker.coordinator.group.streams.StreamsRequestCheck;
+import io.splashdam.broker.coordinator.share.SharePersister;
 import io.splashdam.broker.limit.Budgets;
 import io.splashdam.broker.limit.Owner;
 import java.util.List;
@@ -91,14 +92,15 @@ public final class GroupCoordinator extends Coordinator {
             GroupListener listener,
             Supplier<ClusterImage> images,
             Budgets budgets,
-            SwapFile swapFile, SharePersister persister) {
+            SwapFile swapFile,
+            SharePersister persister) {
         super(THREAD_NAME);
         CoordinatorRuntimeConfig limits = new CoordinatorRuntimeConfig(
                 config.pendingMaxBytes(), maxBatchBytes, CoordinatorRuntimeConfig.RELOAD_BACKOFF_MS);
         this.config = config.consumer();
         this.partitioner = partitioner;
         this.owner = Owner.NONE;
-this.persister = persister;
+        this.persister = persister;
         this.swap = new GroupSwap(budgets, swapFile, random, listener);
         this.runtime = new CoordinatorRuntime<>(
                 limits,
@@ -114,10 +116,11 @@ this.persister = persister;
             ShardPartitioner partitioner,
             GroupSwap swap,
             ConsumerGroupConfig config,
-            SharePersister persister, Owner owner) {
+            SharePersister persister,
+            Owner owner) {
         super(THREAD_NAME);
         this.owner = owner;
-this.persister = persister;
+        this.persister = persister;
         this.runtime = runtime;
         this.partitioner = partitioner;
         this.config = config;

@@ -11,6 +11,7 @@ import io.splashdam.broker.coordinator.group.consumer.ConsumerMember;
 import io.splashdam.broker.coordinator.group.consumer.MemberSubscription;
 import io.splashdam.broker.coordinator.group.consumer.OwnedPartitions;
 import io.splashdam.broker.coordinator.group.offset.GroupStore;
+import io.splashdam.broker.coordinator.group.share.ShareGroup;
 import io.splashdam.broker.coordinator.group.streams.StreamsGroup;
 import io.splashdam.broker.limit.Owner;
 import java.util.ArrayList;

@@ -104,7 +104,8 @@ public final class GroupShard implements CoordinatorShard {
                 config, maxDecisionBytes, store, groups, classicRebalance, random, listener, images, memory.members());
         this.streams = new StreamsGroups(
                 config.streams(), maxDecisionBytes, store, groups, random, listener, images, memory.members());
-        this.shares = new ShareGroups(config.share(), maxDecisionBytes, store, groups::containsKey, listener, images, memory.members());
+        this.shares = new ShareGroups(
+                config.share(), maxDecisionBytes, store, groups::containsKey, listener, images, memory.members());
         this.swap = swap;
         this.idle = new IdleGroups(store, memory, classics, consumers, expiry, images, swap);
         swap.add(idle);
@@ -181,7 +182,7 @@ public final class GroupShard implements CoordinatorShard {
         classics.onLoaded(decisionBuilder);
         consumers.onLoaded(now);
         streams.onLoaded(now);
-shares.onLoaded(decisionBuilder);
+        shares.onLoaded(decisionBuilder);
         expiry.start(now);
         ClusterImage image = images.get();
         for (String groupId : store.groupsWithOffsets()) {
@@ -215,7 +216,7 @@ shares.onLoaded(decisionBuilder);
         ClassicGroup group = other == null ? classics.get(request.groupId()) : null;
         ErrorCode error = classics.check(request);
         boolean isTaken = other != null && !(other.isEmpty() && other.commitsOffsets());
- if (error.isNone() && isTaken) {
+        if (error.isNone() && isTaken) {
             if (!(other instanceof ConsumerGroup consumerGroup)) {
                 return Decision.respond(pendingRequest, JoinResponse.failed(ErrorCode.INCONSISTENT_GROUP_PROTOCOL, ""));
             }
@@ -351,7 +352,7 @@ shares.onLoaded(decisionBuilder);
     Decision topicDeleted(String topic, PendingRequest<ErrorCode> pendingRequest, ClockReading now) {
         DecisionBuilder decisionBuilder = new DecisionBuilder(now);
         DeletedTopics.deleteOffsets(topic, store, images.get(), decisionBuilder);
-shares.forgetDeletedTopics(decisionBuilder);
+        shares.forgetDeletedTopics(decisionBuilder);
         decisionBuilder.respond(pendingRequest, ErrorCode.NONE);
         return decisionBuilder.decision();
     }
@@ -460,8 +461,8 @@ shares.forgetDeletedTopics(decisionBuilder);
     }
 
     ShareGroups shares() {
-return shares;
-}
+        return shares;
+    }
 
     IdleGroups idle() {
         return idle;

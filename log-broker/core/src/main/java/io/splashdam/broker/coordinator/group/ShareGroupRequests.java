@@ -1,8 +1,35 @@
 package io.splashdam.broker.coordinator.group;
 
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.coordinator.Decision;
+import io.splashdam.broker.coordinator.DecisionBuilder;
 import io.splashdam.broker.coordinator.Operation;
+import io.splashdam.broker.coordinator.RecordString;
+import io.splashdam.broker.coordinator.RequestSize;
+import io.splashdam.broker.coordinator.Slices;
+import io.splashdam.broker.coordinator.group.share.ShareDraft;
+import io.splashdam.broker.coordinator.group.share.ShareGroupDescription;
+import io.splashdam.broker.coordinator.group.share.ShareHeartbeatRequest;
+import io.splashdam.broker.coordinator.group.share.ShareHeartbeatResponse;
+import io.splashdam.broker.coordinator.group.share.StateChange;
+import io.splashdam.broker.coordinator.group.share.StateChanges;
+import io.splashdam.broker.coordinator.share.SharePartitionKey;
+import io.splashdam.broker.coordinator.share.SharePersister;
 import io.splashdam.broker.limit.Owner;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Handles the requests for share groups, whose state the share coordinator stores. A change of that state has three
  * steps: the shard begins it, the {@link SharePersister} carries it out, and the shard records the result. What {@link
@@ -22,7 +49,10 @@ public final class ShareGroupRequests {
     public record Changed(ErrorCode error, @Nullable String message, Map<SharePartitionKey, ErrorCode> partitions) {
         /** Returns the error of the request, or else of the first partition that has one. */
         public ErrorCode firstError() {
-            return Stream.concat(Stream.of(error), partitions.values().stream()).filter(each -> !each.isNone()).findFirst().orElse(ErrorCode.NONE);
+            return Stream.concat(Stream.of(error), partitions.values().stream())
+                    .filter(each -> !each.isNone())
+                    .findFirst()
+                    .orElse(ErrorCode.NONE);
         }
     }
 
@@ -54,31 +84,44 @@ public final class ShareGroupRequests {
     /** Describes a group. */
     public CompletionStage<ShareGroupDescription> describe(String groupId) {
         if (groupId.isEmpty()) {
-            return CompletableFuture.completedFuture(ShareGroupDescription.failed(ErrorCode.INVALID_GROUP_ID, null, groupId));
+            return CompletableFuture.completedFuture(
+                    ShareGroupDescription.failed(ErrorCode.INVALID_GROUP_ID, null, groupId));
         }
         return requests.submit(
                 groupId,
                 RequestSize.BASE_BYTES,
-                (shard, pendingRequest, now) -> Decision.respond(pendingRequest, shard.shares().describe(groupId)),
+                (shard, pendingRequest, now) ->
+                        Decision.respond(pendingRequest, shard.shares().describe(groupId)),
                 error -> ShareGroupDescription.failed(error, null, groupId));
     }
 
     /** Sets start offsets of a group without members, and forgets the deliveries. Creates the group if necessary. */
     public CompletionStage<Changed> alterOffsets(String groupId, Map<SharePartitionKey, Long> startOffsets) {
-        return change(groupId, true, startOffsets.size(), (draft, image) -> StateChanges.beginReset(draft, startOffsets, image));
+        return change(
+                groupId,
+                true,
+                startOffsets.size(),
+                (draft, image) -> StateChanges.beginReset(draft, startOffsets, image));
     }
 
     /** Deletes the state of a group without members for some topics. Topics without state are not in the result. */
     public CompletionStage<Changed> deleteOffsets(String groupId, Set<UUID> topicIds) {
-        return change(groupId, false, topicIds.size(), (draft, image) -> StateChanges.beginOffsetDeletion(draft, topicIds, image));
+        return change(
+                groupId,
+                false,
+                topicIds.size(),
+                (draft, image) -> StateChanges.beginOffsetDeletion(draft, topicIds, image));
     }
 
     /** Deletes a group without members, and its state. */
     CompletionStage<ErrorCode> deleteGroup(String groupId) {
-        return change(groupId, false, 0, StateChanges::beginGroupDeletion).thenApply(Changed::firstError).thenApply(error -> error == ErrorCode.INVALID_GROUP_ID ? ErrorCode.GROUP_ID_NOT_FOUND : error);
+        return change(groupId, false, 0, StateChanges::beginGroupDeletion)
+                .thenApply(Changed::firstError)
+                .thenApply(error -> error == ErrorCode.INVALID_GROUP_ID ? ErrorCode.GROUP_ID_NOT_FOUND : error);
     }
 
-    private CompletionStage<Changed> change(String groupId, boolean mayCreate, int elements, BiFunction<ShareDraft, ClusterImage, StateChange> begin) {
+    private CompletionStage<Changed> change(
+            String groupId, boolean mayCreate, int elements, BiFunction<ShareDraft, ClusterImage, StateChange> begin) {
         if (groupId.isEmpty() || !RecordString.fits(groupId)) {
             return CompletableFuture.completedFuture(new Changed(ErrorCode.INVALID_GROUP_ID, null, Map.of()));
         }
@@ -93,25 +136,41 @@ public final class ShareGroupRequests {
     }
 
     private CompletionStage<Changed> carryOut(StateChange change) {
-        return Slices.map(List.copyOf(change.startOffsets().entrySet()), each -> persist(change, each.getKey(), each.getValue())
-                        .thenApply(error -> Map.entry(each.getKey(), error)))
+        return Slices.map(
+                        List.copyOf(change.startOffsets().entrySet()),
+                        each -> persist(change, each.getKey(), each.getValue())
+                                .thenApply(error -> Map.entry(each.getKey(), error)))
                 .thenCompose(results -> complete(change, results));
     }
 
     private CompletionStage<ErrorCode> persist(StateChange change, SharePartitionKey key, long startOffset) {
-        return change.isDeletion() ? persister.delete(key) : persister.initialize(key, change.stateEpoch(), startOffset);
+        return change.isDeletion()
+                ? persister.delete(key)
+                : persister.initialize(key, change.stateEpoch(), startOffset);
     }
 
-    private CompletionStage<Changed> complete(StateChange change, List<Map.Entry<SharePartitionKey, ErrorCode>> results) {
+    private CompletionStage<Changed> complete(
+            StateChange change, List<Map.Entry<SharePartitionKey, ErrorCode>> results) {
         Map<SharePartitionKey, ErrorCode> errors = new LinkedHashMap<>();
         results.forEach(result -> errors.put(result.getKey(), result.getValue()));
-        Set<SharePartitionKey> failed = results.stream().filter(result -> !result.getValue().isNone()).map(Map.Entry::getKey).collect(Collectors.toSet());
+        Set<SharePartitionKey> failed = results.stream()
+                .filter(result -> !result.getValue().isNone())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
         // A request without a size is not refused when the coordinator is overloaded, so the change always ends.
-        return submit(change.groupId(), 0, (groups, decisionBuilder) -> groups.complete(change, failed, decisionBuilder), error -> error)
+        return submit(
+                        change.groupId(),
+                        0,
+                        (groups, decisionBuilder) -> groups.complete(change, failed, decisionBuilder),
+                        error -> error)
                 .thenApply(error -> new Changed(error, null, errors));
     }
 
-    private <R> CompletionStage<R> submit(String groupId, int sizeBytes, BiFunction<ShareGroups, DecisionBuilder, R> operation, Function<ErrorCode, R> failure) {
+    private <R> CompletionStage<R> submit(
+            String groupId,
+            int sizeBytes,
+            BiFunction<ShareGroups, DecisionBuilder, R> operation,
+            Function<ErrorCode, R> failure) {
         Operation<GroupShard, R> decide = (shard, pendingRequest, now) -> {
             shard.memory().members().claim(groupId, owner, now.wallMs());
             DecisionBuilder decisionBuilder = new DecisionBuilder(now);

@@ -1,5 +1,34 @@
 package io.splashdam.broker.coordinator.group;
 
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.config.ShareGroupConfig;
+import io.splashdam.broker.coordinator.DecisionBuilder;
+import io.splashdam.broker.coordinator.GroupListener;
+import io.splashdam.broker.coordinator.GroupMemory;
+import io.splashdam.broker.coordinator.group.consumer.ConsumerTimers;
+import io.splashdam.broker.coordinator.group.consumer.GroupError;
+import io.splashdam.broker.coordinator.group.consumer.TimerQueue;
+import io.splashdam.broker.coordinator.group.offset.GroupStore;
+import io.splashdam.broker.coordinator.group.share.ShareDraft;
+import io.splashdam.broker.coordinator.group.share.ShareGroup;
+import io.splashdam.broker.coordinator.group.share.ShareGroupDescription;
+import io.splashdam.broker.coordinator.group.share.ShareHeartbeat;
+import io.splashdam.broker.coordinator.group.share.ShareHeartbeatRequest;
+import io.splashdam.broker.coordinator.group.share.ShareHeartbeatResponse;
+import io.splashdam.broker.coordinator.group.share.StateChange;
+import io.splashdam.broker.coordinator.group.share.StateChanges;
+import io.splashdam.broker.coordinator.share.SharePartitionKey;
+import io.splashdam.broker.limit.KeyedLedger;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The share groups in one partition of {@code __consumer_offsets}. Finds the group for a request, evaluates the request on
  * a draft, and manages the timers and the changes of state that are in progress. A share group neither replaces a group of
@@ -15,7 +44,8 @@ final class ShareGroups {
     static final int INITIALIZE_BACKOFF_MS = 500;
 
     /** Clients retry after this error, without searching for the coordinator. */
-    private static final GroupError BUSY = new GroupError(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, "The offsets of the group are being changed. Try again.");
+    private static final GroupError BUSY = new GroupError(
+            ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, "The offsets of the group are being changed. Try again.");
 
     private final ShareGroupConfig config;
     private final int maxDecisionBytes;
@@ -52,7 +82,10 @@ final class ShareGroups {
      *
      * @param change the change that the caller must carry out and pass to {@link #complete}; null if there is an error
      */
-    record Begun(ErrorCode error, @Nullable String message, @Nullable StateChange change) {
+    record Begun(
+            ErrorCode error,
+            @Nullable String message,
+            @Nullable StateChange change) {
         static Begun refused(GroupError groupError) {
             return new Begun(groupError.error(), groupError.message(), null);
         }
@@ -78,7 +111,8 @@ final class ShareGroups {
     /** Starts the timers after a load. Each member gets a full session timeout to send its next heartbeat. */
     void onLoaded(DecisionBuilder decisionBuilder) {
         for (ShareGroup group : store.shareGroups()) {
-            group.members().forEach(member -> renewSession(group.groupId(), member.memberId(), decisionBuilder.nowMs()));
+            group.members()
+                    .forEach(member -> renewSession(group.groupId(), member.memberId(), decisionBuilder.nowMs()));
         }
         forgetDeletedTopics(decisionBuilder);
     }
@@ -143,7 +177,8 @@ final class ShareGroups {
         int intervalMs = config.heartbeatIntervalMs().effective(own);
         if (heartbeat.isWaitingForPartitions()) {
             // The interval is a quarter of the time waited so far, so that a long wait causes few heartbeats.
-            intervalMs = (int) Math.min(intervalMs, Math.max(MIN_HEARTBEAT_INTERVAL_MS, (nowMs - groupTimes.newTopicsAtMs) / 4));
+            intervalMs = (int)
+                    Math.min(intervalMs, Math.max(MIN_HEARTBEAT_INTERVAL_MS, (nowMs - groupTimes.newTopicsAtMs) / 4));
         }
         return new Answer(heartbeat.response(intervalMs), change);
     }
@@ -152,16 +187,19 @@ final class ShareGroups {
         ShareGroup before = draft.original();
         ShareGroup after = draft.group();
         if (after.epoch() > before.epoch()) {
-            String reason = request.isJoining() ? "member " + request.memberId() + " joins" : "its partitions have changed";
+            String reason =
+                    request.isJoining() ? "member " + request.memberId() + " joins" : "its partitions have changed";
             listener.onRebalanceStarted(after.groupId(), before.epoch(), reason);
         }
         if (after.assignmentEpoch() > before.assignmentEpoch()) {
-            listener.onGeneration(after.groupId(), after.assignmentEpoch(), after.members().size());
+            listener.onGeneration(
+                    after.groupId(), after.assignmentEpoch(), after.members().size());
         }
     }
 
     private void renewSession(String groupId, String memberId, long nowMs) {
-        long deadlineMs = nowMs + config.sessionTimeoutMs().effective(images.get().groupConfigs(groupId));
+        long deadlineMs =
+                nowMs + config.sessionTimeoutMs().effective(images.get().groupConfigs(groupId));
         timers.of(groupId).setSessionDeadline(memberId, deadlineMs);
         timers.wakeUpBy(groupId, deadlineMs);
     }
@@ -184,7 +222,11 @@ final class ShareGroups {
      *
      * @param mayCreate whether the group is created if it does not exist
      */
-    Begun begin(String groupId, boolean mayCreate, BiFunction<ShareDraft, ClusterImage, StateChange> begin, DecisionBuilder decisionBuilder) {
+    Begun begin(
+            String groupId,
+            boolean mayCreate,
+            BiFunction<ShareDraft, ClusterImage, StateChange> begin,
+            DecisionBuilder decisionBuilder) {
         ShareGroup group = find(groupId, mayCreate);
         if (group == null) {
             return Begun.refused(notFound(groupId));
@@ -224,12 +266,15 @@ final class ShareGroups {
     }
 
     /** Appends the records of a draft and notes its change, unless they exceed a limit. */
-    private @Nullable GroupError commit(ShareDraft draft, @Nullable StateChange change, DecisionBuilder decisionBuilder) {
+    private @Nullable GroupError commit(
+            ShareDraft draft, @Nullable StateChange change, DecisionBuilder decisionBuilder) {
         String groupId = draft.group().groupId();
         if (draft.sizeBytes() > maxDecisionBytes) {
             return GroupError.TOO_LARGE;
         }
-        long before = store.shareGroup(groupId) == null ? -GroupMemory.ELEMENT_BYTES : draft.original().sizeBytes();
+        long before = store.shareGroup(groupId) == null
+                ? -GroupMemory.ELEMENT_BYTES
+                : draft.original().sizeBytes();
         if (!memory.admit(groupId, draft.group().sizeBytes() - before)) {
             return GroupError.outOfMemory(memory.budget());
         }
@@ -245,7 +290,8 @@ final class ShareGroups {
     ShareGroupDescription describe(String groupId) {
         ShareGroup group = store.shareGroup(groupId);
         return group == null
-                ? ShareGroupDescription.failed(ErrorCode.GROUP_ID_NOT_FOUND, notFound(groupId).message(), groupId)
+                ? ShareGroupDescription.failed(
+                        ErrorCode.GROUP_ID_NOT_FOUND, notFound(groupId).message(), groupId)
                 : ShareGroupDescription.of(group);
     }
 

@@ -114,7 +114,8 @@ public final class Coordinators implements LeadershipListener, AutoCloseable {
                 broker.groupListener(),
                 broker.image(),
                 broker.budgets(),
-                broker.swapFile(), shareRouter);
+                broker.swapFile(),
+                shareRouter);
         markers = new TransactionMarkers(leaders, guards, broker.ring(), groups, broker.clock());
         router = new MarkerRouter(leaders, markers, peers);
         transactions = new TransactionCoordinator(

@@ -1,10 +1,23 @@
 package io.splashdam.broker.coordinator.host;
 
-import io.splashdam.broker.controller.Controller;
-import io.splashdam.broker.controller.Topics;
-import io.splashdam.broker.controller.Controller.Outcome;
+import io.splashdam.broker.cluster.BrokerImage;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.Membership;
+import io.splashdam.broker.controller.Controller;
+import io.splashdam.broker.controller.Controller.Outcome;
+import io.splashdam.broker.controller.Topics;
+import io.splashdam.broker.coordinator.Slices;
+import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.peer.Peers;
+import io.splashdam.broker.supervision.RepeatLog;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Prepares a node or cluster for its first share group (ADR 201). It checks that all brokers serve share groups, raises
  * {@code share.version}, and creates {@code __share_group_state}. Earlier releases cannot be used afterwards.
@@ -15,7 +28,9 @@ public final class ShareGroupActivation {
     private static final RepeatLog log = RepeatLog.of(ShareGroupActivation.class);
     private static final Outcome DONE = new Outcome(ErrorCode.NONE, "", null);
     private static final Outcome DISABLED = new Outcome(
-            ErrorCode.UNSUPPORTED_VERSION, "Share groups are disabled in this cluster. Set the feature share.version to 1.", null);
+            ErrorCode.UNSUPPORTED_VERSION,
+            "Share groups are disabled in this cluster. Set the feature share.version to 1.",
+            null);
 
     private final Supplier<ClusterImage> images;
     private final Controller controller;
@@ -23,10 +38,12 @@ public final class ShareGroupActivation {
     private final @Nullable Peers peers;
 
     /** The attempt that concurrent requests share. */
-    private final AtomicReference<CompletableFuture<Outcome>> attempt = new AtomicReference<>(CompletableFuture.completedFuture(DONE));
+    private final AtomicReference<CompletableFuture<Outcome>> attempt =
+            new AtomicReference<>(CompletableFuture.completedFuture(DONE));
 
     /** @param peers null on a single node */
-    public ShareGroupActivation(Supplier<ClusterImage> images, Controller controller, Topics topics, @Nullable Peers peers) {
+    public ShareGroupActivation(
+            Supplier<ClusterImage> images, Controller controller, Topics topics, @Nullable Peers peers) {
         this.images = images;
         this.controller = controller;
         this.topics = topics;
@@ -42,14 +59,18 @@ public final class ShareGroupActivation {
         CompletableFuture<Outcome> next = new CompletableFuture<>();
         CompletableFuture<Outcome> current = attempt.updateAndGet(last -> last.isDone() ? next : last);
         if (current.equals(next)) {
-            activate(image).whenComplete((outcome, failure) -> next.complete(reported(failure == null ? outcome : unavailable(FailureText.of(failure)))));
+            activate(image)
+                    .whenComplete((outcome, failure) ->
+                            next.complete(reported(failure == null ? outcome : unavailable(FailureText.of(failure)))));
         }
         return current;
     }
 
     private CompletionStage<Outcome> activate(ClusterImage image) {
         return checkBrokers(image)
-                .thenCompose(checked -> checked.isDone() && !image.allowsShareGroups() ? enable() : CompletableFuture.completedFuture(checked))
+                .thenCompose(checked -> checked.isDone() && !image.allowsShareGroups()
+                        ? enable()
+                        : CompletableFuture.completedFuture(checked))
                 .thenCompose(enabled -> enabled.isDone() ? createTopic() : CompletableFuture.completedFuture(enabled));
     }
 
@@ -66,7 +87,10 @@ public final class ShareGroupActivation {
                 .map(BrokerImage::id)
                 .toList();
         return Slices.map(brokerIds, brokerId -> check(brokerId, peers))
-                .thenApply(outcomes -> outcomes.stream().filter(each -> !each.isDone()).findFirst().orElse(DONE));
+                .thenApply(outcomes -> outcomes.stream()
+                        .filter(each -> !each.isDone())
+                        .findFirst()
+                        .orElse(DONE));
     }
 
     private static CompletionStage<Outcome> check(int brokerId, Peers peers) {
@@ -81,13 +105,15 @@ public final class ShareGroupActivation {
     private CompletionStage<Outcome> enable() {
         return controller.enableShareGroups().thenApply(outcome -> switch (outcome.error()) {
             case NONE -> DONE;
-            case INVALID_UPDATE_VERSION -> unsupported("Not all nodes support share groups. Upgrade them. " + outcome.message());
+            case INVALID_UPDATE_VERSION ->
+                unsupported("Not all nodes support share groups. Upgrade them. " + outcome.message());
             default -> unavailable(outcome.message());
         });
     }
 
     private CompletionStage<Outcome> createTopic() {
-        return topics.findOrCreateShareState().thenApply(outcome -> outcome.isDone() ? DONE : unavailable(outcome.message()));
+        return topics.findOrCreateShareState()
+                .thenApply(outcome -> outcome.isDone() ? DONE : unavailable(outcome.message()));
     }
 
     /** Logs a refusal, because clients do not show its message. */

@@ -1,9 +1,25 @@
 package io.splashdam.broker.coordinator.host;
 
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.coordinator.Slices;
+import io.splashdam.broker.coordinator.share.SharePartitionKey;
+import io.splashdam.broker.coordinator.share.SharePersister;
+import io.splashdam.broker.coordinator.share.ShareState;
+import io.splashdam.broker.local.BrokerRequests;
+import io.splashdam.broker.partition.IsolationLevel;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.partition.Partitions;
 import io.splashdam.broker.peer.Peers;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Finds out how far share groups have come, from the share coordinator and from the leader of each partition (KIP-1226).
  *
@@ -22,7 +38,8 @@ public final class ShareOffsets {
      * @param lag the number of offsets up to the high watermark that are not complete
      * @param exhaustedCount the number of records that have used up their deliveries
      */
-    public record Position(SharePartitionKey key, ErrorCode error, long startOffset, int leaderEpoch, long lag, long exhaustedCount) {
+    public record Position(
+            SharePartitionKey key, ErrorCode error, long startOffset, int leaderEpoch, long lag, long exhaustedCount) {
         /** Returns a position of which nothing is known. */
         public static Position unknown(SharePartitionKey key, ErrorCode error) {
             return new Position(key, error, ShareState.UNKNOWN, 0, ShareState.UNKNOWN, 0);
@@ -30,7 +47,8 @@ public final class ShareOffsets {
     }
 
     /** @param peers null on a single node */
-    public ShareOffsets(Supplier<ClusterImage> images, Partitions partitions, SharePersister persister, @Nullable Peers peers) {
+    public ShareOffsets(
+            Supplier<ClusterImage> images, Partitions partitions, SharePersister persister, @Nullable Peers peers) {
         this.images = images;
         this.partitions = partitions;
         this.persister = persister;
@@ -45,7 +63,8 @@ public final class ShareOffsets {
     /** The high watermark is read after the state, so that it covers all records that the state counts. */
     private CompletionStage<Position> positionOf(SharePartitionKey key, SharePersister.Result summary) {
         ShareState state = summary.state();
-        LongFunction<Position> withLag = lag -> new Position(key, summary.error(), state.startOffset(), summary.leaderEpoch(), lag, state.exhaustedCount());
+        LongFunction<Position> withLag = lag -> new Position(
+                key, summary.error(), state.startOffset(), summary.leaderEpoch(), lag, state.exhaustedCount());
         if (state.startOffset() == ShareState.UNKNOWN || state.deliveryCompleteCount() == ShareState.UNKNOWN) {
             return CompletableFuture.completedFuture(withLag.apply(ShareState.UNKNOWN));
         }

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Checks {@code format.version}, which covers all files of a data directory, including {@code quorum/}. */
 public final class DirectoryFormat {

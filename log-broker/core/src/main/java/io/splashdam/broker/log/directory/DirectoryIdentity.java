@@ -1,6 +1,5 @@
 package io.splashdam.broker.log.directory;
 
-import io.splashdam.broker.failure.FormatVersion;
 import io.splashdam.broker.log.LogDirectoryConfig;
 import io.splashdam.broker.log.PartitionMetadata;
 import io.splashdam.broker.log.disk.CorruptLogException;
@@ -29,7 +28,6 @@ record DirectoryIdentity(int format, String clusterId, int nodeId, long journalI
     static final String FILE = "splashdam.properties";
 
     private static final Logger log = LoggerFactory.getLogger(DirectoryIdentity.class);
-
 
     /** A file that Apache Kafka writes to each of its data directories. */
     private static final String OF_KAFKA = "meta.properties";
@@ -70,7 +68,13 @@ record DirectoryIdentity(int format, String clusterId, int nodeId, long journalI
             clusterId = PartitionMetadata.encode(new UUID(random.nextLong(), random.nextLong()));
         }
         long journalId = JournalScan.findJournalId(disk, random.nextLong());
-        return new DirectoryIdentity(DirectoryFormat.WITHOUT_SHARE_GROUPS, clusterId, config.nodeId(), journalId, config.isReplicated()).write(disk);
+        return new DirectoryIdentity(
+                        DirectoryFormat.WITHOUT_SHARE_GROUPS,
+                        clusterId,
+                        config.nodeId(),
+                        journalId,
+                        config.isReplicated())
+                .write(disk);
     }
 
     private static CorruptLogException damaged(String what) {
@@ -83,7 +87,9 @@ record DirectoryIdentity(int format, String clusterId, int nodeId, long journalI
 
     /** Stores a format unless the directory has that one or a later one, and returns the resulting identity. */
     DirectoryIdentity raiseFormat(int required, Disk disk) throws IOException {
-        return format >= required ? this : new DirectoryIdentity(required, clusterId, nodeId, journalId, isReplicated).write(disk);
+        return format >= required
+                ? this
+                : new DirectoryIdentity(required, clusterId, nodeId, journalId, isReplicated).write(disk);
     }
 
     /** Replaces the file, and returns this object. */

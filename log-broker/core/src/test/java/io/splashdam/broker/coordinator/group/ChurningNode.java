@@ -94,7 +94,8 @@ final class ChurningNode {
                     return image;
                 },
                 budgets,
-                swapFile, new ManualPersister());
+                swapFile,
+                new ManualPersister());
         transactions = new TransactionCoordinator(
                 config.transaction(),
                 partitioner,

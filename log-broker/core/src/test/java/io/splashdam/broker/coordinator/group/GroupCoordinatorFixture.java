@@ -145,7 +145,9 @@ public final class GroupCoordinatorFixture {
                 }),
                 ShardPartitioner.of(partitions),
                 swap,
-                config.consumer(), persister, Owner.NONE);
+                config.consumer(),
+                persister,
+                Owner.NONE);
         for (int partition = 0; partition < partitions; partition++) {
             coordinator.elect(partition, 0, new Watched(log));
         }

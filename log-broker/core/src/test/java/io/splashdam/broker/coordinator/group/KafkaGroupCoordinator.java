@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
@@ -30,6 +30,8 @@ import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
 import org.apache.kafka.common.message.LeaveGroupResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
@@ -279,18 +281,24 @@ final class KafkaGroupCoordinator {
             result.getValue().ifPresent(parameters -> {
                 Map<Uuid, Set<Integer>> partitions = new HashMap<>();
                 for (var topic : parameters.groupTopicPartitionData().topicsData()) {
-                    partitions.put(topic.topicId(), topic.partitions().stream().map(each -> each.partition()).collect(Collectors.toSet()));
+                    partitions.put(
+                            topic.topicId(),
+                            topic.partitions().stream()
+                                    .map(each -> each.partition())
+                                    .collect(Collectors.toSet()));
                 }
                 commit(shard.initializeShareGroupState(request.groupId(), partitions));
             });
             return result.getKey();
         } catch (ApiException e) {
-            return new ShareGroupHeartbeatResponseData().setErrorCode(Errors.forException(e).code());
+            return new ShareGroupHeartbeatResponseData()
+                    .setErrorCode(Errors.forException(e).code());
         }
     }
 
     void forgetShareState(UUID topicId) {
-        commit(shard.maybeCleanupShareGroupState(Set.of(new Uuid(topicId.getMostSignificantBits(), topicId.getLeastSignificantBits()))));
+        commit(shard.maybeCleanupShareGroupState(
+                Set.of(new Uuid(topicId.getMostSignificantBits(), topicId.getLeastSignificantBits()))));
     }
 
     String streamsState(String groupId) {

@@ -1,5 +1,18 @@
 package io.splashdam.broker.coordinator.group;
 
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.coordinator.share.SharePartitionKey;
+import io.splashdam.broker.coordinator.share.SharePersister;
+import io.splashdam.broker.coordinator.share.ShareState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
 /** Queues the changes that the group coordinator requests, until the test lets them succeed or fail. */
 public final class ManualPersister implements SharePersister {
     final Map<SharePartitionKey, ShareState> states = new HashMap<>();

@@ -1,13 +1,24 @@
 package io.splashdam.broker.coordinator.group;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static io.splashdam.broker.coordinator.group.GroupCoordinatorFixture.answer;
-import io.splashdam.broker.coordinator.assignor.Assignment;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
-import io.splashdam.broker.coordinator.CoordinatorRecord;
-import io.splashdam.broker.config.GroupConfig;
+import io.splashdam.broker.coordinator.assignor.Assignment;
+import io.splashdam.broker.coordinator.group.consumer.ConsumerHeartbeatRequest;
+import io.splashdam.broker.coordinator.group.share.ShareGroupDescription;
 import io.splashdam.broker.coordinator.group.share.ShareHeartbeatRequest;
 import io.splashdam.broker.coordinator.group.share.ShareHeartbeatResponse;
+import io.splashdam.broker.coordinator.share.SharePartitionKey;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
 /** Tests what share groups do around the share coordinator, and beside groups of other types. */
 class ShareGroupsTest {
     private static final String GROUP = "workers";
@@ -32,7 +43,9 @@ class ShareGroupsTest {
 
         assertThat(joined.assignment()).isEqualTo(Assignment.EMPTY);
         assertThat(assigned.assignment().of(JOBS)).containsExactly(0, 1);
-        assertThat(List.of(joined, waiting, assigned)).extracting(ShareHeartbeatResponse::heartbeatIntervalMs).containsExactly(10, 100, 5_000);
+        assertThat(List.of(joined, waiting, assigned))
+                .extracting(ShareHeartbeatResponse::heartbeatIntervalMs)
+                .containsExactly(10, 100, 5_000);
     }
 
     @Test
@@ -136,10 +149,29 @@ class ShareGroupsTest {
         assertThat(answer(world.join(GROUP, "")).error()).isEqualTo(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
         assertThat(world.commit(GROUP, -1, "", 1)).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
         var commit = GroupCoordinatorFixture.commitRequest(GROUP, -1, "", 1);
-        assertThat(answer(world.send(world.coordinator.commitOffsetsInTransaction(commit, 1, (short) 0, () -> true))).errors()).containsExactly(ErrorCode.GROUP_ID_NOT_FOUND);
-        assertThat(answer(world.send(world.coordinator.deleteOffsets(GROUP, List.of()))).error()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
-        var consumer = new ConsumerHeartbeatRequest(GROUP, "c", 0, null, null, 1_000, List.of("jobs"), null, null, Assignment.EMPTY, "client", "/host", topic -> true);
-        assertThat(answer(world.send(world.coordinator.consumerHeartbeat(consumer, true))).error()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
+        assertThat(answer(world.send(world.coordinator.commitOffsetsInTransaction(commit, 1, (short) 0, () -> true)))
+                        .errors())
+                .containsExactly(ErrorCode.GROUP_ID_NOT_FOUND);
+        assertThat(answer(world.send(world.coordinator.deleteOffsets(GROUP, List.of())))
+                        .error())
+                .isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
+        var consumer = new ConsumerHeartbeatRequest(
+                GROUP,
+                "c",
+                0,
+                null,
+                null,
+                1_000,
+                List.of("jobs"),
+                null,
+                null,
+                Assignment.EMPTY,
+                "client",
+                "/host",
+                topic -> true);
+        assertThat(answer(world.send(world.coordinator.consumerHeartbeat(consumer, true)))
+                        .error())
+                .isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
     }
 
     @Test
@@ -154,7 +186,9 @@ class ShareGroupsTest {
     void membersCountForTheLimitOfMemory() {
         world = withJobs(GroupCoordinatorFixture.withMembersLimit(64 << 10));
 
-        List<ErrorCode> errors = IntStream.range(0, 150).mapToObj(number -> heartbeat("m" + number, 0).error()).toList();
+        List<ErrorCode> errors = IntStream.range(0, 150)
+                .mapToObj(number -> heartbeat("m" + number, 0).error())
+                .toList();
 
         assertThat(errors).startsWith(ErrorCode.NONE).endsWith(ErrorCode.GROUP_MAX_SIZE_REACHED);
         assertThat(world.budgets.members().used()).isLessThanOrEqualTo(64 << 10);
@@ -171,7 +205,8 @@ class ShareGroupsTest {
     }
 
     private ShareHeartbeatResponse heartbeat(String memberId, int epoch) {
-        var request = new ShareHeartbeatRequest(GROUP, memberId, epoch, null, epoch == 0 ? List.of("jobs") : null, "client", "/host");
+        var request = new ShareHeartbeatRequest(
+                GROUP, memberId, epoch, null, epoch == 0 ? List.of("jobs") : null, "client", "/host");
         return answer(world.send(world.coordinator.shares().heartbeat(request)));
     }
 

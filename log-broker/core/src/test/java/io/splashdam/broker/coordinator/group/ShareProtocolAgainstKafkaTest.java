@@ -1,20 +1,50 @@
 package io.splashdam.broker.coordinator.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.splashdam.broker.coordinator.assignor.Assignment;
+
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
-import io.splashdam.broker.coordinator.CoordinatorRecord;
+import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.GroupConfig;
+import io.splashdam.broker.coordinator.ClockReading;
+import io.splashdam.broker.coordinator.CoordinatorRecord;
+import io.splashdam.broker.coordinator.Decision;
+import io.splashdam.broker.coordinator.DecisionBuilder;
+import io.splashdam.broker.coordinator.GroupListener;
+import io.splashdam.broker.coordinator.GroupMemory;
+import io.splashdam.broker.coordinator.PendingRequest;
+import io.splashdam.broker.coordinator.group.share.OurShareAssignorInKafka;
 import io.splashdam.broker.coordinator.group.share.ShareHeartbeatRequest;
 import io.splashdam.broker.coordinator.group.share.ShareHeartbeatResponse;
+import io.splashdam.broker.coordinator.group.share.StateChange;
+import io.splashdam.broker.coordinator.group.share.StateChanges;
+import io.splashdam.broker.process.Soak;
+import java.net.InetAddress;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Function;
 import org.apache.kafka.common.Uuid;
-import org.junit.jupiter.api.Tag;
-import org.apache.kafka.coordinator.group.generated.ShareGroupMemberMetadataValue;
-import org.apache.kafka.coordinator.group.generated.ShareGroupMetadataValue;
-import org.apache.kafka.coordinator.group.generated.ShareGroupTargetAssignmentMemberValue;
+import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
+import org.apache.kafka.coordinator.group.GroupCoordinatorRecordSerde;
 import org.apache.kafka.coordinator.group.generated.ShareGroupCurrentMemberAssignmentValue;
+import org.apache.kafka.coordinator.group.generated.ShareGroupMetadataValue;
 import org.apache.kafka.coordinator.group.generated.ShareGroupStatePartitionMetadataValue;
-import io.splashdam.broker.coordinator.Decision;
+import org.apache.kafka.coordinator.group.generated.ShareGroupTargetAssignmentMemberValue;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
 /**
  * Sends random heartbeats to our coordinator and to Kafka's, with the same clock, topics and assignor. Compares the
  * responses, and the bytes of the records. Now and then, each coordinator takes over the log of the other one.
@@ -49,7 +79,8 @@ class ShareProtocolAgainstKafkaTest {
 
         Run(long seed) {
             random = new SplittableRandom(seed);
-            Map<String, String> settings = Map.of("group.share.max.size", "5", "group.share.assignment.interval.ms", seed % 3 == 0 ? "1000" : "0");
+            Map<String, String> settings = Map.of(
+                    "group.share.max.size", "5", "group.share.assignment.interval.ms", seed % 3 == 0 ? "1000" : "0");
             config = BrokerConfig.of(settings).group();
             kafkasSettings = new HashMap<>(settings);
             kafkasSettings.put("group.share.assignors", OurShareAssignorInKafka.class.getName());
@@ -65,10 +96,15 @@ class ShareProtocolAgainstKafkaTest {
                     case 6 -> load(KafkaGroupCoordinator.compacted(kafka.log()), KafkaGroupCoordinator.compacted(log));
                     default -> heartbeat(randomRequest("m" + random.nextInt(6)));
                 }
-                assertThat(contents(log)).isEqualTo(contents(kafka.log()));
+                Map<String, String> actual = contents(log);
+Map<String, String> expected = contents(kafka.log());
+assertThat(actual.keySet()).isEqualTo(expected.keySet());
+actual.forEach((key, value) -> assertThat(value).as(key).isEqualTo(expected.get(key)));
             }
             advance(60_000);
-            StateChange deletion = ask(builder -> ours.shares().begin(GROUP, false, StateChanges::beginGroupDeletion, builder)).change();
+            StateChange deletion = ask(builder ->
+                            ours.shares().begin(GROUP, false, StateChanges::beginGroupDeletion, builder))
+                    .change();
             ask(builder -> ours.shares().complete(deletion, Set.of(), builder));
             assertThat(ours.store().contents()).isEmpty();
             assertThat(ours.memory().members().total()).isZero();
@@ -77,7 +113,14 @@ class ShareProtocolAgainstKafkaTest {
 
         private void load(List<CoordinatorRecord> forUs, List<CoordinatorRecord> forKafka) {
             kafka = new KafkaGroupCoordinator(kafkasSettings, nowMs, image, forKafka);
-            ours = new GroupShard(config, 1_000_000, random, GroupListener.NONE, () -> image, GroupMemory.unlimited(), GroupCoordinatorFixture.noSwap());
+            ours = new GroupShard(
+                    config,
+                    1_000_000,
+                    random,
+                    GroupListener.NONE,
+                    () -> image,
+                    GroupMemory.unlimited(),
+                    GroupCoordinatorFixture.noSwap());
             log = new ArrayList<>(forUs);
             log.forEach(record -> ours.replay(record, now()));
             apply(ours.onLoaded(now()));
@@ -94,7 +137,8 @@ class ShareProtocolAgainstKafkaTest {
                     kafka.forgetShareState(former.id());
                     apply(ours.topicDeleted(name, new PendingRequest<>(0, error -> error), now()));
                 }
-                image = image.withTopic(new TopicImage(new UUID(1, ++topicIds), name, 1 + random.nextInt(4), Map.of(), 0));
+                image = image.withTopic(
+                        new TopicImage(new UUID(1, ++topicIds), name, 1 + random.nextInt(4), Map.of(), 0));
             }
             kafka.updateTopics(image);
         }
@@ -115,9 +159,18 @@ class ShareProtocolAgainstKafkaTest {
                 case 2 -> 1 + random.nextInt(20);
                 default -> epochs.getOrDefault(memberId, 0);
             };
-            List<String> topics = epoch == 0 || random.nextInt(10) == 0 ? TOPICS.subList(random.nextInt(2), 2 + random.nextInt(2)) : null;
+            List<String> topics = epoch == 0 || random.nextInt(10) == 0
+                    ? TOPICS.subList(random.nextInt(2), 2 + random.nextInt(2))
+                    : null;
             String rackId = random.nextInt(10) == 0 ? "rack" + random.nextInt(2) : null;
-            return new ShareHeartbeatRequest(GROUP, memberId, epoch, rackId, topics, "client", InetAddress.getLoopbackAddress().toString());
+            return new ShareHeartbeatRequest(
+                    GROUP,
+                    memberId,
+                    epoch,
+                    rackId,
+                    topics,
+                    "client",
+                    InetAddress.getLoopbackAddress().toString());
         }
 
         private void heartbeat(ShareHeartbeatRequest request) {
@@ -132,7 +185,8 @@ class ShareProtocolAgainstKafkaTest {
                     .setMemberEpoch(request.memberEpoch())
                     .setRackId(request.rackId())
                     .setSubscribedTopicNames(request.topicNames()));
-            if (own.error() == ErrorCode.UNKNOWN_MEMBER_ID && theirs.errorCode() == ErrorCode.GROUP_MAX_SIZE_REACHED.code()) {
+            if (own.error() == ErrorCode.UNKNOWN_MEMBER_ID
+                    && theirs.errorCode() == ErrorCode.GROUP_MAX_SIZE_REACHED.code()) {
                 // Kafka checks the size of the group first.
                 return;
             }
@@ -142,7 +196,9 @@ class ShareProtocolAgainstKafkaTest {
             epochs.put(request.memberId(), Math.max(0, own.memberEpoch()));
             if (theirs.assignment() != null) {
                 Map<Uuid, List<Integer>> partitions = new HashMap<>();
-                theirs.assignment().topicPartitions().forEach(topic -> partitions.put(topic.topicId(), topic.partitions()));
+                theirs.assignment()
+                        .topicPartitions()
+                        .forEach(topic -> partitions.put(topic.topicId(), topic.partitions()));
                 assertThat(own.assignment()).isEqualTo(OurShareAssignorInKafka.ours(partitions));
             }
         }

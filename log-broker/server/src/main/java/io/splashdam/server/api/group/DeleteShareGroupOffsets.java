@@ -1,36 +1,43 @@
 package io.splashdam.server.api.group;
 
+import io.splashdam.broker.access.Permissions;
+import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
-import io.splashdam.broker.coordinator.assignor.Assignment;
-import io.splashdam.broker.coordinator.group.GroupCoordinator;
+import io.splashdam.broker.coordinator.group.ShareGroupRequests;
+import io.splashdam.broker.coordinator.group.ShareGroupRequests.Changed;
+import io.splashdam.server.api.request.AuditEvents;
 import io.splashdam.server.api.request.Futures;
 import io.splashdam.server.api.request.RequestContext;
 import io.splashdam.server.api.request.RequestHandler;
 import io.splashdam.server.api.request.TopicIds;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsResponseData;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsResponseData.DeleteShareGroupOffsetsResponseTopic;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
-import io.splashdam.broker.cluster.TopicImage;
-import io.splashdam.broker.coordinator.group.ShareGroupRequests.Changed;
-import io.splashdam.server.api.request.Refusals;
-import org.apache.kafka.common.message.DeleteShareGroupOffsetsResponseData.DeleteShareGroupOffsetsResponseTopic;
+
 /**
  * DeleteShareGroupOffsets (key 92), version 0: deletes the state of a share group without members for some topics
  * (KIP-932). If the group reads them again, it starts at {@code share.auto.offset.reset}.
  *
  * <p>Requires DELETE on the group and READ on each topic.
  */
-record DeleteShareGroupOffsets(Supplier<ClusterImage> images, ShareGroupRequests shares) implements RequestHandler<DeleteShareGroupOffsetsRequestData> {
+record DeleteShareGroupOffsets(Supplier<ClusterImage> images, ShareGroupRequests shares)
+        implements RequestHandler<DeleteShareGroupOffsetsRequestData> {
 
     @Override
-    public CompletionStage<? extends ApiMessage> handle(DeleteShareGroupOffsetsRequestData request, RequestContext requestContext) {
+    public CompletionStage<? extends ApiMessage> handle(
+            DeleteShareGroupOffsetsRequestData request, RequestContext requestContext) {
         Permissions permissions = requestContext.permissions();
         var response = new DeleteShareGroupOffsetsResponseData();
         if (!permissions.authorizeGroup(AclOperation.DELETE, request.groupId())) {
@@ -63,14 +70,17 @@ record DeleteShareGroupOffsets(Supplier<ClusterImage> images, ShareGroupRequests
     /** Returns the first error of each topic, or NONE. */
     private static Map<UUID, ErrorCode> byTopic(Changed changed) {
         Map<UUID, ErrorCode> errors = new HashMap<>();
-        changed.partitions().forEach((key, error) -> errors.merge(key.topicId(), error, (first, next) -> first.isNone() ? next : first));
+        changed.partitions()
+                .forEach((key, error) ->
+                        errors.merge(key.topicId(), error, (first, next) -> first.isNone() ? next : first));
         return errors;
     }
 
     /** @param error null if the group has no state for the topic */
     private static DeleteShareGroupOffsetsResponseTopic result(String name, UUID topicId, @Nullable ErrorCode error) {
         return error == null
-                ? result(name, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION).setErrorMessage("The group has no offsets for the topic " + name + ".")
+                ? result(name, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION)
+                        .setErrorMessage("The group has no offsets for the topic " + name + ".")
                 : result(name, error).setTopicId(TopicIds.toWire(topicId));
     }
 

@@ -1,29 +1,40 @@
 package io.splashdam.server.api.group;
 
+import io.splashdam.broker.access.Permissions;
+import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
-import io.splashdam.broker.coordinator.assignor.Assignment;
-import io.splashdam.broker.coordinator.group.GroupCoordinator;
+import io.splashdam.broker.coordinator.Slices;
+import io.splashdam.broker.coordinator.group.ShareGroupRequests;
+import io.splashdam.broker.coordinator.group.share.ShareGroupDescription;
+import io.splashdam.broker.coordinator.host.ShareOffsets;
+import io.splashdam.broker.coordinator.host.ShareOffsets.Position;
+import io.splashdam.broker.coordinator.share.SharePartitionKey;
 import io.splashdam.server.api.request.Futures;
 import io.splashdam.server.api.request.RequestContext;
 import io.splashdam.server.api.request.RequestHandler;
 import io.splashdam.server.api.request.TopicIds;
+import io.splashdam.server.wire.ExhaustedField;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
-import org.apache.kafka.common.protocol.ApiMessage;
-import org.jspecify.annotations.Nullable;
-import io.splashdam.broker.cluster.TopicImage;
-import io.splashdam.broker.coordinator.host.ShareOffsets.Position;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestTopic;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.DescribeShareGroupOffsetsResponseGroup;
-import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.DescribeShareGroupOffsetsResponseTopic;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.DescribeShareGroupOffsetsResponsePartition;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.DescribeShareGroupOffsetsResponseTopic;
+import org.apache.kafka.common.protocol.ApiMessage;
+
 /**
  * DescribeShareGroupOffsets (key 90), versions 0 and 1: returns the start offsets of share groups (KIP-932).
  *
@@ -32,14 +43,16 @@ import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.Des
  *
  * <p>Requires DESCRIBE on each group and topic. If the request names no topics, those without it are left out.
  */
-record DescribeShareGroupOffsets(Supplier<ClusterImage> images, ShareGroupRequests shares, ShareOffsets offsets) implements RequestHandler<DescribeShareGroupOffsetsRequestData> {
+record DescribeShareGroupOffsets(Supplier<ClusterImage> images, ShareGroupRequests shares, ShareOffsets offsets)
+        implements RequestHandler<DescribeShareGroupOffsetsRequestData> {
     private static final UUID NO_TOPIC_ID = new UUID(0, 0);
 
     /** A topic of the response. Its id is {@link #NO_TOPIC_ID} if it does not exist, or if there is an error. */
     private record Wanted(String name, UUID id, Collection<Integer> partitions, ErrorCode error) {}
 
     @Override
-    public CompletionStage<? extends ApiMessage> handle(DescribeShareGroupOffsetsRequestData request, RequestContext requestContext) {
+    public CompletionStage<? extends ApiMessage> handle(
+            DescribeShareGroupOffsetsRequestData request, RequestContext requestContext) {
         // Repetitions of a group are left out, because they would multiply the response.
         Map<String, DescribeShareGroupOffsetsRequestGroup> byId = new LinkedHashMap<>();
         request.groups().forEach(group -> byId.putIfAbsent(group.groupId(), group));
@@ -47,18 +60,22 @@ record DescribeShareGroupOffsets(Supplier<ClusterImage> images, ShareGroupReques
                 .thenApply(groups -> new DescribeShareGroupOffsetsResponseData().setGroups(groups));
     }
 
-    private CompletionStage<DescribeShareGroupOffsetsResponseGroup> describe(DescribeShareGroupOffsetsRequestGroup request, Permissions permissions) {
+    private CompletionStage<DescribeShareGroupOffsetsResponseGroup> describe(
+            DescribeShareGroupOffsetsRequestGroup request, Permissions permissions) {
         String groupId = request.groupId();
         var response = new DescribeShareGroupOffsetsResponseGroup().setGroupId(groupId);
         if (!permissions.authorizeGroup(AclOperation.DESCRIBE, groupId)) {
             return Futures.completed(response.setErrorCode(ErrorCode.GROUP_AUTHORIZATION_FAILED.code()));
         }
         return shares.describe(groupId).thenCompose(group -> {
-            if (!List.of(ErrorCode.NONE, ErrorCode.GROUP_ID_NOT_FOUND, ErrorCode.INVALID_GROUP_ID).contains(group.error())) {
+            if (!List.of(ErrorCode.NONE, ErrorCode.GROUP_ID_NOT_FOUND, ErrorCode.INVALID_GROUP_ID)
+                    .contains(group.error())) {
                 return Futures.completed(response.setErrorCode(group.error().code()));
             }
-            List<Wanted> topics = request.topics() == null ? all(group, permissions) : named(request.topics(), permissions);
-            return offsets.of(initialized(topics, group)).thenApply(positions -> response.setTopics(toWire(groupId, topics, positions)));
+            List<Wanted> topics =
+                    request.topics() == null ? all(group, permissions) : named(request.topics(), permissions);
+            return offsets.of(initialized(topics, group))
+                    .thenApply(positions -> response.setTopics(toWire(groupId, topics, positions)));
         });
     }
 
@@ -66,7 +83,8 @@ record DescribeShareGroupOffsets(Supplier<ClusterImage> images, ShareGroupReques
         return group.initialized().partitions().keySet().stream()
                 .flatMap(topicId -> Stream.ofNullable(images.get().topic(topicId)))
                 .filter(topic -> permissions.allowsDescribing(topic.name()))
-                .map(topic -> new Wanted(topic.name(), topic.id(), group.initialized().of(topic.id()), ErrorCode.NONE))
+                .map(topic ->
+                        new Wanted(topic.name(), topic.id(), group.initialized().of(topic.id()), ErrorCode.NONE))
                 .toList();
     }
 
@@ -75,7 +93,11 @@ record DescribeShareGroupOffsets(Supplier<ClusterImage> images, ShareGroupReques
         for (DescribeShareGroupOffsetsRequestTopic topic : topics) {
             boolean isAllowed = permissions.authorizeTopic(AclOperation.DESCRIBE, topic.topicName());
             TopicImage found = isAllowed ? images.get().topic(topic.topicName()) : null;
-            wanted.add(new Wanted(topic.topicName(), found == null ? NO_TOPIC_ID : found.id(), topic.partitions(), isAllowed ? ErrorCode.NONE : ErrorCode.TOPIC_AUTHORIZATION_FAILED));
+            wanted.add(new Wanted(
+                    topic.topicName(),
+                    found == null ? NO_TOPIC_ID : found.id(),
+                    topic.partitions(),
+                    isAllowed ? ErrorCode.NONE : ErrorCode.TOPIC_AUTHORIZATION_FAILED));
         }
         return wanted;
     }
@@ -89,8 +111,10 @@ record DescribeShareGroupOffsets(Supplier<ClusterImage> images, ShareGroupReques
                 .toList();
     }
 
-    private static List<DescribeShareGroupOffsetsResponseTopic> toWire(String groupId, List<Wanted> topics, List<Position> positions) {
-        Map<SharePartitionKey, Position> byKey = positions.stream().collect(Collectors.toMap(Position::key, position -> position));
+    private static List<DescribeShareGroupOffsetsResponseTopic> toWire(
+            String groupId, List<Wanted> topics, List<Position> positions) {
+        Map<SharePartitionKey, Position> byKey =
+                positions.stream().collect(Collectors.toMap(Position::key, position -> position));
         return topics.stream()
                 .map(topic -> new DescribeShareGroupOffsetsResponseTopic()
                         .setTopicName(topic.name())

@@ -10,10 +10,13 @@ import io.splashdam.server.api.request.AdvertisedListener;
 import io.splashdam.server.api.request.PartitionLookup;
 import io.splashdam.server.api.request.Routes;
 import java.util.function.Supplier;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
@@ -22,6 +25,8 @@ import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
+import org.apache.kafka.common.message.ShareGroupDescribeRequestData;
+import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.StreamsGroupTopologyDescriptionUpdateRequestData;
@@ -65,8 +70,14 @@ public final class GroupApis {
                 89,
                 StreamsGroupDescribeRequestData.class,
                 new StreamsGroupDescribe(images, admin, reports.descriptions()));
-        routes.add(90, DescribeShareGroupOffsetsRequestData.class, new DescribeShareGroupOffsets(images, groups.shares(), broker.shareOffsets()));
-        routes.add(91, AlterShareGroupOffsetsRequestData.class, new AlterShareGroupOffsets(images, broker.shareActivation(), groups));
+        routes.add(
+                90,
+                DescribeShareGroupOffsetsRequestData.class,
+                new DescribeShareGroupOffsets(images, groups.shares(), broker.shareOffsets()));
+        routes.add(
+                91,
+                AlterShareGroupOffsetsRequestData.class,
+                new AlterShareGroupOffsets(images, broker.shareActivation(), groups));
         routes.add(92, DeleteShareGroupOffsetsRequestData.class, new DeleteShareGroupOffsets(images, groups.shares()));
         routes.add(
                 93,

@@ -1,27 +1,30 @@
 package io.splashdam.server.api.group;
 
+import io.splashdam.broker.access.Permissions;
+import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
-import io.splashdam.broker.coordinator.assignor.Assignment;
-import io.splashdam.broker.coordinator.group.GroupCoordinator;
-import io.splashdam.server.api.request.Futures;
+import io.splashdam.broker.coordinator.Slices;
+import io.splashdam.broker.coordinator.group.ShareGroupRequests;
+import io.splashdam.broker.coordinator.group.share.ShareGroupDescription;
+import io.splashdam.broker.coordinator.group.share.ShareMember;
+import io.splashdam.server.api.request.AuthorizedOperations;
+import io.splashdam.server.api.request.Refusals;
 import io.splashdam.server.api.request.RequestContext;
 import io.splashdam.server.api.request.RequestHandler;
 import io.splashdam.server.api.request.TopicIds;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.CompletionStage;
-import org.apache.kafka.common.protocol.ApiMessage;
-import org.jspecify.annotations.Nullable;
-import io.splashdam.broker.cluster.TopicImage;
-import io.splashdam.server.api.request.Refusals;
+import java.util.function.Supplier;
+import org.apache.kafka.common.message.ShareGroupDescribeRequestData;
+import org.apache.kafka.common.message.ShareGroupDescribeResponseData;
 import org.apache.kafka.common.message.ShareGroupDescribeResponseData.DescribedGroup;
 import org.apache.kafka.common.message.ShareGroupDescribeResponseData.Member;
 import org.apache.kafka.common.message.ShareGroupDescribeResponseData.TopicPartitions;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.jspecify.annotations.Nullable;
+
 /**
  * ShareGroupDescribe (key 77), version 1: describes share groups, with their members and assignments (KIP-932).
  *
@@ -29,10 +32,12 @@ import org.apache.kafka.common.message.ShareGroupDescribeResponseData.TopicParti
  *
  * <p>Requires DESCRIBE on each group and on the topics that are assigned to its members.
  */
-record ShareGroupDescribe(Supplier<ClusterImage> images, ShareGroupRequests shares) implements RequestHandler<ShareGroupDescribeRequestData> {
+record ShareGroupDescribe(Supplier<ClusterImage> images, ShareGroupRequests shares)
+        implements RequestHandler<ShareGroupDescribeRequestData> {
 
     @Override
-    public CompletionStage<? extends ApiMessage> handle(ShareGroupDescribeRequestData request, RequestContext requestContext) {
+    public CompletionStage<? extends ApiMessage> handle(
+            ShareGroupDescribeRequestData request, RequestContext requestContext) {
         Permissions permissions = requestContext.permissions();
         Refusals.Groups ids = Refusals.ofGroups(permissions, AclOperation.DESCRIBE, request.groupIds());
         return Slices.map(ids.allowed(), shares::describe).thenApply(groups -> {
@@ -53,11 +58,19 @@ record ShareGroupDescribe(Supplier<ClusterImage> images, ShareGroupRequests shar
         boolean isAllowed = group.members().stream()
                 .flatMap(member -> member.assignment().topicPartitions().stream())
                 .allMatch(topic -> permissions.authorizeTopic(AclOperation.DESCRIBE, topic.topicName()));
-        return isAllowed ? group : failed(group.groupId(), ErrorCode.TOPIC_AUTHORIZATION_FAILED, Refusals.message(AclOperation.DESCRIBE, "topics of the group"));
+        return isAllowed
+                ? group
+                : failed(
+                        group.groupId(),
+                        ErrorCode.TOPIC_AUTHORIZATION_FAILED,
+                        Refusals.message(AclOperation.DESCRIBE, "topics of the group"));
     }
 
     private static DescribedGroup failed(String groupId, ErrorCode error, @Nullable String message) {
-        return new DescribedGroup().setGroupId(groupId).setErrorCode(error.code()).setErrorMessage(message);
+        return new DescribedGroup()
+                .setGroupId(groupId)
+                .setErrorCode(error.code())
+                .setErrorMessage(message);
     }
 
     private DescribedGroup toWire(ShareGroupDescription group) {
@@ -86,7 +99,10 @@ record ShareGroupDescribe(Supplier<ClusterImage> images, ShareGroupRequests shar
         member.current().assignment().partitions().forEach((topicId, partitions) -> {
             TopicImage topic = images.get().topic(topicId);
             if (topic != null) {
-                described.assignment().topicPartitions().add(new TopicPartitions()
+                described
+                        .assignment()
+                        .topicPartitions()
+                        .add(new TopicPartitions()
                                 .setTopicId(TopicIds.toWire(topicId))
                                 .setTopicName(topic.name())
                                 .setPartitions(List.copyOf(partitions)));

@@ -1,23 +1,27 @@
 package io.splashdam.server.api.group;
 
+import io.splashdam.broker.access.Permissions;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.coordinator.assignor.Assignment;
 import io.splashdam.broker.coordinator.group.GroupCoordinator;
+import io.splashdam.broker.coordinator.group.ShareGroupRequests;
+import io.splashdam.broker.coordinator.group.share.ShareHeartbeatRequest;
+import io.splashdam.broker.coordinator.group.share.ShareHeartbeatResponse;
+import io.splashdam.broker.coordinator.host.ShareGroupActivation;
 import io.splashdam.server.api.request.Futures;
 import io.splashdam.server.api.request.RequestContext;
 import io.splashdam.server.api.request.RequestHandler;
 import io.splashdam.server.api.request.TopicIds;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
-import io.splashdam.broker.cluster.TopicImage;
+
 /**
  * ShareGroupHeartbeat (key 76), version 1: lets members join a share group, stay in it and leave it (KIP-932).
  *
@@ -25,12 +29,20 @@ import io.splashdam.broker.cluster.TopicImage;
  *
  * <p>Requires READ on the group and DESCRIBE on the subscribed topics.
  */
-record ShareGroupHeartbeat(ShareGroupActivation activation, GroupCoordinator groups) implements RequestHandler<ShareGroupHeartbeatRequestData> {
+record ShareGroupHeartbeat(ShareGroupActivation activation, GroupCoordinator groups)
+        implements RequestHandler<ShareGroupHeartbeatRequestData> {
 
     @Override
-    public CompletionStage<? extends ApiMessage> handle(ShareGroupHeartbeatRequestData request, RequestContext requestContext) {
+    public CompletionStage<? extends ApiMessage> handle(
+            ShareGroupHeartbeatRequestData request, RequestContext requestContext) {
         var heartbeat = new ShareHeartbeatRequest(
-                request.groupId(), request.memberId(), request.memberEpoch(), request.rackId(), request.subscribedTopicNames(), requestContext.clientId(), requestContext.host());
+                request.groupId(),
+                request.memberId(),
+                request.memberEpoch(),
+                request.rackId(),
+                request.subscribedTopicNames(),
+                requestContext.clientId(),
+                requestContext.host());
         return answer(heartbeat, requestContext.permissions()).thenApply(ShareGroupHeartbeat::toWire);
     }
 
@@ -47,7 +59,10 @@ record ShareGroupHeartbeat(ShareGroupActivation activation, GroupCoordinator gro
         if (!request.isJoining() || request.defect() != null) {
             return shares.heartbeat(request);
         }
-        return activation.ensure().thenCompose(outcome -> outcome.isDone() ? shares.heartbeat(request) : refused(outcome.error(), outcome.message()));
+        return activation
+                .ensure()
+                .thenCompose(outcome ->
+                        outcome.isDone() ? shares.heartbeat(request) : refused(outcome.error(), outcome.message()));
     }
 
     private static CompletionStage<ShareHeartbeatResponse> refused(ErrorCode error, @Nullable String message) {
@@ -67,7 +82,9 @@ record ShareGroupHeartbeat(ShareGroupActivation activation, GroupCoordinator gro
 
     private static ShareGroupHeartbeatResponseData.Assignment toWire(Assignment assignment) {
         var data = new ShareGroupHeartbeatResponseData.Assignment();
-        assignment.partitions().forEach((topicId, partitions) -> data.topicPartitions()
+        assignment
+                .partitions()
+                .forEach((topicId, partitions) -> data.topicPartitions()
                         .add(new ShareGroupHeartbeatResponseData.TopicPartitions()
                                 .setTopicId(TopicIds.toWire(topicId))
                                 .setPartitions(new ArrayList<>(partitions))));

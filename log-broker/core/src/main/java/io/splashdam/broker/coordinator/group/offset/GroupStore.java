@@ -10,6 +10,8 @@ import io.splashdam.broker.coordinator.group.consumer.ConsumerGroup;
 import io.splashdam.broker.coordinator.group.consumer.ConsumerGroupRecords;
 import io.splashdam.broker.coordinator.group.consumer.EpochGroup;
 import io.splashdam.broker.coordinator.group.offset.IdleGroup.TimedRecord;
+import io.splashdam.broker.coordinator.group.share.ShareGroup;
+import io.splashdam.broker.coordinator.group.share.ShareGroupRecords;
 import io.splashdam.broker.coordinator.group.streams.StreamsGroup;
 import io.splashdam.broker.coordinator.group.streams.StreamsGroupRecords;
 import io.splashdam.broker.limit.KeyedLedger;
@@ -114,7 +116,8 @@ public final class GroupStore {
         boolean isKnown =
                 version >= OffsetCommitRecords.OLDEST_KEY_VERSION && version <= GroupMetadataRecords.KEY_VERSION
                         || ConsumerGroupRecords.isOneOf(version)
-                        || ShareGroupRecords.isOneOf(version) || StreamsGroupRecords.isOneOf(version);
+                        || ShareGroupRecords.isOneOf(version)
+                        || StreamsGroupRecords.isOneOf(version);
         return isKnown ? key.string() : null;
     }
 
@@ -350,7 +353,8 @@ public final class GroupStore {
         return groups.containsKey(groupId)
                 || offsets.containsKey(groupId)
                 || consumerGroups.containsKey(groupId)
-                || streamsGroups.containsKey(groupId) || shareGroups.containsKey(groupId)
+                || streamsGroups.containsKey(groupId)
+                || shareGroups.containsKey(groupId)
                 || pending.hasGroup(groupId);
     }
 
@@ -368,7 +372,8 @@ public final class GroupStore {
 
     /** While a compacted log is replayed, a group can have the records of several protocols. */
     private Stream<EpochGroup> epochGroups(String groupId) {
-        return Stream.of(consumerGroups, streamsGroups, shareGroups).flatMap(byId -> Stream.<EpochGroup>ofNullable(byId.get(groupId)));
+        return Stream.of(consumerGroups, streamsGroups, shareGroups)
+                .flatMap(byId -> Stream.<EpochGroup>ofNullable(byId.get(groupId)));
     }
 
     Stream<StoredOffset> allOffsets(String groupId) {

@@ -74,7 +74,8 @@ public final class OffsetExpiry {
         return Stream.of(
                         groups.keySet().stream(),
                         store.consumerGroups().stream().map(EpochGroup::groupId),
-                        store.streamsGroups().stream().map(EpochGroup::groupId), store.shareGroups().stream().map(EpochGroup::groupId))
+                        store.streamsGroups().stream().map(EpochGroup::groupId),
+                        store.shareGroups().stream().map(EpochGroup::groupId))
                 .flatMap(ids -> ids.filter(isWanted))
                 .distinct()
                 .toList();

@@ -1,6 +1,19 @@
 package io.splashdam.broker.coordinator.group.share;
 
 import io.splashdam.broker.coordinator.assignor.Assignment;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Function;
+
 /**
  * Assigns partitions to the members of a share group, with the properties of Kafka's assignor {@code simple}.
  *
@@ -38,7 +51,10 @@ final class ShareAssignor {
      * @param assignable the partitions that may be assigned
      * @param previous returns the previous target assignment of a member
      */
-    static Map<String, Assignment> assign(SortedMap<String, SortedSet<UUID>> subscriptions, Assignment assignable, Function<String, Assignment> previous) {
+    static Map<String, Assignment> assign(
+            SortedMap<String, SortedSet<UUID>> subscriptions,
+            Assignment assignable,
+            Function<String, Assignment> previous) {
         Map<String, Map<UUID, List<Integer>>> targets = new TreeMap<>();
         subscriptions.keySet().forEach(memberId -> targets.put(memberId, new TreeMap<>()));
         bySubscribers(subscriptions, assignable).forEach((memberIds, partitions) -> {
@@ -52,9 +68,11 @@ final class ShareAssignor {
         return result;
     }
 
-    private static Map<List<String>, List<Partition>> bySubscribers(SortedMap<String, SortedSet<UUID>> subscriptions, Assignment assignable) {
+    private static Map<List<String>, List<Partition>> bySubscribers(
+            SortedMap<String, SortedSet<UUID>> subscriptions, Assignment assignable) {
         Map<UUID, List<String>> subscribers = new TreeMap<>();
-        subscriptions.forEach((memberId, topicIds) -> topicIds.forEach(topicId -> subscribers.computeIfAbsent(topicId, id -> new ArrayList<>()).add(memberId)));
+        subscriptions.forEach((memberId, topicIds) -> topicIds.forEach(topicId ->
+                subscribers.computeIfAbsent(topicId, id -> new ArrayList<>()).add(memberId)));
         Map<List<String>, List<Partition>> partitions = new LinkedHashMap<>();
         subscribers.forEach((topicId, memberIds) -> {
             for (int number : assignable.of(topicId)) {
@@ -65,7 +83,8 @@ final class ShareAssignor {
     }
 
     private static void addTo(Map<UUID, List<Integer>> target, Set<Partition> partitions) {
-        partitions.forEach(partition -> target.computeIfAbsent(partition.topicId(), id -> new ArrayList<>()).add(partition.number()));
+        partitions.forEach(partition -> target.computeIfAbsent(partition.topicId(), id -> new ArrayList<>())
+                .add(partition.number()));
     }
 
     /** All members keep their minimum first, so that an extra partition of one does not displace another member. */

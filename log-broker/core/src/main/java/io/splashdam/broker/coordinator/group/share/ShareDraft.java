@@ -1,8 +1,11 @@
 package io.splashdam.broker.coordinator.group.share;
 
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.coordinator.CoordinatorRecord;
 import io.splashdam.broker.coordinator.SchemaReader;
 import io.splashdam.broker.coordinator.group.consumer.Draft;
 import io.splashdam.broker.coordinator.group.consumer.GroupTopics;
+
 /** The draft of a share group. */
 public final class ShareDraft extends Draft<ShareGroup> {
     /** Starts a draft without changes. The original group is never modified. */
@@ -24,7 +27,8 @@ public final class ShareDraft extends Draft<ShareGroup> {
     /** Increases the group epoch. A group without members needs no assignment for the new epoch. */
     void increaseEpoch(ClusterImage image) {
         String groupId = group().groupId();
-        append(ShareGroupRecords.group(groupId, group().epoch() + 1, GroupTopics.metadataHash(group().topicNames(), image)));
+        append(ShareGroupRecords.group(
+                groupId, group().epoch() + 1, GroupTopics.metadataHash(group().topicNames(), image)));
         if (group().isEmpty()) {
             append(ShareGroupRecords.target(groupId, group().epoch(), 0));
         }

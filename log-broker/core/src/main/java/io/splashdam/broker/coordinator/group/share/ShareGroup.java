@@ -1,6 +1,20 @@
 package io.splashdam.broker.coordinator.group.share;
 
+import io.splashdam.broker.coordinator.CoordinatorRecord;
+import io.splashdam.broker.coordinator.GroupMemory;
 import io.splashdam.broker.coordinator.assignor.Assignment;
+import io.splashdam.broker.coordinator.group.consumer.EpochGroup;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Holds the state of a share group that is stored in {@code __consumer_offsets}. Only {@link ShareGroupRecords#replay}
  * changes it; requests are evaluated on a {@link ShareDraft}. After compaction, the records can have any order, so replay
@@ -177,7 +191,10 @@ public final class ShareGroup implements EpochGroup {
 
     void setCurrent(String memberId, ShareMember.@Nullable Current current) {
         if (current != null || members.containsKey(memberId)) {
-            put(new ShareMember(memberId, orJoining(memberId).subscription(), Objects.requireNonNullElse(current, ShareMember.Current.JOINING)));
+            put(new ShareMember(
+                    memberId,
+                    orJoining(memberId).subscription(),
+                    Objects.requireNonNullElse(current, ShareMember.Current.JOINING)));
         }
     }
 
@@ -193,6 +210,13 @@ public final class ShareGroup implements EpochGroup {
 
     /** Returns the persistent state of this group in a form that tests can compare. */
     public List<Object> contents() {
-        return List.of(epoch, metadataHash, assignmentEpoch, assignmentTimestampMs, new TreeMap<>(members), new TreeMap<>(targets), statePartitions);
+        return List.of(
+                epoch,
+                metadataHash,
+                assignmentEpoch,
+                assignmentTimestampMs,
+                new TreeMap<>(members),
+                new TreeMap<>(targets),
+                statePartitions);
     }
 }

@@ -6,8 +6,23 @@ import static io.splashdam.broker.coordinator.group.consumer.RecordParts.record;
 import static io.splashdam.broker.coordinator.group.consumer.RecordParts.taggedInt64;
 import static io.splashdam.broker.coordinator.group.consumer.RecordParts.tombstone;
 import static io.splashdam.broker.coordinator.group.consumer.RecordParts.value;
-import io.splashdam.broker.coordinator.assignor.Assignment;
+
+import io.splashdam.broker.coordinator.CoordinatorRecord;
 import io.splashdam.broker.coordinator.SchemaReader;
+import io.splashdam.broker.coordinator.SchemaWriter;
+import io.splashdam.broker.coordinator.assignor.Assignment;
+import io.splashdam.broker.coordinator.group.consumer.EpochGroup;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Reads and writes Kafka's records of a share group (KIP-932). All of them have version 0 and flexible values.
  *
@@ -53,7 +68,8 @@ public final class ShareGroupRecords {
     }
 
     static CoordinatorRecord group(String groupId, int epoch, long metadataHash) {
-        return record(GROUP, groupId, null, value().int32(epoch).int64(metadataHash).noTags());
+        return record(
+                GROUP, groupId, null, value().int32(epoch).int64(metadataHash).noTags());
     }
 
     static CoordinatorRecord target(String groupId, int assignmentEpoch, long timestampMs) {
@@ -67,7 +83,8 @@ public final class ShareGroupRecords {
     }
 
     static CoordinatorRecord current(String groupId, String memberId, ShareMember.Current current) {
-        SchemaWriter value = value().int32(current.epoch()).int32(current.previousEpoch()).int8(STABLE);
+        SchemaWriter value =
+                value().int32(current.epoch()).int32(current.previousEpoch()).int8(STABLE);
         write(value, current.assignment(), value::uuid);
         return record(CURRENT, groupId, memberId, value.noTags());
     }
@@ -119,11 +136,15 @@ public final class ShareGroupRecords {
         switch (type) {
             case MEMBER -> into.setSubscription(key.string(), in == null ? null : readSubscription(in));
             case GROUP -> into.setEpoch(in == null ? EpochGroup.FIRST_EPOCH : in.int32(), in == null ? 0 : in.int64());
-            case TARGET -> into.setAssignmentEpoch(in == null ? EpochGroup.NO_EPOCH : in.int32(), in == null ? 0 : taggedInt64(in));
+            case TARGET ->
+                into.setAssignmentEpoch(
+                        in == null ? EpochGroup.NO_EPOCH : in.int32(), in == null ? 0 : taggedInt64(in));
             case TARGET_MEMBER -> into.setTarget(key.string(), in == null ? null : readAssignment(in, in::uuid));
             case CURRENT -> into.setCurrent(key.string(), in == null ? null : readCurrent(in));
-            case STATE_PARTITIONS -> into.setStatePartitions(in == null ? StatePartitions.NONE : readStatePartitions(in));
-            default -> throw new IllegalArgumentException("Expected a record of a share group, but its type is " + type);
+            case STATE_PARTITIONS ->
+                into.setStatePartitions(in == null ? StatePartitions.NONE : readStatePartitions(in));
+            default ->
+                throw new IllegalArgumentException("Expected a record of a share group, but its type is " + type);
         }
     }
 
@@ -145,12 +166,17 @@ public final class ShareGroupRecords {
             names.put(topicId, in.string());
             return topicId;
         };
-        return new StatePartitions(readAssignment(in, readTopic), readAssignment(in, readTopic), new TreeSet<>(in.structures(readTopic)), names);
+        return new StatePartitions(
+                readAssignment(in, readTopic),
+                readAssignment(in, readTopic),
+                new TreeSet<>(in.structures(readTopic)),
+                names);
     }
 
     private static Assignment readAssignment(SchemaReader in, Supplier<UUID> readTopic) {
         Map<UUID, List<Integer>> partitions = new TreeMap<>();
-        in.structures(() -> Map.entry(readTopic.get(), in.array(in::int32))).forEach(topic -> partitions.put(topic.getKey(), topic.getValue()));
+        in.structures(() -> Map.entry(readTopic.get(), in.array(in::int32)))
+                .forEach(topic -> partitions.put(topic.getKey(), topic.getValue()));
         return Assignment.of(partitions);
     }
 }

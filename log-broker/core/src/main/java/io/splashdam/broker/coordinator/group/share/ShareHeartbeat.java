@@ -1,8 +1,23 @@
 package io.splashdam.broker.coordinator.group.share;
 
-import io.splashdam.broker.coordinator.assignor.Assignment;
-import io.splashdam.broker.coordinator.group.consumer.GroupTopics;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.coordinator.assignor.Assignment;
+import io.splashdam.broker.coordinator.group.consumer.ConsumerHeartbeat;
+import io.splashdam.broker.coordinator.group.consumer.GroupError;
+import io.splashdam.broker.coordinator.group.consumer.GroupTopics;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Evaluates one heartbeat of a member that joins a share group or stays in it. All changes go to a draft.
  *
@@ -29,14 +44,18 @@ public final class ShareHeartbeat {
     public static @Nullable GroupError check(ShareGroup group, ShareHeartbeatRequest request, int maxSize) {
         ShareMember member = group.member(request.memberId());
         if (member != null) {
-            return request.isJoining() || request.isLeaving() ? null : checkEpoch(member.current(), request.memberEpoch());
+            return request.isJoining() || request.isLeaving()
+                    ? null
+                    : checkEpoch(member.current(), request.memberEpoch());
         }
         if (!request.isJoining()) {
             return ConsumerHeartbeat.unknownMember(group, request.memberId());
         }
         return group.members().size() < maxSize
                 ? null
-                : new GroupError(ErrorCode.GROUP_MAX_SIZE_REACHED, "The group is full with " + maxSize + " members. Stop one, or raise group.share.max.size.");
+                : new GroupError(
+                        ErrorCode.GROUP_MAX_SIZE_REACHED,
+                        "The group is full with " + maxSize + " members. Stop one, or raise group.share.max.size.");
     }
 
     /** The previous epoch is accepted, because the response with the current one may have been lost. */
@@ -45,7 +64,8 @@ public final class ShareHeartbeat {
                 ? null
                 : new GroupError(
                         ErrorCode.FENCED_MEMBER_EPOCH,
-                        "The heartbeat has the member epoch " + epoch + ", but the coordinator expects " + current.epoch() + ". Join again with epoch 0.");
+                        "The heartbeat has the member epoch " + epoch + ", but the coordinator expects "
+                                + current.epoch() + ". Join again with epoch 0.");
     }
 
     /**
@@ -60,13 +80,16 @@ public final class ShareHeartbeat {
         SortedSet<String> topicNames = group().topicNames();
         hasNewTopics |= GroupTopics.metadataHash(topicNames, image) != group().metadataHash();
         Assignment toInitialize = mayInitialize ? uninitialized(topicNames) : Assignment.EMPTY;
-        if (hasNewTopics || !toInitialize.isEmpty() || hasUnassignedPartitions(topicNames)) {
+        boolean needsNewEpoch = hasNewTopics || !toInitialize.isEmpty() || hasUnassignedPartitions(topicNames);
+        if (needsNewEpoch) {
             draft.increaseEpoch(image);
         }
         if (isAssignmentDue(assignmentIntervalMs, wallMs)) {
             assign(wallMs);
         }
-        reconcile();
+        if (needsNewEpoch || before.epoch() != group().assignmentEpoch()) {
+            reconcile();
+        }
         return toInitialize.isEmpty() ? null : StateChanges.beginInitialization(draft, toInitialize, image);
     }
 
@@ -158,7 +181,13 @@ public final class ShareHeartbeat {
         boolean isKnown = request.topicNames() == null
                 && request.memberEpoch() == before.epoch()
                 && assignment.equals(before.current().assignment());
-        return new ShareHeartbeatResponse(ErrorCode.NONE, null, request.memberId(), member().epoch(), heartbeatIntervalMs, isKnown ? null : assignment);
+        return new ShareHeartbeatResponse(
+                ErrorCode.NONE,
+                null,
+                request.memberId(),
+                member().epoch(),
+                heartbeatIntervalMs,
+                isKnown ? null : assignment);
     }
 
     private SortedSet<UUID> topicIdsOf(ShareMember member) {

@@ -1,5 +1,12 @@
 package io.splashdam.broker.coordinator.group.share;
 
+import io.splashdam.broker.coordinator.RecordString;
+import io.splashdam.broker.coordinator.RequestSize;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Represents a ShareGroupHeartbeat request.
  *
@@ -9,7 +16,13 @@ package io.splashdam.broker.coordinator.group.share;
  * @param topicNames null if the subscription has not changed
  */
 public record ShareHeartbeatRequest(
-        String groupId, String memberId, int memberEpoch, @Nullable String rackId, @Nullable List<String> topicNames, String clientId, String clientHost) {
+        String groupId,
+        String memberId,
+        int memberEpoch,
+        @Nullable String rackId,
+        @Nullable List<String> topicNames,
+        String clientId,
+        String clientHost) {
     private static final int LEAVE_EPOCH = -1;
 
     /** The length of a UUID in its longest notation, which is Kafka's limit. */
@@ -42,12 +55,16 @@ public record ShareHeartbeatRequest(
         if (isJoining() && (topicNames == null || topicNames.isEmpty())) {
             return "A member must subscribe to a topic when it joins.";
         }
-        return names().allMatch(RecordString::fits) ? null : "A name is longer than " + RecordString.MAX_BYTES + " bytes.";
+        return names().allMatch(RecordString::fits)
+                ? null
+                : "A name is longer than " + RecordString.MAX_BYTES + " bytes.";
     }
 
     /** Returns the memory in bytes that the request needs while it waits. */
     public int sizeBytes() {
-        return RequestSize.BASE_BYTES + names().mapToInt(name -> RequestSize.ELEMENT_BYTES + name.length()).sum();
+        return RequestSize.BASE_BYTES
+                + names().mapToInt(name -> RequestSize.ELEMENT_BYTES + name.length())
+                        .sum();
     }
 
     private Stream<String> names() {

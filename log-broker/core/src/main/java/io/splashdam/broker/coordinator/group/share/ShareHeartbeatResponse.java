@@ -1,6 +1,9 @@
 package io.splashdam.broker.coordinator.group.share;
 
+import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.coordinator.assignor.Assignment;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Represents a ShareGroupHeartbeat response.
  *
@@ -9,7 +12,12 @@ import io.splashdam.broker.coordinator.assignor.Assignment;
  * @param assignment null if the member has it already
  */
 public record ShareHeartbeatResponse(
-        ErrorCode error, @Nullable String message, @Nullable String memberId, int memberEpoch, int heartbeatIntervalMs, @Nullable Assignment assignment) {
+        ErrorCode error,
+        @Nullable String message,
+        @Nullable String memberId,
+        int memberEpoch,
+        int heartbeatIntervalMs,
+        @Nullable Assignment assignment) {
 
     /** Returns the response for an error. */
     public static ShareHeartbeatResponse failed(ErrorCode error, @Nullable String message) {

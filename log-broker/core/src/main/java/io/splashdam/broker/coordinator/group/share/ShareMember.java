@@ -1,11 +1,18 @@
 package io.splashdam.broker.coordinator.group.share;
 
+import io.splashdam.broker.coordinator.GroupMemory;
 import io.splashdam.broker.coordinator.assignor.Assignment;
+import io.splashdam.broker.coordinator.group.consumer.EpochGroup;
+import java.util.Collections;
+import java.util.SortedSet;
+import org.jspecify.annotations.Nullable;
+
 /** Holds a member of a share group. Immutable. */
 public record ShareMember(String memberId, Subscription subscription, Current current) implements EpochGroup.Member {
 
     /** Holds what a member has sent about itself. */
-    public record Subscription(@Nullable String rackId, String clientId, String clientHost, SortedSet<String> topicNames) {
+    public record Subscription(
+            @Nullable String rackId, String clientId, String clientHost, SortedSet<String> topicNames) {
         static final Subscription NONE = new Subscription(null, "", "", Collections.emptySortedSet());
     }
 

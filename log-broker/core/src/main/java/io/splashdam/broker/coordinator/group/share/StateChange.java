@@ -1,11 +1,14 @@
 package io.splashdam.broker.coordinator.group.share;
 
+import io.splashdam.broker.coordinator.share.SharePartitionKey;
+import java.util.Map;
+
 /**
  * Describes what the share coordinator must do for a share group. A group has at most one change in progress.
  *
  * @param stateEpoch a group epoch that no earlier change had. The share coordinator therefore rejects an earlier
  *     initialization that arrives late, which would erase the progress of the group
- * @param startOffsets the partitions, each with its new start offset or {@link ShareState#UNKNOWN}
+ * @param startOffsets the partitions, each with its new start offset or -1
  */
 public record StateChange(String groupId, Kind kind, int stateEpoch, Map<SharePartitionKey, Long> startOffsets) {
     /** Lists the reasons for a change. */

@@ -1,7 +1,21 @@
 package io.splashdam.broker.coordinator.group.share;
 
-import io.splashdam.broker.coordinator.assignor.Assignment;
+import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.coordinator.assignor.Assignment;
+import io.splashdam.broker.coordinator.share.SharePartitionKey;
+import io.splashdam.broker.coordinator.share.ShareState;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 /**
  * Adds the records that precede and follow a {@link StateChange} to a draft. The first records name all partitions that
  * may have state afterwards, so that no state is left behind if the change is interrupted.
@@ -16,7 +30,8 @@ public final class StateChanges {
     }
 
     /** Begins to set the start offsets of an empty group. If that fails, initialized partitions keep their state. */
-    public static StateChange beginReset(ShareDraft draft, Map<SharePartitionKey, Long> startOffsets, ClusterImage image) {
+    public static StateChange beginReset(
+            ShareDraft draft, Map<SharePartitionKey, Long> startOffsets, ClusterImage image) {
         draft.increaseEpoch(image);
         ShareGroup group = draft.group();
         draft.setStatePartitions(group.statePartitions().withInitializing(assignmentOf(startOffsets.keySet()), image));
@@ -33,7 +48,8 @@ public final class StateChanges {
         return beginDeletion(draft, StateChange.Kind.DELETE_GROUP, topicId -> true, image);
     }
 
-    private static StateChange beginDeletion(ShareDraft draft, StateChange.Kind kind, Predicate<UUID> isDeleted, ClusterImage image) {
+    private static StateChange beginDeletion(
+            ShareDraft draft, StateChange.Kind kind, Predicate<UUID> isDeleted, ClusterImage image) {
         StatePartitions stored = draft.group().statePartitions();
         Assignment partitions = partitionsOf(stored.names().keySet().stream()
                 .filter(isDeleted)
@@ -48,7 +64,8 @@ public final class StateChanges {
      *
      * @param failed the partitions for which the share coordinator has not confirmed the change
      */
-    public static void complete(ShareDraft draft, StateChange change, Set<SharePartitionKey> failed, ClusterImage image) {
+    public static void complete(
+            ShareDraft draft, StateChange change, Set<SharePartitionKey> failed, ClusterImage image) {
         StatePartitions stored = draft.group().statePartitions();
         Assignment all = assignmentOf(change.startOffsets().keySet());
         Assignment unconfirmed = assignmentOf(failed);
@@ -74,13 +91,16 @@ public final class StateChanges {
 
     static Assignment partitionsOf(List<TopicImage> topics) {
         Map<UUID, List<Integer>> partitions = new TreeMap<>();
-        topics.forEach(topic -> partitions.put(topic.id(), IntStream.range(0, topic.partitions()).boxed().toList()));
+        topics.forEach(topic -> partitions.put(
+                topic.id(), IntStream.range(0, topic.partitions()).boxed().toList()));
         return Assignment.of(partitions);
     }
 
     private static Assignment assignmentOf(Set<SharePartitionKey> keys) {
         Map<UUID, List<Integer>> partitions = new TreeMap<>();
-        keys.forEach(key -> partitions.computeIfAbsent(key.topicId(), id -> new ArrayList<>()).add(key.partition()));
+        keys.forEach(key -> partitions
+                .computeIfAbsent(key.topicId(), id -> new ArrayList<>())
+                .add(key.partition()));
         return Assignment.of(partitions);
     }
 }

@@ -1,7 +1,20 @@
 package io.splashdam.broker.coordinator.group.share;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.splashdam.broker.coordinator.assignor.Assignment;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
 class ShareAssignorTest {
     private static final UUID JOBS = new UUID(1, 1);
     private static final UUID MAILS = new UUID(1, 2);
@@ -26,11 +39,18 @@ class ShareAssignorTest {
     }
 
     private static void checkBalance(Map<String, Assignment> targets, Assignment all, String run) {
-        IntSummaryStatistics counts = targets.values().stream().mapToInt(Assignment::count).summaryStatistics();
+        IntSummaryStatistics counts =
+                targets.values().stream().mapToInt(Assignment::count).summaryStatistics();
         assertThat(counts.getMin()).as(run).isPositive().isGreaterThanOrEqualTo(counts.getMax() - 1);
         int sharing = (int) Math.ceil((double) targets.size() / all.count());
         assertThat(counts.getSum()).as(run).isEqualTo((long) sharing * all.count());
-        all.partitions().forEach((topicId, numbers) -> assertThat(numbers).as(run).allMatch(number -> targets.values().stream().filter(target -> target.of(topicId).contains(number)).count() == sharing));
+        all.partitions()
+                .forEach((topicId, numbers) -> assertThat(numbers)
+                        .as(run)
+                        .allMatch(number -> targets.values().stream()
+                                        .filter(target -> target.of(topicId).contains(number))
+                                        .count()
+                                == sharing));
     }
 
     @Test
@@ -43,21 +63,31 @@ class ShareAssignorTest {
 
             Map<String, Assignment> after = assign(members, all, before);
 
-            before.forEach((memberId, former) -> assertThat(after.get(memberId).minus(former)).isEqualTo(Assignment.EMPTY));
+            before.forEach((memberId, former) ->
+                    assertThat(after.get(memberId).minus(former)).isEqualTo(Assignment.EMPTY));
             before = after;
         }
     }
 
     @Test
     void eachTopicIsSharedAmongItsOwnSubscribers() {
-        SortedMap<String, SortedSet<UUID>> members = new TreeMap<>(Map.of("a", topics(JOBS), "b", topics(JOBS, MAILS), "c", topics()));
+        SortedMap<String, SortedSet<UUID>> members =
+                new TreeMap<>(Map.of("a", topics(JOBS), "b", topics(JOBS, MAILS), "c", topics()));
 
         Map<String, Assignment> targets = assign(members, partitions(JOBS, 1).plus(partitions(MAILS, 3)), Map.of());
 
-        assertThat(targets).isEqualTo(Map.of("a", partitions(JOBS, 1), "b", partitions(JOBS, 1).plus(partitions(MAILS, 3)), "c", Assignment.EMPTY));
+        assertThat(targets)
+                .isEqualTo(Map.of(
+                        "a",
+                        partitions(JOBS, 1),
+                        "b",
+                        partitions(JOBS, 1).plus(partitions(MAILS, 3)),
+                        "c",
+                        Assignment.EMPTY));
     }
 
-    private static Map<String, Assignment> assign(SortedMap<String, SortedSet<UUID>> members, Assignment all, Map<String, Assignment> previous) {
+    private static Map<String, Assignment> assign(
+            SortedMap<String, SortedSet<UUID>> members, Assignment all, Map<String, Assignment> previous) {
         return ShareAssignor.assign(members, all, memberId -> previous.getOrDefault(memberId, Assignment.EMPTY));
     }
 
