@@ -97,9 +97,9 @@ class ShareProtocolAgainstKafkaTest {
                     default -> heartbeat(randomRequest("m" + random.nextInt(6)));
                 }
                 Map<String, String> actual = contents(log);
-Map<String, String> expected = contents(kafka.log());
-assertThat(actual.keySet()).isEqualTo(expected.keySet());
-actual.forEach((key, value) -> assertThat(value).as(key).isEqualTo(expected.get(key)));
+                Map<String, String> expected = contents(kafka.log());
+                assertThat(actual.keySet()).isEqualTo(expected.keySet());
+                actual.forEach((key, value) -> assertThat(value).as(key).isEqualTo(expected.get(key)));
             }
             advance(60_000);
             StateChange deletion = ask(builder ->

@@ -80,7 +80,10 @@ public final class ShareHeartbeat {
         SortedSet<String> topicNames = group().topicNames();
         hasNewTopics |= GroupTopics.metadataHash(topicNames, image) != group().metadataHash();
         Assignment toInitialize = mayInitialize ? uninitialized(topicNames) : Assignment.EMPTY;
-        boolean needsNewEpoch = hasNewTopics || !toInitialize.isEmpty() || hasUnassignedPartitions(topicNames);
+        // A repeated initialization needs a higher state epoch than the earlier attempt, which may still arrive.
+        boolean isRepeated =
+                !toInitialize.minus(group().statePartitions().initializing()).equals(toInitialize);
+        boolean needsNewEpoch = hasNewTopics || isRepeated || hasUnassignedPartitions(topicNames);
         if (needsNewEpoch) {
             draft.increaseEpoch(image);
         }

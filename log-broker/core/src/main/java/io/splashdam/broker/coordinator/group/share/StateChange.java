@@ -6,7 +6,7 @@ import java.util.Map;
 /**
  * Describes what the share coordinator must do for a share group. A group has at most one change in progress.
  *
- * @param stateEpoch a group epoch that no earlier change had. The share coordinator therefore rejects an earlier
+ * @param stateEpoch the group epoch, which is higher than in earlier changes of these partitions. The share coordinator therefore rejects an earlier
  *     initialization that arrives late, which would erase the progress of the group
  * @param startOffsets the partitions, each with its new start offset or -1
  */

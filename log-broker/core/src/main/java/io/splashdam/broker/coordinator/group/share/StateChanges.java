@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 public final class StateChanges {
     private StateChanges() {}
 
-    /** Begins the initialization of partitions. The group epoch must have been increased for it. */
+    /** Begins the initialization of partitions. The group epoch must be higher than in an earlier attempt. */
     static StateChange beginInitialization(ShareDraft draft, Assignment partitions, ClusterImage image) {
         draft.setStatePartitions(draft.group().statePartitions().withInitializing(partitions, image));
         return change(draft.group(), StateChange.Kind.INITIALIZE, partitions);
