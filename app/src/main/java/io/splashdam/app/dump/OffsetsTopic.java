@@ -4,6 +4,8 @@ import io.splashdam.broker.coordinator.SchemaReader;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -154,7 +156,30 @@ final class OffsetsTopic {
                 fields.put("host", String.valueOf(in.nullableString()));
                 fields.put("topics", in.nullableArray(() -> String.valueOf(in.nullableString())));
             }
+            case 10 -> {
+                fields.put("rack", String.valueOf(in.nullableString()));
+                fields.put("client_id", in.string());
+                fields.put("host", in.string());
+                fields.put("topics", in.strings());
+            }
+            case 13 -> fields.put("partitions", in.structures(() -> topicId(in.uuid()) + ":" + in.array(in::int32)));
+            case 15 -> {
+                fields.put("initializing", in.structures(() -> topicName(in) + ":" + in.array(in::int32)));
+                fields.put("initialized", in.structures(() -> topicName(in) + ":" + in.array(in::int32)));
+                fields.put("deleting", in.structures(() -> topicName(in)));
+            }
             default -> {}
         }
+    }
+
+    /** Reads the id and the name of a topic, and returns the name. */
+    private static String topicName(SchemaReader in) {
+        in.uuid();
+        return in.string();
+    }
+
+    /** Returns an id in Kafka's notation. */
+    static String topicId(UUID id) {
+        return new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits()).toString();
     }
 }

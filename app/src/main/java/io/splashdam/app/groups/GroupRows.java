@@ -23,7 +23,15 @@ final class GroupRows {
             @Nullable Long lag,
             @Nullable String memberId,
             @Nullable String clientId,
-            @Nullable String host) {}
+            @Nullable String host,
+            @Nullable Sharing share) {}
+
+    /**
+     * What only a partition of a share group has. Its current offset is the start offset, and it has no single member.
+     *
+     * @param exhausted the records that have used up their deliveries
+     */
+    record Sharing(int members, @Nullable Long exhausted) {}
 
     /**
      * A member and its assigned partitions. Epoch and target assignment are only known for groups of type consumer

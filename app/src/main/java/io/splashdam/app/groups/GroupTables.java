@@ -11,6 +11,7 @@ import io.splashdam.shell.Table;
 import io.splashdam.shell.Terminal;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Prints the results of {@link GroupsAdmin}, as tables with Kafka's columns or as JSON. */
@@ -103,6 +104,38 @@ record GroupTables(Terminal terminal, OutputOptions output) {
         if (printed(Map.of("offsets", offsets))) {
             return;
         }
+        List<Offset> committed =
+                offsets.stream().filter(offset -> offset.share() == null).toList();
+        List<Offset> shared =
+                offsets.stream().filter(offset -> offset.share() != null).toList();
+        if (shared.isEmpty() || !committed.isEmpty()) {
+            committedOffsets(committed);
+        }
+        if (!shared.isEmpty()) {
+            terminal.out().print(committed.isEmpty() ? "" : System.lineSeparator());
+            startOffsets(shared);
+        }
+    }
+
+    private void startOffsets(List<Offset> offsets) {
+        var table = new Table(
+                "GROUP", "TOPIC", "PARTITION", "START-OFFSET", "LOG-END-OFFSET", "LAG", "EXHAUSTED", "#MEMBERS");
+        for (Offset offset : offsets) {
+            GroupRows.Sharing share = Objects.requireNonNull(offset.share());
+            table.row(
+                    offset.group(),
+                    offset.topic(),
+                    offset.partition(),
+                    dash(offset.currentOffset()),
+                    dash(offset.logEndOffset()),
+                    dash(offset.lag()),
+                    dash(share.exhausted()),
+                    share.members());
+        }
+        table.print(terminal.out());
+    }
+
+    private void committedOffsets(List<Offset> offsets) {
         var table = new Table(
                 "GROUP",
                 "TOPIC",

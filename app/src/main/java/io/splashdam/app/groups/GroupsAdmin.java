@@ -6,6 +6,7 @@ import io.splashdam.app.groups.GroupRows.Offset;
 import io.splashdam.app.groups.GroupRows.Reset;
 import io.splashdam.app.groups.GroupRows.State;
 import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.KafkaFailures;
 import io.splashdam.shell.TopicOffsets;
@@ -27,6 +28,7 @@ import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.MemberAssignment;
 import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.ShareGroupDescription;
 import org.apache.kafka.clients.admin.StreamsGroupDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.Node;
@@ -41,14 +43,19 @@ final class GroupsAdmin {
     private final Admin admin;
     private final String bootstrap;
     private final TopicOffsets topics;
+    private final ShareGroupsAdmin shares;
+    private final boolean createsShareGroups;
 
     /** Has the types of the groups, so that a command for all of them does not list them again for each. */
     private final Map<String, Listed> lastListed = new HashMap<>();
 
-    GroupsAdmin(Admin admin, String bootstrap) {
+    /** @param createsShareGroups whether a reset creates a share group if the group does not exist */
+    GroupsAdmin(Admin admin, ConnectOptions connect, int timeoutMs, boolean createsShareGroups) {
         this.admin = admin;
-        this.bootstrap = bootstrap;
+        this.bootstrap = connect.bootstrap();
+        this.createsShareGroups = createsShareGroups;
         topics = new TopicOffsets(admin, bootstrap);
+        shares = new ShareGroupsAdmin(admin, topics, connect, timeoutMs);
     }
 
     /** Returns the partitions of {@code topic} or {@code topic:0,2}. */
@@ -87,7 +94,7 @@ final class GroupsAdmin {
     List<Offset> offsets(Collection<String> groups) {
         var offsets = new ArrayList<Offset>();
         for (String group : groups) {
-            offsets.addAll(offsets(group));
+            offsets.addAll(isShareGroup(group) ? shares.offsets(group) : offsets(group));
         }
         return offsets;
     }
@@ -98,6 +105,10 @@ final class GroupsAdmin {
     }
 
     void deleteOffsets(String group, Set<TopicPartition> partitions) {
+        if (isShareGroup(group)) {
+            shares.deleteOffsets(group, partitions);
+            return;
+        }
         KafkaFailures.await(
                 admin.deleteConsumerGroupOffsets(group, partitions).all(),
                 "deleting offsets of group '" + group + "'",
@@ -109,7 +120,7 @@ final class GroupsAdmin {
      * created by the reset.
      */
     List<Reset> plan(String group, Set<TopicPartition> partitions, ResetTarget target) {
-        Map<TopicPartition, Long> committed = committed(group);
+        Map<TopicPartition, Long> committed = isShareGroup(group) ? shares.startOffsets(group) : committed(group);
         Map<TopicPartition, Long> starts = topics.lookUp(partitions, OffsetSpec.earliest());
         Map<TopicPartition, Long> ends = topics.lookUp(partitions, OffsetSpec.latest());
         OffsetSpec lookup = target.lookup();
@@ -149,6 +160,12 @@ final class GroupsAdmin {
     }
 
     void apply(String group, List<Reset> resets) {
+        if (isShareGroup(group)) {
+            Map<TopicPartition, Long> starts = new HashMap<>();
+            resets.forEach(r -> starts.put(new TopicPartition(r.topic(), r.partition()), r.newOffset()));
+            shares.reset(group, starts);
+            return;
+        }
         var offsets = new HashMap<TopicPartition, OffsetAndMetadata>();
         resets.forEach(
                 r -> offsets.put(new TopicPartition(r.topic(), r.partition()), new OffsetAndMetadata(r.newOffset())));
@@ -177,7 +194,12 @@ final class GroupsAdmin {
 
     /** Returns the partitions for which a group has committed offsets. {@code --all-topics} selects these. */
     Set<TopicPartition> committedPartitions(String group) {
-        return committed(group).keySet();
+        return isShareGroup(group) ? shares.partitions(group) : committed(group).keySet();
+    }
+
+    private boolean isShareGroup(String group) {
+        Listed listed = listed(group);
+        return listed == null ? createsShareGroups : listed.type().equalsIgnoreCase("share");
     }
 
     private @Nullable Listed listed(String group) {
@@ -203,11 +225,14 @@ final class GroupsAdmin {
             StreamsGroupDescription streams = all.values().iterator().next();
             return DescribedGroup.of(streams, new StreamsMembers(streams, topics::partitions).asConsumers());
         }
+        if (isShareGroup(group)) {
+            return DescribedGroup.of(shares.describe(group));
+        }
         if (!listed.type().equalsIgnoreCase("classic")) {
             throw new CommandFailure(
                     ExitCode.FAILED,
                     "group '" + group + "' is a " + listed.type() + " group",
-                    "this command supports groups of type consumer, streams and classic");
+                    "this command supports groups of type consumer, streams, share and classic");
         }
         var all =
                 KafkaFailures.await(admin.describeClassicGroups(List.of(group)).all(), operation, bootstrap);
@@ -257,6 +282,20 @@ final class GroupsAdmin {
                             group.groupEpoch(),
                             group.targetAssignmentEpoch()),
                     members);
+        }
+
+        static DescribedGroup of(ShareGroupDescription group) {
+            return new DescribedGroup(
+                    new State(
+                            group.groupId(),
+                            "Share",
+                            address(group.coordinator()),
+                            "",
+                            group.groupState().toString(),
+                            group.members().size(),
+                            group.groupEpoch(),
+                            group.targetAssignmentEpoch()),
+                    group.members().stream().map(ShareGroupsAdmin::asConsumer).toList());
         }
 
         private static String address(@Nullable Node node) {
@@ -314,7 +353,8 @@ final class GroupsAdmin {
                 lag,
                 of(reader, MemberDescription::consumerId),
                 of(reader, MemberDescription::clientId),
-                of(reader, MemberDescription::host));
+                of(reader, MemberDescription::host),
+                null);
     }
 
     private static @Nullable String of(

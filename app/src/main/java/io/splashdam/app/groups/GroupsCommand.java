@@ -31,7 +31,8 @@ import picocli.CommandLine.Option;
 /** Implements {@code splashdam groups}, with the options of Kafka's {@code kafka-consumer-groups}. */
 @Command(
         name = "groups",
-        description = "Show consumer groups with their members and lag, delete groups, and reset their offsets.",
+        description =
+                "Show consumer groups and share groups with their members and lag, delete groups, and reset their offsets.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  splashdam groups --list",
@@ -41,6 +42,7 @@ import picocli.CommandLine.Option;
             "  splashdam groups --reset-offsets --group audit --all-topics --shift-by -100 --execute",
             "  splashdam groups --reset-offsets --group audit --all-topics --to-current --export > before.csv",
             "  splashdam groups --reset-offsets --group audit --from-file before.csv --execute",
+            "  splashdam groups --reset-offsets --type share --group workers --topic jobs --to-earliest --execute",
             "  splashdam groups --delete --group audit"
         })
 public final class GroupsCommand implements Callable<Integer> {
@@ -106,7 +108,8 @@ public final class GroupsCommand implements Callable<Integer> {
             arity = "0..1",
             fallbackValue = "",
             paramLabel = "TYPE,…",
-            description = "With --list: show types, or only groups of these types (classic, consumer, share, streams).")
+            description = "With --list: show types, or only groups of these types (classic, consumer, share, streams)."
+                    + " With --reset-offsets, share creates a missing group as a share group.")
     private @Nullable String type;
 
     @Option(names = "--verbose", description = "Also show epochs, target assignments and static member ids.")
@@ -181,7 +184,7 @@ public final class GroupsCommand implements Callable<Integer> {
     public Integer call() {
         validate();
         try (Admin client = connect.admin(timeout.ms())) {
-            var admin = new GroupsAdmin(client, connect.bootstrap());
+            var admin = new GroupsAdmin(client, connect, timeout.ms(), "share".equalsIgnoreCase(type));
             if (action.list) {
                 list(admin);
             } else if (action.describe) {
@@ -361,11 +364,7 @@ public final class GroupsCommand implements Callable<Integer> {
     }
 
     private List<String> chosenGroups(GroupsAdmin admin) {
-        List<String> existing = admin.list().stream()
-                // A share group of Apache Kafka cannot be described or reset, which must not stop the others.
-                .filter(group -> !allGroups || !group.type().equalsIgnoreCase("share"))
-                .map(Listed::group)
-                .toList();
+        List<String> existing = admin.list().stream().map(Listed::group).toList();
         if (allGroups) {
             return existing;
         }

@@ -143,6 +143,28 @@ class ResetIT {
         assertThat(run()).isEqualTo(Map.of("d", 1L));
     }
 
+    @Test
+    void shareGroupsAreOtherReadersOfAnOutput() throws Exception {
+        run();
+        ok("savepoint FILE " + temp.resolve("saved"));
+        Files.writeString(temp.resolve("lines"), "a d\n", StandardOpenOption.APPEND);
+        run();
+        String embedded = place;
+        String note = "share group workers also reads [sums], and may skip the new results";
+        try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
+            place = "--bootstrap " + splashdam.listen(0);
+            ok("groups --reset-offsets --type share --group workers --topic sums --to-latest --execute");
+            ok("groups --reset-offsets --type share --group of-input --topic raw --to-latest --execute");
+
+            assertThat(ok("reset FILE").out()).contains(note).doesNotContain("of-input");
+        }
+        place = embedded;
+
+        assertThat(ok("reset FILE").out()).contains(note).doesNotContain("of-input");
+        assertThat(ok("reset FILE --to-savepoint " + temp.resolve("saved")).out())
+                .contains("share group workers also reads the outputs");
+    }
+
     /** The sink cannot delete, because the keys of the records are not known to name its rows. */
     @ParameterizedTest
     @ValueSource(strings = {"FILE", "--application-id p-sum"})

@@ -1,4 +1,5 @@
 package io.splashdam.connect.recalculate;
+import io.splashdam.broker.Broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -299,6 +300,16 @@ class RecalculationIT {
 
         run(notifying.apply(SPLIT.withFactor(2)).recalculateOnChange("app.mail", "topic.revenue"));
         assertThat(calls.sum()).isEqualTo(2 + 4);
+    }
+
+    @Test
+    void shareGroupOfAnOutputIsAnObstacle() throws Exception {
+        run(program(SPLIT));
+        Broker broker = Broker.of(splashdam);
+        var partition = new SharePartitionKey("workers", broker.image().topic("revenue").id(), 0);
+        broker.groups().shares().alterOffsets("workers", Map.of(partition, 0L)).toCompletableFuture().get();
+
+        assertThat(failure(program(SPLIT.withFactor(2)).recalculateOnChange())).hasMessageContainingAll("topic.revenue", "share group workers", "may skip");
     }
 
     @Test

@@ -17,6 +17,7 @@ import io.splashdam.console.watch.History;
 import io.splashdam.console.watch.Monitor;
 import io.splashdam.console.watch.Series.Metric;
 import io.splashdam.console.watch.Subject;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,12 +48,14 @@ public final class GroupsApi {
             long lagMs,
             double growth,
             long deleted,
+            long exhausted,
             boolean mayBeOlder,
             boolean isBlocked,
             long unknownPartitions,
             boolean needsAttention) {}
 
-    record PartitionRow(@JsonUnwrapped Progress progress, String clientId) {}
+    /** @param clientId that of one of the {@code members} to which the partition is assigned */
+    record PartitionRow(@JsonUnwrapped Progress progress, String clientId, int members) {}
 
     /** @param assigned the number of its partitions or tasks */
     record MemberRow(String id, String clientId, String host, int assigned) {}
@@ -135,14 +138,16 @@ public final class GroupsApi {
         Snapshot snapshot = monitor.snapshot();
         GroupState group = group(call, snapshot);
         List<Members.Member> all = Waiting.resultOf(members(group), "The group coordinator");
-        Map<String, String> owners = new HashMap<>();
-        all.forEach(member -> member.assignment().forEach(partition -> owners.put(partition, member.clientId())));
+        Map<String, List<String>> owners = new HashMap<>();
+        all.forEach(member -> member.assignment()
+                .forEach(partition -> owners.computeIfAbsent(partition, absent -> new ArrayList<>())
+                        .add(member.clientId())));
         Listing<PartitionRow> partitions = Listing.of(
                         call,
                         group.partitions(),
                         Progress::topic,
                         Map.of("lag", each -> (double) each.lag(), "lagMs", each -> (double) each.lagMs()))
-                .map(each -> new PartitionRow(each, owners.getOrDefault(each.topic() + "-" + each.partition(), "")));
+                .map(each -> partitionRow(each, owners.getOrDefault(each.topic() + "-" + each.partition(), List.of())));
         return new Details(
                 row(snapshot, group),
                 partitions,
@@ -157,6 +162,10 @@ public final class GroupsApi {
                         .toList(),
                 monitor.history().of(Metric.GROUP_LAG.of(group.id())),
                 monitor.history().of(Metric.GROUP_LAG_MS.of(group.id())));
+    }
+
+    private static PartitionRow partitionRow(Progress progress, List<String> clientIds) {
+        return new PartitionRow(progress, clientIds.isEmpty() ? "" : clientIds.get(0), clientIds.size());
     }
 
     private Row row(Snapshot snapshot, GroupState group) {
@@ -175,6 +184,7 @@ public final class GroupsApi {
                 group.lagMs(),
                 group.growth(),
                 group.deleted(),
+                group.exhausted(),
                 group.partitions().anyMatch(Progress::mayBeOlder),
                 group.isBlocked(),
                 group.partitions().filter(each -> each.highWatermark() < 0).count(),

@@ -53,6 +53,15 @@ record Members(List<Member> all) {
                                 partitions(broker.image(), each.assignment())));
             case ListedGroup.STREAMS ->
                 only(admin.describeStreamsGroups(ids)).members().stream().map(each -> member(each.member()));
+            case ListedGroup.SHARE ->
+                Waiting.resultOf(broker.groups().shares().describe(query.group()), "The group coordinator")
+                        .members()
+                        .stream()
+                        .map(each -> new Member(
+                                each.memberId(),
+                                each.subscription().clientId(),
+                                each.subscription().clientHost(),
+                                partitions(broker.image(), each.current().assignment())));
             default -> {
                 GroupDescription group = only(admin.describeGroups(ids));
                 Set<String> taken = new HashSet<>();

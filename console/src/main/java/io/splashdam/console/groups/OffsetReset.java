@@ -3,6 +3,7 @@ package io.splashdam.console.groups;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.ResourceType;
+import io.splashdam.broker.coordinator.group.ListedGroup;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.observe.EventLine;
 import io.splashdam.console.http.Permission;
@@ -91,6 +92,9 @@ record OffsetReset(LocalClient client, Monitor monitor, Predicate<String> hasMem
 
     /** Pipelines that run without joining their group are members of another one. */
     private String obstacle(Snapshot snapshot, GroupState group) {
+        if (group.type().equals(ListedGroup.SHARE)) {
+            return "The console cannot reset a share group; use splashdam groups --reset-offsets.";
+        }
         if (!snapshot.haveAllReported(report -> true)) {
             return "The reports of the nodes are incomplete, so the group may be in use; try again later, or use splashdam groups.";
         }

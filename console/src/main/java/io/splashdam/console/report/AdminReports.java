@@ -2,6 +2,7 @@ package io.splashdam.console.report;
 
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.coordinator.group.ListedGroup;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.log.disk.DiskSpace;
 import io.splashdam.console.http.Refusal;
@@ -32,6 +33,7 @@ import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListTransactionsOptions;
 import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -167,16 +169,18 @@ public final class AdminReports implements AutoCloseable {
             options.inGroupStates(EnumSet.complementOf(EnumSet.of(GroupState.EMPTY)));
         }
         List<GroupListing> own = await(node, admin().listGroups(options).valid()).stream()
-                .filter(each -> !each.protocol().equals("share")
-                        && leads(
-                                node,
-                                ClusterImage.OFFSETS_TOPIC,
-                                broker.groups().partitionFor(each.groupId())))
+                .filter(each ->
+                        leads(node, ClusterImage.OFFSETS_TOPIC, broker.groups().partitionFor(each.groupId())))
                 .toList();
         var offsets = admin().listConsumerGroupOffsets(own.stream()
+                .filter(each -> !isShareGroup(each))
                 .collect(Collectors.toMap(GroupListing::groupId, each -> new ListConsumerGroupOffsetsSpec())));
         List<Group> groups = new ArrayList<>();
         for (GroupListing group : own) {
+            if (isShareGroup(group)) {
+                groups.add(shareGroup(node, group));
+                continue;
+            }
             List<Position> positions =
                     await(node, offsets.partitionsToOffsetAndMetadata(group.groupId())).entrySet().stream()
                             .filter(each -> each.getValue() != null)
@@ -191,9 +195,33 @@ public final class AdminReports implements AutoCloseable {
                             .map(type -> type.name().toLowerCase(Locale.ROOT))
                             .orElse("classic"),
                     group.groupState().map(Object::toString).orElse("Unknown"),
-                    positions));
+                    positions,
+                    List.of()));
         }
         return groups;
+    }
+
+    private static boolean isShareGroup(GroupListing group) {
+        return group.protocol().equals(ListedGroup.SHARE);
+    }
+
+    /** Kafka's admin client does not return the number of exhausted records. */
+    private Group shareGroup(int node, GroupListing group) {
+        var listed = admin().listShareGroupOffsets(Map.of(group.groupId(), new ListShareGroupOffsetsSpec()));
+        List<Position> offsets = new ArrayList<>();
+        List<NodeReport.Deliveries> deliveries = new ArrayList<>();
+        await(node, listed.partitionsToOffsetInfo(group.groupId())).forEach((partition, position) -> {
+            if (position != null) {
+                offsets.add(new Position(partition.topic(), partition.partition(), position.startOffset()));
+                deliveries.add(new NodeReport.Deliveries(position.lag().orElse(-1L), 0));
+            }
+        });
+        return new Group(
+                group.groupId(),
+                ListedGroup.SHARE,
+                group.groupState().map(Object::toString).orElse("Unknown"),
+                offsets,
+                deliveries);
     }
 
     private List<OpenTransaction> transactions(int node) {

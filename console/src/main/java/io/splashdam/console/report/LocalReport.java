@@ -1,11 +1,14 @@
 package io.splashdam.console.report;
 
 import io.splashdam.broker.Broker;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.console.Site;
 import io.splashdam.broker.coordinator.group.GroupCoordinator;
 import io.splashdam.broker.coordinator.group.ListedGroup;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsRequest;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsResponse;
+import io.splashdam.broker.coordinator.routing.ShareOffsets;
 import io.splashdam.broker.coordinator.transaction.DescribedTransaction;
 import io.splashdam.broker.coordinator.transaction.Transaction;
 import io.splashdam.broker.log.LogDamage;
@@ -23,6 +26,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 public record LocalReport(Site site, @Nullable Broker broker) {
     /** The requests that wait at the group coordinator at a time, so that those of clients are not displaced. */
     private static final int GROUPS_PER_STEP = 200;
+
+    /** Limits the wait for share coordinators and leaders, so that a failed broker does not delay the whole report. */
+    private static final long SHARE_WAIT_NS = TimeUnit.SECONDS.toNanos(1);
 
     NodeReport create() {
         if (broker == null) {
@@ -39,7 +46,7 @@ public record LocalReport(Site site, @Nullable Broker broker) {
         List<OpenTransaction> transactions = transactions(broker, room);
         int omittedTransactions = room.omitted();
         // The committed offsets are read before the high watermarks, which are then never below them.
-        List<Group> groups = groups(broker.groups(), room);
+        List<Group> groups = groups(broker, room);
         int omitted = room.omitted() + broker.groups().admin().swappedGroups();
         ControlPlane controlPlane = broker.controlPlane();
         return new NodeReport(
@@ -88,24 +95,31 @@ public record LocalReport(Site site, @Nullable Broker broker) {
                 damage.isSound() ? "" : damage.reason());
     }
 
-    private static List<Group> groups(GroupCoordinator coordinator, Room room) {
+    private static List<Group> groups(Broker broker, Room room) {
+        GroupCoordinator coordinator = broker.groups();
         List<ListedGroup> listed =
                 Waiting.resultOf(coordinator.admin().listGroupsOnHeap(), "The group coordinator").groups().stream()
                         .sorted(Comparator.comparing(group -> group.state().equals("Empty")))
                         .toList();
         List<Group> groups = new ArrayList<>();
-        room.divide(listed, ListedGroup::owner, true, own -> add(own, coordinator, room, groups));
+        long shareDeadlineNs = System.nanoTime() + SHARE_WAIT_NS;
+        room.divide(listed, ListedGroup::owner, true, own -> add(own, broker, shareDeadlineNs, room, groups));
         return groups;
     }
 
-    private static void add(List<ListedGroup> listed, GroupCoordinator coordinator, Room room, List<Group> groups) {
+    private static void add(
+            List<ListedGroup> listed, Broker broker, long shareDeadlineNs, Room room, List<Group> groups) {
         for (int from = 0; from < listed.size(); from += GROUPS_PER_STEP) {
             List<ListedGroup> step = listed.subList(from, Math.min(listed.size(), from + GROUPS_PER_STEP));
             var responses = step.stream()
-                    .map(group -> coordinator.fetchOffsets(FetchOffsetsRequest.of(group.groupId(), null)))
+                    .map(group -> group.type().equals(ListedGroup.SHARE)
+                            ? shareGroup(group, broker, shareDeadlineNs)
+                            : broker.groups()
+                                    .fetchOffsets(FetchOffsetsRequest.of(group.groupId(), null))
+                                    .thenApply(response -> group(group, response)))
                     .toList();
             for (int i = 0; i < step.size(); i++) {
-                Group group = group(step.get(i), Waiting.resultOf(responses.get(i), "The group coordinator"));
+                Group group = Waiting.resultOf(responses.get(i), "The group coordinator");
                 if (room.take(group.id(), group.offsets().size())) {
                     groups.add(group);
                 }
@@ -118,7 +132,31 @@ public record LocalReport(Site site, @Nullable Broker broker) {
                 .filter(each -> each.offset() >= 0)
                 .map(each -> new Position(each.topic(), each.partition(), each.offset()))
                 .toList();
-        return new Group(group.groupId(), group.type(), group.state(), offsets);
+        return new Group(group.groupId(), group.type(), group.state(), offsets, List.of());
+    }
+
+    /** A share group has no offsets in the report if they are not known in time. */
+    private static CompletionStage<Group> shareGroup(ListedGroup group, Broker broker, long deadlineNs) {
+        return broker.groups()
+                .shares()
+                .describe(group.groupId())
+                .thenCompose(description -> broker.shareOffsets().of(description.sharePartitions()))
+                .toCompletableFuture()
+                .completeOnTimeout(List.of(), deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS)
+                .thenApply(positions -> shareGroup(group, positions, broker.image()));
+    }
+
+    private static Group shareGroup(ListedGroup group, List<ShareOffsets.Position> positions, ClusterImage image) {
+        List<Position> offsets = new ArrayList<>();
+        List<NodeReport.Deliveries> deliveries = new ArrayList<>();
+        for (ShareOffsets.Position position : positions) {
+            TopicImage topic = image.topic(position.key().topicId());
+            if (topic != null && position.startOffset() >= 0) {
+                offsets.add(new Position(topic.name(), position.key().partition(), position.startOffset()));
+                deliveries.add(new NodeReport.Deliveries(position.lag(), position.exhaustedCount()));
+            }
+        }
+        return new Group(group.groupId(), group.type(), group.state(), offsets, deliveries);
     }
 
     private static List<OpenTransaction> transactions(Broker broker, Room room) {

@@ -5,6 +5,7 @@ import io.splashdam.broker.console.ConnectorReport;
 import io.splashdam.broker.console.InstanceReport;
 import io.splashdam.broker.log.disk.DiskSpace;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Describes one node at one moment.
@@ -47,8 +48,26 @@ public record NodeReport(
             long bytes,
             String damage) {}
 
-    /** Describes a group. Type and state have Kafka's names. */
-    public record Group(String id, String type, String state, List<Position> offsets) {}
+    /**
+     * Describes a group. Type and state have Kafka's names.
+     *
+     * @param offsets the committed offsets, or the start offsets of a share group
+     * @param deliveries what else is known about the offsets of a share group, in the same order; otherwise empty
+     */
+    public record Group(String id, String type, String state, List<Position> offsets, List<Deliveries> deliveries) {
+        /** Accepts the report of a node of Splashdam 0.2.0, which has no deliveries. */
+        public Group {
+            deliveries = Objects.requireNonNullElse(deliveries, List.of());
+        }
+    }
+
+    /**
+     * Describes a partition of a share group.
+     *
+     * @param lag the offsets that are not complete, or -1 if unknown
+     * @param exhausted the records that have used up their deliveries
+     */
+    public record Deliveries(long lag, long exhausted) {}
 
     /** Names an offset of a partition. */
     public record Position(String topic, int partition, long offset) {}

@@ -1,5 +1,6 @@
 package io.splashdam.console.snapshot;
 
+import io.splashdam.console.report.NodeReport;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -17,6 +18,7 @@ public record GroupState(String id, String type, String state, int coordinator, 
      * @param deleted the offsets from the committed one to the log start offset, which the lag does not include
      * @param mayBeOlder true while the next record has not been read, so that {@code lagMs} is only a lower limit
      * @param isBlocked true if the group has been waiting for some time where an open transaction begins
+     * @param exhausted the records that have used up their deliveries to a share group
      */
     public record Progress(
             String topic,
@@ -27,7 +29,25 @@ public record GroupState(String id, String type, String state, int coordinator, 
             long lagMs,
             long deleted,
             boolean mayBeOlder,
-            boolean isBlocked) {}
+            boolean isBlocked,
+            long exhausted) {
+
+        /** Returns the progress of a share group with this start offset, which may have completed later records. */
+        Progress with(NodeReport.Deliveries deliveries) {
+            long left = deliveries.lag() < 0 ? lag : Math.min(lag, deliveries.lag());
+            return new Progress(
+                    topic,
+                    partition,
+                    offset,
+                    highWatermark,
+                    left,
+                    left == 0 ? 0 : lagMs,
+                    deleted,
+                    mayBeOlder && left > 0,
+                    isBlocked,
+                    deliveries.exhausted());
+        }
+    }
 
     public boolean hasMembers() {
         return hasMembers(state);
@@ -51,6 +71,10 @@ public record GroupState(String id, String type, String state, int coordinator, 
 
     public long deleted() {
         return partitions().mapToLong(Progress::deleted).sum();
+    }
+
+    public long exhausted() {
+        return partitions().mapToLong(Progress::exhausted).sum();
     }
 
     public boolean isBlocked() {

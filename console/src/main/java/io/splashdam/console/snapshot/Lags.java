@@ -71,7 +71,8 @@ final class Lags {
                             0,
                             leader == null ? 0 : deleted(at, leader),
                             false,
-                            false));
+                            false,
+                            0));
             if (topic == null) {
                 continue;
             }
@@ -157,7 +158,8 @@ final class Lags {
                 nowMs - sinceMs,
                 deleted(at, each.leader()),
                 known == null && !each.arrivals().covers(from),
-                isAtTransaction && nowMs - sinceMs >= BLOCKED_MS);
+                isAtTransaction && nowMs - sinceMs >= BLOCKED_MS,
+                0);
     }
 
     /** A consumer that has read everything may stay before the last transaction marker, so one offset does not count. */

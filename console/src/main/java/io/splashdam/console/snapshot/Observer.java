@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -111,9 +112,15 @@ public final class Observer {
         reports.forEach((node, report) -> {
             for (NodeReport.Group group : report.groups()) {
                 Map<String, List<Progress>> byTopic = new TreeMap<>();
-                group.offsets()
-                        .forEach(at -> byTopic.computeIfAbsent(at.topic(), absent -> new ArrayList<>())
-                                .add(progress.get(at)));
+                for (int i = 0; i < group.offsets().size(); i++) {
+                    Position at = group.offsets().get(i);
+                    Progress measured = Objects.requireNonNull(progress.get(at));
+                    byTopic.computeIfAbsent(at.topic(), absent -> new ArrayList<>())
+                            .add(
+                                    group.deliveries().isEmpty()
+                                            ? measured
+                                            : measured.with(group.deliveries().get(i)));
+                }
                 List<Reading> readings = new ArrayList<>();
                 byTopic.forEach((name, partitions) -> {
                     TopicState topic = topics.get(name);

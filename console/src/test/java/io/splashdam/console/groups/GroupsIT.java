@@ -15,8 +15,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -82,6 +85,48 @@ class GroupsIT {
                 .committed(group)
                 .join()
                 .get(ORDERS);
+    }
+
+    @Test
+    void showsAShareGroupWithItsMembersAndLag() throws Exception {
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers",
+                bootstrap,
+                "group.id",
+                "workers",
+                "client.id",
+                "clerk",
+                "share.acknowledgement.mode",
+                "explicit");
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap));
+                var worker = new KafkaShareConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            admin.alterShareGroupOffsets("workers", Map.of(new org.apache.kafka.common.TopicPartition("orders", 0), 0L))
+                    .all()
+                    .get();
+            worker.subscribe(List.of("orders"));
+            // The worker keeps the lock of the first record, and completes all others.
+            for (boolean hasLast = false; !hasLast; worker.commitSync()) {
+                for (var order : worker.poll(Duration.ofMillis(100))) {
+                    worker.acknowledge(order, order.offset() == 0 ? AcknowledgeType.RENEW : AcknowledgeType.ACCEPT);
+                    hasLast |= order.value().equals("aborted");
+                }
+            }
+
+            await().untilAsserted(() -> {
+                JsonNode details = api.get("groups/workers").json();
+                assertThat(details.at("/group/type").asText()).isEqualTo("share");
+                assertThat(details.at("/group/lag").asLong()).isBetween(1L, 2L);
+                assertThat(details.at("/partitions/rows/0/members").asInt()).isEqualTo(1);
+                assertThat(details.at("/members/0/clientId").asText()).isEqualTo("clerk");
+            });
+            try (Browser browser = Browser.open(api.console(), "")) {
+                browser.click("Groups")
+                        .click("workers")
+                        .see("Start offset")
+                        .see("Exhausted")
+                        .checkAccessibility();
+            }
+        }
     }
 
     @Test

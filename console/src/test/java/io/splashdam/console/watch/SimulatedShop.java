@@ -169,7 +169,11 @@ final class SimulatedShop {
                 List.of(new NodeReport.Replica(
                         "orders", 0, true, startOffset, Math.min(end, transactionOffset), end, end, end, 0, "")),
                 List.of(new NodeReport.Group(
-                        group, "classic", groupState, List.of(new NodeReport.Position("orders", 0, committed)))),
+                        group,
+                        "classic",
+                        groupState,
+                        List.of(new NodeReport.Position("orders", 0, committed)),
+                        List.of())),
                 List.of(),
                 List.of(),
                 isReporting ? List.of(instance) : List.of(),

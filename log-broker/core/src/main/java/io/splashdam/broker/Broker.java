@@ -8,6 +8,7 @@ import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.access.Permissions;
 import io.splashdam.broker.backup.remote.BackupSessions;
 import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.cluster.security.SecurityImage;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.DynamicBrokerConfig;
@@ -25,13 +26,14 @@ import io.splashdam.broker.controller.Topics;
 import io.splashdam.broker.coordinator.group.GroupCoordinator;
 import io.splashdam.broker.coordinator.host.Coordinators;
 import io.splashdam.broker.coordinator.host.ShareGroupActivation;
-import io.splashdam.broker.coordinator.host.ShareOffsets;
+import io.splashdam.broker.coordinator.routing.ShareOffsets;
 import io.splashdam.broker.coordinator.routing.TransactionVerifier;
 import io.splashdam.broker.coordinator.share.ShareCoordinator;
 import io.splashdam.broker.coordinator.share.SharePersister;
 import io.splashdam.broker.coordinator.transaction.MarkerWriter;
 import io.splashdam.broker.coordinator.transaction.TransactionCoordinator;
 import io.splashdam.broker.limit.Budgets;
+import io.splashdam.broker.local.BrokerRequests;
 import io.splashdam.broker.local.ClusterClient;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.log.directory.LogDirectory;
@@ -42,6 +44,7 @@ import io.splashdam.broker.metrics.ProducerTraffic;
 import io.splashdam.broker.monitoring.BrokerMonitoring;
 import io.splashdam.broker.monitoring.BrokerStatus;
 import io.splashdam.broker.observe.Metrics;
+import io.splashdam.broker.partition.IsolationLevel;
 import io.splashdam.broker.partition.Partitions;
 import io.splashdam.broker.peer.ControlPlane;
 import io.splashdam.broker.peer.Peers;
@@ -56,7 +59,9 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Predicate;
@@ -156,7 +161,8 @@ public final class Broker implements AutoCloseable {
         remoteReports = new RemoteReports(() -> console() != null, budgets.reports(), groups().admin(), clock());
         site().addRemote(remoteReports);
         mode.addMetrics(monitoring.metrics());
-        monitoring.onComponentsStarted(directory, ring, groups(), transactions(), controlPlane(), mode::isUnreachable);
+        monitoring.onComponentsStarted(
+                directory, ring, groups(), shareOffsets(), transactions(), controlPlane(), mode::isUnreachable);
         shutdown = new BrokerShutdown(startup, monitoring, clusterClient);
         endpoints = new BrokerEndpoints(this, monitoring, peers, startup.toClose());
         schemaRegistry = startup.openSchemaRegistry(this);
@@ -349,7 +355,13 @@ public final class Broker implements AutoCloseable {
 
     /** Returns the start offsets and the lag of share groups. */
     public ShareOffsets shareOffsets() {
-        return new ShareOffsets(this::image, partitions, sharePersister(), peers);
+        return new ShareOffsets(this::image, partitions, sharePersister(), this::highWatermarkAt);
+    }
+
+    private CompletionStage<Long> highWatermarkAt(int brokerId, TopicPartition partition) {
+        return Objects.requireNonNull(peers)
+                .clientRequests()
+                .listOffset(brokerId, partition, BrokerRequests.LATEST, IsolationLevel.READ_UNCOMMITTED);
     }
 
     /** Returns the group coordinator. It creates {@code __consumer_offsets} when the first group needs it. */

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -23,10 +24,15 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.FeatureUpdate;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -52,6 +58,32 @@ class RunningClusterIT {
     static void stop() {
         admin.close();
         cluster.close();
+    }
+
+    /** The partitions have three leaders, so the group coordinator has to ask other brokers. */
+    @Test
+    void lagOfAShareGroupIsKnownForAllLeaders() throws Exception {
+        var replicas = Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1), 2, List.of(3, 1, 2));
+        admin.createTopics(List.of(new NewTopic("jobs", replicas))).all().get();
+        Map<TopicPartition, Long> startOffsets = new HashMap<>();
+        for (int partition = 0; partition < 3; partition++) {
+            startOffsets.put(new TopicPartition("jobs", partition), (long) partition);
+        }
+        try (var producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", cluster.bootstrap()), new StringSerializer(), new StringSerializer())) {
+            for (int number = 0; number < 15; number++) {
+                producer.send(new ProducerRecord<>("jobs", number % 3, null, "job"))
+                        .get();
+            }
+        }
+
+        admin.alterShareGroupOffsets("workers", startOffsets).all().get();
+
+        var offsets = admin.listShareGroupOffsets(Map.of("workers", new ListShareGroupOffsetsSpec()))
+                .partitionsToOffsetInfo("workers")
+                .get();
+        startOffsets.forEach(
+                (partition, start) -> assertThat(offsets.get(partition).lag()).contains(5 - start));
     }
 
     @Test

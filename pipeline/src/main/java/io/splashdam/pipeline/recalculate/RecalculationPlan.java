@@ -290,6 +290,13 @@ final class RecalculationPlan {
                     .forEach(topic ->
                             addObstacle("topic." + topic, "the results of application " + group + " would be lost"));
         }
+        cluster.shareGroupsReading(emptied)
+                .forEach(
+                        (group, read) -> read.forEach(
+                                topic -> addObstacle(
+                                        "topic." + topic,
+                                        "share group " + group
+                                                + " would read its records again with share.auto.offset.reset=earliest, and may skip them otherwise")));
     }
 
     private void addObstacle(String name, String reason) {

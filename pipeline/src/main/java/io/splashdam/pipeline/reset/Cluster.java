@@ -80,6 +80,17 @@ public record Cluster(LogClient logClient) {
         }
     }
 
+    /** Returns the share groups that read any of the topics, and which of them each one reads. */
+    public Map<String, Set<String>> shareGroupsReading(Set<String> topics) {
+        Map<String, Set<String>> readers = new TreeMap<>();
+        if (!topics.isEmpty()) {
+            admin().shareGroups().forEach((group, read) -> readers.put(group, new TreeSet<>(read)));
+            readers.values().forEach(read -> read.retainAll(topics));
+            readers.values().removeIf(Set::isEmpty);
+        }
+        return readers;
+    }
+
     /** Deletes those of the topics that exist. */
     public void delete(Set<String> topics) {
         admin().deleteTopics(topics().stream().filter(topics::contains).collect(Collectors.toSet()));

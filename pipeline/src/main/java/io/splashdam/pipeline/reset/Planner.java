@@ -252,6 +252,11 @@ final class Planner {
                                 + ", and gets the results again; reset it if it has state");
             }
         }
+        cluster.shareGroupsReading(plan.journal().emptied().keySet())
+                .forEach((group, read) -> plan.notes()
+                        .add("share group " + group + " also reads " + read
+                                + ", and may skip the new results; to give it all of them,"
+                                + " first set share.auto.offset.reset=earliest for the group"));
     }
 
     private void step(String action, Object name, String detail) {

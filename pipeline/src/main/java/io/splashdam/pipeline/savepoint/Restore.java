@@ -140,6 +140,12 @@ final class Restore {
                 .filter(group -> !Collections.disjoint(cluster.topicsReadByOther(group), changed.keySet()))
                 .forEach(group -> report.note(
                         "group " + group + " also reads the outputs, and gets the results since the savepoint again"));
+        cluster.shareGroupsReading(changed.keySet())
+                .keySet()
+                .forEach(
+                        group -> report.note(
+                                "share group " + group
+                                        + " also reads the outputs, and gets the corrections and the results since the savepoint as new work"));
     }
 
     private void planOutput(String topic, Manifest.Output output) {

@@ -2,6 +2,7 @@ package io.splashdam.streams.embedded;
 
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.coordinator.group.ListedGroup;
 import io.splashdam.broker.local.GroupOffsets.Committed;
 import io.splashdam.streams.engine.log.LogAdmin;
 import io.splashdam.streams.engine.log.LogClient.Commit;
@@ -12,6 +13,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Takes the steps of a reset on a single broker in the same process. */
 record EmbeddedLogAdmin(Broker broker) implements LogAdmin {
@@ -24,7 +27,33 @@ record EmbeddedLogAdmin(Broker broker) implements LogAdmin {
         onHeap.join()
                 .groups()
                 .forEach(it -> groups.put(it.groupId(), !it.state().matches("Empty|Dead")));
+        groups.keySet().removeAll(shareGroups().keySet());
         return groups;
+    }
+
+    @Override
+    public Map<String, Set<String>> shareGroups() {
+        Map<String, Set<String>> groups = new TreeMap<>();
+        // Unlike the listing below, this one waits until the coordinator has loaded its groups.
+        broker.client().groupOffsets().groups(any -> false).join();
+        for (ListedGroup group : broker.groups()
+                .admin()
+                .listGroupsOnHeap()
+                .toCompletableFuture()
+                .join()
+                .groups()) {
+            if (group.type().equals(ListedGroup.SHARE)) {
+                groups.put(group.groupId(), topicsOfShareGroup(group.groupId()));
+            }
+        }
+        return groups;
+    }
+
+    private Set<String> topicsOfShareGroup(String group) {
+        return broker.groups().shares().describe(group).toCompletableFuture().join().sharePartitions().stream()
+                .flatMap(key -> Stream.ofNullable(broker.image().topic(key.topicId())))
+                .map(topic -> topic.name())
+                .collect(Collectors.toSet());
     }
 
     @Override

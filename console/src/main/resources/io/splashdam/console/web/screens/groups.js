@@ -1,4 +1,4 @@
-// Consumer groups: their lag, their members, and the reset of their offsets.
+// Consumer groups and share groups: their lag, their members, and the reset of their offsets.
 import { html, useEffect, useState } from '../lib/ui.js'
 import { post, usePoll } from '../lib/api.js'
 import { href, path } from '../lib/route.js'
@@ -11,6 +11,9 @@ export default ({ path: [id] }) => id ? html`<${Group} key=${id} id=${id}/>` : h
 
 const age = ({ lagMs, mayBeOlder }) => `${mayBeOlder ? 'at least ' : ''}${duration(lagMs)}`
 const missed = ({ deleted }) => deleted ? `, and ${number(deleted)} deleted` : ''
+
+const isShare = group => group.type === 'share'
+const canReset = group => group.topics.length > 0 && !isShare(group)
 
 const COLUMNS = [
   { title: 'Group', sort: 'name', cell: row => html`<a href=${href(path`groups/${row.id}`)}>${row.id}</a>` },
@@ -26,7 +29,7 @@ function List() {
   const [resetting, setResetting] = useState()
   const reset = {
     title: 'Offsets', isNumber: true,
-    cell: row => row.topics.length > 0 && html`<${Action} class="link" aria-label="Reset ${row.id}" onClick=${() => setResetting(row)}>Reset…<//>`
+    cell: row => canReset(row) && html`<${Action} class="link" aria-label="Reset ${row.id}" onClick=${() => setResetting(row)}>Reset…<//>`
   }
   return html`<${Title} name="Groups" facts=${[poll.data && count(poll.data.total, 'consumer group')]}/>
     <${Loaded} poll=${poll}>${list => html`
@@ -37,15 +40,19 @@ function List() {
 
 const nameOf = ({ topic, partition }) => `${topic}-${partition}`
 
-const PARTITION_COLUMNS = [
+const SHARE_COLUMNS = [
+  { title: 'Exhausted', isNumber: true, cell: row => number(row.exhausted) },
+  { title: 'Members', isNumber: true, cell: row => row.members }]
+
+const partitionColumns = group => [
   { title: 'Topic', sort: 'name', cell: ({ topic, partition, offset, lag }) => html`
     <a href=${href(path`topics/${topic}`, { partition, offset: lag > 0 && offset })}>${topic}</a>` },
   { title: 'Partition', isNumber: true, cell: row => row.partition },
-  { title: 'Committed offset', isNumber: true, cell: row => row.offset },
+  { title: isShare(group) ? 'Start offset' : 'Committed offset', isNumber: true, cell: row => row.offset },
   { title: 'High watermark', isNumber: true, cell: row => row.highWatermark < 0 ? 'unknown' : row.highWatermark },
   { title: 'Lag', sort: 'lag', isNumber: true, cell: row => number(row.highWatermark < 0 ? null : row.lag) + missed(row) },
   { title: 'Lag in time', sort: 'lagMs', isNumber: true, cell: row => age(row.highWatermark < 0 ? {} : row) },
-  { title: 'Client', cell: row => row.clientId }]
+  ...(isShare(group) ? SHARE_COLUMNS : [{ title: 'Client', cell: row => row.clientId }])]
 
 const MEMBER_COLUMNS = [
   { title: 'Client', cell: row => row.clientId },
@@ -59,21 +66,25 @@ function Group({ id }) {
   const { group, memberCount } = poll.data ?? {}
   const tone = group?.needsAttention ? 'slow' : null
   const facts = group && [words(group.state), memberCount >= 0 && count(memberCount, 'member'),
-    `${group.type} protocol`, `coordinator ${group.coordinator}`]
+    isShare(group) ? 'share group' : `${group.type} protocol`, `coordinator ${group.coordinator}`]
   return html`<${Title} name=${id} facts=${facts}>
       ${group?.isApplication && html`<a class="act" href=${href(path`streams/${id}`)}>View topology</a>`}
-      ${group?.topics.length > 0 && html`<${Action} onClick=${() => setResetting(true)}>Reset offsets…<//>`}
+      ${group && canReset(group) && html`<${Action} onClick=${() => setResetting(true)}>Reset offsets…<//>`}
     <//>
     <${Loaded} poll=${poll}>${({ partitions, members, lagHistory, lagMsHistory }) => html`
       ${group.isBlocked && html`<p class="notice slow">
         The next record belongs to an open transaction, for which read_committed consumers wait.${' '}
         <a class="link" href=${href('transactions')}>Show the transactions</a>
       </p>`}
+      ${group.exhausted > 0 && html`<p class="notice slow">
+        The group has given up ${count(group.exhausted, 'record')} after the last allowed delivery.
+      </p>`}
       <section class="figures">
         <${Figure} name="Lag in records" note=${trend(group.growth)} points=${lagHistory} format=${number} height=${72} tone=${tone}/>
         <${Figure} name="Lag in time" points=${lagMsHistory} format=${duration} height=${72} tone=${tone}/>
       </section>
-      <${Listing} label="partitions" of=${partitions} columns=${PARTITION_COLUMNS} id=${nameOf} empty="The group has not committed offsets."/>
+      <${Listing} label="partitions" of=${partitions} columns=${partitionColumns(group)} id=${nameOf}
+        empty=${isShare(group) ? 'The group has not fetched records.' : 'The group has not committed offsets.'}/>
       ${memberCount > 0 && html`<h2>${memberCount > members.length ? `The first ${members.length} members` : 'Members'}</h2>
         <${Table} label="members" rows=${members} columns=${MEMBER_COLUMNS} id=${row => row.id}/>`}`}<//>
     ${isResetting && html`<${Reset} group=${group} onClose=${() => setResetting(false)}/>`}`

@@ -9,6 +9,10 @@ import io.splashdam.broker.coordinator.group.ListedGroup;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsRequest;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsResponse;
 import io.splashdam.broker.coordinator.group.offset.FetchOffsetsResponse.FetchedOffset;
+import io.splashdam.broker.coordinator.group.share.ShareGroupDescription;
+import io.splashdam.broker.coordinator.routing.ShareOffsets;
+import io.splashdam.broker.coordinator.routing.ShareOffsets.Position;
+import io.splashdam.broker.coordinator.share.SharePartitionKey;
 import io.splashdam.broker.observe.Counter;
 import io.splashdam.broker.observe.MetricPage;
 import io.splashdam.broker.observe.MetricPage.Family;
@@ -18,6 +22,7 @@ import io.splashdam.broker.partition.Partitions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +32,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Provides metrics of consumer groups: their states, committed offsets and lag. The values are requested from the group
+ * Provides metrics of groups of all types: their states, committed offsets and lag. The values are requested from the group
  * coordinator when the page is read. Groups whose coordinator does not respond within two seconds are missing from the
  * page.
  */
@@ -52,7 +57,7 @@ public final class GroupMetrics implements GroupListener, MetricSource {
     private volatile @Nullable MonitoredCoordinator coordinator;
 
     /** The group coordinator, and its limit on pending bytes. */
-    private record MonitoredCoordinator(GroupCoordinator groups, long pendingMaxBytes) {}
+    private record MonitoredCoordinator(GroupCoordinator groups, ShareOffsets shareOffsets, long pendingMaxBytes) {}
 
     /** Creates the metrics. The lag is computed from the high watermarks of {@code partitions}. */
     public GroupMetrics(Partitions partitions, Supplier<ClusterImage> image, LongSupplier nanoClock) {
@@ -66,8 +71,8 @@ public final class GroupMetrics implements GroupListener, MetricSource {
      *
      * @param pendingMaxBytes the limit {@code group.coordinator.pending.max.bytes}
      */
-    public void setCoordinator(GroupCoordinator groups, long pendingMaxBytes) {
-        coordinator = new MonitoredCoordinator(groups, pendingMaxBytes);
+    public void setCoordinator(GroupCoordinator groups, ShareOffsets shareOffsets, long pendingMaxBytes) {
+        coordinator = new MonitoredCoordinator(groups, shareOffsets, pendingMaxBytes);
     }
 
     @Override
@@ -100,8 +105,11 @@ public final class GroupMetrics implements GroupListener, MetricSource {
         List<ListedGroup> groups = listed == null ? List.of() : listed.groups();
         writeStates(page, groups, monitored.groups().admin().swappedGroups());
         Family lag = page.gauge(
-                "kafka_consumergroup_lag", "Records between a group's committed offset and the high watermark.");
-        Family offset = page.gauge("kafka_consumergroup_current_offset", "The offset that a group has committed.");
+                "kafka_consumergroup_lag",
+                "Records between a group's committed offset and the high watermark, or those that a share group has not completed.");
+        Family offset = page.gauge(
+                "kafka_consumergroup_current_offset",
+                "The offset that a group has committed, or the start offset of a share group.");
         // Throwaway groups must not take the lines and the time of those with members.
         List<ListedGroup> activeFirst = groups.stream()
                 .sorted(Comparator.comparing(group -> group.state().equals("Empty")))
@@ -113,6 +121,38 @@ public final class GroupMetrics implements GroupListener, MetricSource {
                 writeOffsets(lag, offset, group.groupId(), offsets.offsets());
             }
         }
+        // Share groups come last, because they may have to wait for other brokers.
+        Family members = page.gauge("splashdam_share_group_members", "The members of a share group.");
+        Family exhausted = page.gauge(
+                "splashdam_share_group_exhausted_records",
+                "Records that have used up their deliveries to a share group since its last reset.");
+        for (ListedGroup group : activeFirst) {
+            ShareGroupDescription share = group.type().equals(ListedGroup.SHARE)
+                    ? await(monitored.groups().shares().describe(group.groupId()), deadlineNs)
+                    : null;
+            if (share != null && share.error().isNone()) {
+                members.addDetail(share.members().size(), "consumergroup", group.groupId());
+                List<Position> positions = await(monitored.shareOffsets().of(share.sharePartitions()), deadlineNs);
+                Objects.requireNonNullElse(positions, List.<Position>of())
+                        .forEach(position -> writePosition(lag, offset, exhausted, position));
+            }
+        }
+    }
+
+    private void writePosition(Family lag, Family offset, Family exhausted, Position position) {
+        SharePartitionKey key = position.key();
+        TopicImage topic = image.get().topic(key.topicId());
+        if (topic == null || position.startOffset() < 0) {
+            return;
+        }
+        String[] labels = {
+            "consumergroup", key.groupId(), "topic", topic.name(), "partition", String.valueOf(key.partition())
+        };
+        if (position.lag() >= 0) {
+            lag.addDetail(position.lag(), labels);
+        }
+        offset.addDetail(position.startOffset(), labels);
+        exhausted.addDetail(position.exhaustedCount(), labels);
     }
 
     private static void writeStates(MetricPage page, List<ListedGroup> groups, int swapped) {

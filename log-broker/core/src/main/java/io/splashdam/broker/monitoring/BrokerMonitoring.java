@@ -10,6 +10,7 @@ import io.splashdam.broker.console.ConsoleFactory;
 import io.splashdam.broker.console.ConsolePort;
 import io.splashdam.broker.console.Site;
 import io.splashdam.broker.coordinator.group.GroupCoordinator;
+import io.splashdam.broker.coordinator.routing.ShareOffsets;
 import io.splashdam.broker.coordinator.transaction.TransactionCoordinator;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.directory.LogDirectory;
@@ -166,10 +167,11 @@ public final class BrokerMonitoring {
             LogDirectory directory,
             Ring ring,
             GroupCoordinator coordinator,
+            ShareOffsets shareOffsets,
             TransactionCoordinator transactions,
             @Nullable ControlPlane controlPlane,
             BooleanSupplier isUnreachable) {
-        groups.setCoordinator(coordinator, config.group().pendingMaxBytes());
+        groups.setCoordinator(coordinator, shareOffsets, config.group().pendingMaxBytes());
         metrics.add(topics);
         metrics.add(new LogMetrics(
                 directory, partitions, image, () -> controlPlane == null || controlPlane.isActiveController()));

@@ -63,6 +63,28 @@ class OperationsPageIT {
     }
 
     @Test
+    void shareGroupHasALag() throws Exception {
+        produce("lines", 10);
+
+        createShareGroup();
+
+        String labels = "{consumergroup=\"workers\",topic=\"lines\",partition=\"0\"}";
+        assertThat(scrape())
+                .containsEntry("kafka_consumergroup_current_offset" + labels, 1.0)
+                .containsEntry("kafka_consumergroup_lag" + labels, 9.0)
+                .containsEntry("splashdam_share_group_exhausted_records" + labels, 0.0)
+                .containsEntry("splashdam_share_group_members{consumergroup=\"workers\"}", 0.0);
+    }
+
+    private void createShareGroup() throws Exception {
+        try (var admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
+            admin.alterShareGroupOffsets("workers", Map.of(new TopicPartition("lines", 0), 1L))
+                    .all()
+                    .get();
+        }
+    }
+
+    @Test
     void emptyGroupsDoNotDisplaceTheLagOfActiveOnes() throws Exception {
         splashdam.close();
         splashdam = Splashdam.open(
@@ -204,6 +226,7 @@ class OperationsPageIT {
         produce("lines", 3);
         consumeAndCommit("lines", 2);
         readPastTheEnd("lines");
+        createShareGroup();
         String page = text();
         Set<String> listed = new TreeSet<>();
         for (String line : Files.readAllLines(operations())) {

@@ -13,10 +13,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 
 /** Sends the requests of a reset to a cluster. Requires Kafka's clients 4.1 or later. */
@@ -32,6 +34,32 @@ record KafkaLogAdmin(KafkaCluster cluster, SharedAdminClient admin) implements L
             }
         }
         return groups;
+    }
+
+    @Override
+    public Map<String, Set<String>> shareGroups() {
+        Map<String, Set<String>> groups = new TreeMap<>();
+        for (GroupListing group :
+                admin.call("listing groups", client -> client.listGroups().all())) {
+            if (group.type().orElse(GroupType.UNKNOWN) == GroupType.SHARE) {
+                groups.put(group.groupId(), topicsOfShareGroup(group.groupId()));
+            }
+        }
+        return groups;
+    }
+
+    private Set<String> topicsOfShareGroup(String group) {
+        var found = admin.callOrNull(
+                "reading the offsets of " + group,
+                client -> client.listShareGroupOffsets(Map.of(group, new ListShareGroupOffsetsSpec()))
+                        .all(),
+                AuthorizationException.class);
+        return found == null
+                ? Set.of()
+                : found.values().stream()
+                        .flatMap(offsets -> offsets.keySet().stream())
+                        .map(partition -> partition.topic())
+                        .collect(Collectors.toSet());
     }
 
     @Override

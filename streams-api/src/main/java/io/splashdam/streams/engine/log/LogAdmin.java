@@ -10,6 +10,9 @@ public interface LogAdmin {
     /** Returns the ids of all groups except share groups, and for each of them whether it has members. */
     Map<String, Boolean> groups();
 
+    /** Returns the share groups that the user may describe, and for each of them the topics that it has state for. */
+    Map<String, Set<String>> shareGroups();
+
     /** Returns true if a consumer group has members. Unlike {@link #groups}, this includes embedded ones. */
     boolean hasMembers(String group);
 

@@ -7,9 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
 
 /** Brokers of Apache Kafka and of Splashdam replicate the same partitions. */
@@ -30,7 +33,7 @@ class MixedClusterIT extends ClusterFixture {
     }
 
     @Test
-    void brokerJoinsAfterTheShareGroupIsDeleted() throws Exception {
+    void brokerJoinsWhenNoShareGroupHasADeadLetterTopic() throws Exception {
         String[] oneReplica = {
             "offsets.topic.replication.factor=1",
             "min.insync.replicas=1",
@@ -43,16 +46,26 @@ class MixedClusterIT extends ClusterFixture {
         Admin admin = cluster.admin();
         var offsets = Map.of(new TopicPartition("jobs", 0), 0L);
         admin.alterShareGroupOffsets("workers", offsets).all().get();
+        setDeadLetterTopic(AlterConfigOp.OpType.SET);
         NodeProcess added = cluster.add(1, Product.SPLASHDAM, Roles.BROKER).node(2);
         added.launch();
         Eventually.holds(added + " exits", () -> assertThat(added.isAlive()).isFalse());
-        assertThat(added.log()).contains("group workers", "delete them before this broker joins");
+        assertThat(added.log()).contains("group workers", "dead letter topics of share groups are not supported");
 
-        admin.deleteShareGroups(List.of("workers")).all().get();
+        setDeadLetterTopic(AlterConfigOp.OpType.DELETE);
 
         added.launch();
         added.awaitReady();
         cluster.awaitSettled();
+    }
+
+    private void setDeadLetterTopic(AlterConfigOp.OpType operation) throws Exception {
+        var change = new AlterConfigOp(new ConfigEntry("errors.deadletterqueue.topic.name", "dlq.jobs"), operation);
+        cluster.admin()
+                .incrementalAlterConfigs(
+                        Map.of(new ConfigResource(ConfigResource.Type.GROUP, "workers"), List.of(change)))
+                .all()
+                .get();
     }
 
     private void runRounds(Product quorum, Product joining) throws Exception {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.app.Main;
 import io.splashdam.broker.process.JavaCommand;
+import io.splashdam.shell.BrokerRequests;
+import io.splashdam.shell.ConnectOptions;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.kstream.Consumed;
@@ -12,11 +14,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ShareGroupHeartbeatRequest;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -64,11 +73,7 @@ class UpgradeIT extends ClusterFixture {
     @Test
     void nodesAndInstancesAreUpgradedAndTheNodesGoBack() throws Exception {
         var earlier = new Build("earlier", EarlierRelease.install(directory.resolve("installation")));
-        var current = new Build(
-                "current",
-                Stream.of(JavaCommand.CLASS_PATH.split(File.pathSeparator))
-                        .map(Path::of)
-                        .toList());
+        var current = currentBuild();
         startNodes(earlier);
         startInstances(earlier);
         var features = features();
@@ -92,6 +97,77 @@ class UpgradeIT extends ClusterFixture {
         for (NodeProcess node : cluster.brokers()) {
             assertThat(node.log()).doesNotContain("damaged", "repaired", "set.aside");
         }
+    }
+
+    /** The last broker is no controller, so only the question to each broker finds that it lacks share groups. */
+    @Test
+    void shareGroupsWaitUntilAllNodesAreUpgraded() throws Exception {
+        var earlier = new Build("earlier", EarlierRelease.install(directory.resolve("installation")));
+        cluster.add(1, Product.SPLASHDAM, NodeProcess.Roles.BOTH).add(1, Product.SPLASHDAM, NodeProcess.Roles.BROKER);
+        cluster.brokers().forEach(node -> installNode(node, earlier));
+        cluster.useDefaultClients(cluster.bootstrap());
+        cluster.start();
+        cluster.create(new NewTopic("jobs", 2, (short) 2));
+        NodeProcess first = cluster.node(1);
+        NodeProcess last = cluster.node(2);
+
+        restart(first, currentBuild());
+        assertThat(joinShareGroup(first)).isEqualTo(Errors.UNSUPPORTED_VERSION);
+        assertThat(first.log()).contains("Broker 2 does not support share groups");
+        last.stop();
+        assertThat(joinShareGroup(first)).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
+        assertThat(features().toString()).doesNotContain("share.version");
+
+        installNode(last, currentBuild());
+        last.launch();
+        awaitReady(last, currentBuild());
+        cluster.admin()
+                .alterShareGroupOffsets("workers", Map.of(new TopicPartition("jobs", 0), 0L))
+                .all()
+                .get();
+        assertThat(features().toString()).contains("share.version");
+
+        Eventually.holds(
+                "the format is raised",
+                () -> assertThat(last.data().resolve("splashdam.properties"))
+                        .content()
+                        .contains("format.version=3"));
+        last.stop();
+        installNode(last, earlier);
+        last.launch();
+        Eventually.holds(last + " exits", () -> assertThat(last.isAlive()).isFalse());
+        assertThat(last.log()).contains("has format version 3");
+    }
+
+    private void restart(NodeProcess node, Build build) throws Exception {
+        node.stop();
+        installNode(node, build);
+        node.launch();
+        awaitReady(node, build);
+        cluster.awaitSettled();
+    }
+
+    /** Sends the request directly, because a client might choose a broker of the earlier release. */
+    private static Errors joinShareGroup(NodeProcess node) throws IOException {
+        var request = new ShareGroupHeartbeatRequestData()
+                .setGroupId("workers")
+                .setMemberId("member")
+                .setSubscribedTopicNames(List.of("jobs"));
+        String[] address = node.address().split(":", -1);
+        try (var brokers = new BrokerRequests(ConnectOptions.to(node.address(), Map.of()), 30_000)) {
+            var response = brokers.send(
+                    new Node(node.id(), address[0], Integer.parseInt(address[1])),
+                    new ShareGroupHeartbeatRequest(request, (short) 1));
+            return Errors.forCode(((ShareGroupHeartbeatResponseData) response.data()).errorCode());
+        }
+    }
+
+    private static Build currentBuild() {
+        return new Build(
+                "current",
+                Stream.of(JavaCommand.CLASS_PATH.split(File.pathSeparator))
+                        .map(Path::of)
+                        .toList());
     }
 
     private void startNodes(Build build) throws Exception {

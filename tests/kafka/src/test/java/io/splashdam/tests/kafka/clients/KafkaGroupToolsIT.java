@@ -14,7 +14,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -22,13 +24,14 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs {@code kafka-consumer-groups} and {@code kafka-groups} of Kafka 4.3.1 with groups of both protocols, including
+ * Runs {@code kafka-consumer-groups}, {@code kafka-share-groups} and {@code kafka-groups} of Kafka 4.3.1 with groups of both protocols, including
  * all ways to reset offsets.
  */
 @Timeout(180)
@@ -110,6 +113,49 @@ class KafkaGroupToolsIT {
             }
         }
         return answers;
+    }
+
+    @Test
+    void shareGroupIsResetDescribedAndDeleted() throws Exception {
+        String command =
+                "org.apache.kafka.tools.consumer.group.ShareGroupCommand --bootstrap-server " + bootstrap + " ";
+        lines.add(command + "--reset-offsets --group workers --topic lines --to-earliest --execute");
+        run();
+        lines.clear();
+        try (var worker = new KafkaShareConsumer<>(
+                Map.of("bootstrap.servers", bootstrap, "group.id", "workers", "client.id", "clerk"),
+                new StringDeserializer(),
+                new StringDeserializer())) {
+            worker.subscribe(List.of(TOPIC));
+            for (int count = 0; count < 2 * RECORDS; worker.commitSync()) {
+                count += worker.poll(Duration.ofMillis(100)).count();
+            }
+            Stream.of("--list --state", "--describe --group workers --members", "--describe --group workers --state")
+                    .forEach(words -> lines.add(command + words));
+            assertThat(run().values())
+                    .satisfiesExactly(
+                            list -> assertThat(list).containsPattern("workers +Stable"),
+                            members -> assertThat(members).contains("clerk", "lines:0,1"),
+                            state -> assertThat(state).containsPattern("Stable +1"));
+        }
+        lines.clear();
+        Stream.of(
+                        "--describe --group workers",
+                        "--reset-offsets --group workers --all-topics --to-earliest --execute",
+                        "--describe --group workers --offsets",
+                        "--delete-offsets --group workers --topic lines",
+                        "--delete --group workers",
+                        "--list")
+                .forEach(words -> lines.add(command + words));
+
+        assertThat(run().values())
+                .satisfiesExactly(
+                        done -> assertThat(done).containsPattern("workers +lines +1 +10 +0"),
+                        reset -> assertThat(reset).containsPattern("workers +lines +1 +0"),
+                        again -> assertThat(again).containsPattern("workers +lines +1 +0 +10"),
+                        offsets -> assertThat(offsets).contains("Successful"),
+                        deleted -> assertThat(deleted).contains("successful"),
+                        list -> assertThat(list).doesNotContain("workers"));
     }
 
     @ParameterizedTest

@@ -1,4 +1,4 @@
-package io.splashdam.broker.coordinator.host;
+package io.splashdam.broker.coordinator.routing;
 
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
@@ -8,17 +8,13 @@ import io.splashdam.broker.coordinator.Slices;
 import io.splashdam.broker.coordinator.share.SharePartitionKey;
 import io.splashdam.broker.coordinator.share.SharePersister;
 import io.splashdam.broker.coordinator.share.ShareState;
-import io.splashdam.broker.local.BrokerRequests;
-import io.splashdam.broker.partition.IsolationLevel;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.partition.Partitions;
-import io.splashdam.broker.peer.Peers;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out how far share groups have come, from the share coordinator and from the leader of each partition (KIP-1226).
@@ -29,7 +25,13 @@ public final class ShareOffsets {
     private final Supplier<ClusterImage> images;
     private final Partitions partitions;
     private final SharePersister persister;
-    private final @Nullable Peers peers;
+    private final RemoteLeaders remote;
+
+    /** Asks the leaders on other brokers. */
+    public interface RemoteLeaders {
+        /** Returns the high watermark of a partition, or fails. */
+        CompletionStage<Long> highWatermark(int brokerId, TopicPartition partition);
+    }
 
     /**
      * Holds the progress of a share partition. Unknown numbers are {@link ShareState#UNKNOWN}.
@@ -46,13 +48,13 @@ public final class ShareOffsets {
         }
     }
 
-    /** @param peers null on a single node */
+    /** Creates a view without state of its own. */
     public ShareOffsets(
-            Supplier<ClusterImage> images, Partitions partitions, SharePersister persister, @Nullable Peers peers) {
+            Supplier<ClusterImage> images, Partitions partitions, SharePersister persister, RemoteLeaders remote) {
         this.images = images;
         this.partitions = partitions;
         this.persister = persister;
-        this.peers = peers;
+        this.remote = remote;
     }
 
     /** Returns the positions of initialized share partitions, in the order of the keys. */
@@ -81,14 +83,10 @@ public final class ShareOffsets {
         }
         ClusterImage image = images.get();
         TopicImage topic = image.topic(key.topicId());
-        if (peers == null || topic == null) {
+        if (topic == null || !image.isCluster()) {
             return CompletableFuture.failedFuture(new IllegalStateException("The topic of " + key + " was deleted"));
         }
-        return peers.clientRequests()
-                .listOffset(
-                        image.partition(topic, key.partition()).leader(),
-                        new TopicPartition(topic.name(), key.partition()),
-                        BrokerRequests.LATEST,
-                        IsolationLevel.READ_UNCOMMITTED);
+        return remote.highWatermark(
+                image.partition(topic, key.partition()).leader(), new TopicPartition(topic.name(), key.partition()));
     }
 }
