@@ -32,7 +32,7 @@ record WorkloadSelection(List<String> words, Bench bench, int nodes, Application
             "cleanup",
             "startup");
     private static final List<String> FULL =
-            List.of("produce", "consume", "batch", "latency", "transactions", "memory", STREAMS, "startup");
+            List.of("produce", "consume", "batch", "latency", "transactions", "memory", "queue", STREAMS, "startup");
     private static final List<String> QUICK_CLUSTER =
             List.of("produce-1kb", "produce-durable", "latency-rate", "memory", "failover-leader", "startup");
     private static final List<String> FULL_CLUSTER =
@@ -56,6 +56,7 @@ record WorkloadSelection(List<String> words, Bench bench, int nodes, Application
     private List<ComparedWorkload> all() {
         var brokers = new BrokerWorkloads(bench, nodes);
         List<ComparedWorkload> all = new ArrayList<>(brokers.steady());
+        all.addAll(brokers.queues());
         all.addAll(new StreamsWorkloads(bench, applications).all());
         all.addAll(brokers.failovers());
         all.add(brokers.partitions());

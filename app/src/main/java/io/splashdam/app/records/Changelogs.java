@@ -111,14 +111,14 @@ final class Changelogs implements AutoCloseable {
 
     /** Prints records that have been read before. */
     void print(List<ConsumerRecord<byte[], byte[]>> records, PrintFormat format) throws IOException {
-        RecordPrinter printer = printer(format);
+        var output = new RecordOutput(format, out, false);
         for (ConsumerRecord<byte[], byte[]> record : records) {
-            printer.print(record);
+            output.print(record);
         }
     }
 
     private RecordPrinter printer(PrintFormat format) {
-        return new RecordPrinter(consumer, format, out, Long.MAX_VALUE, false, false);
+        return new RecordPrinter(consumer, new RecordOutput(format, out, false), Long.MAX_VALUE, false);
     }
 
     @Override

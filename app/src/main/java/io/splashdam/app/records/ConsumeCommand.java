@@ -18,12 +18,16 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
@@ -47,6 +51,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "  splashdam consume --topic greetings --from-beginning",
             "  splashdam consume --topic orders --group audit --print-key --max-messages 10",
+            "  splashdam consume --topic jobs --share workers --from-beginning",
             "  splashdam consume --topic orders --partition 0 --offset 41 --exit-at-end -o json",
             "  splashdam consume --topic orders --offset -5 -e -K ': '",
             "  splashdam consume --topic orders --since PT1H --until 2026-11-21T12:00:00 --value-format json",
@@ -55,6 +60,8 @@ import picocli.CommandLine.Spec;
             "  splashdam consume --topic logs --from-beginning --exit-at-end -f '%%p@%%o %%k: %%s\\n'"
         })
 public final class ConsumeCommand implements Callable<Integer> {
+    private static final int MAX_LOCKED_RECORDS = 100;
+
     private final Terminal terminal;
 
     @Spec
@@ -91,6 +98,13 @@ public final class ConsumeCommand implements Callable<Integer> {
     private @Nullable String group;
 
     @Option(
+            names = "--share",
+            paramLabel = "ID",
+            description =
+                    "Share group. Its members divide the records among them, and each accepts what it has printed.")
+    private @Nullable String share;
+
+    @Option(
             names = "--offset",
             paramLabel = "OFFSET",
             description = "earliest, latest, stored, a number (requires --partition), -N for the last N records of each"
@@ -123,8 +137,11 @@ public final class ConsumeCommand implements Callable<Integer> {
             description = "Stop at the last record that existed at the start.")
     private boolean exitAtEnd;
 
-    @Option(names = "--isolation-level", paramLabel = "LEVEL", description = "read_uncommitted or read_committed.")
-    private String isolationLevel = "read_uncommitted";
+    @Option(
+            names = "--isolation-level",
+            paramLabel = "LEVEL",
+            description = "read_uncommitted, or read_committed, which is the default for a new share group.")
+    private @Nullable String isolationLevel;
 
     @Option(names = "--skip-message-on-error", description = "Skip records that do not have the selected format.")
     private boolean skipsUnreadable;
@@ -137,14 +154,9 @@ public final class ConsumeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         validate();
-        PrintFormat format = format();
-        StartOffset from = from();
-        Instant untilTime = untilTime();
-        connect.requireListener();
-        Consumer<byte[], byte[]> consumer = consumer();
-        try (var stop = new StopSignal(consumer::wakeup);
-                consumer) {
-            return read(consumer, format, from, untilTime, stop).number();
+        var printed = new RecordOutput(format(), terminal.out(), skipsUnreadable);
+        try {
+            return (share == null ? read(printed) : readShared(share, printed)).number();
         } catch (WakeupException e) {
             return ExitCode.OK.number();
         } catch (KafkaException e) {
@@ -152,6 +164,34 @@ public final class ConsumeCommand implements Callable<Integer> {
                     e, "reading '" + (records.topic == null ? include : records.topic) + "'", connect.bootstrap());
         } finally {
             terminal.out().flush();
+        }
+    }
+
+    private ExitCode readShared(String groupId, RecordOutput printed) throws IOException {
+        String topic = String.valueOf(records.topic);
+        try (var stop = new StopSignal(() -> {});
+                var shared = new ShareGroup(connect, groupId)) {
+            List<TopicPartition> partitions = shared.partitionsOf(topic);
+            shared.prepare(fromBeginning, isolationLevel, terminal.err());
+            BooleanSupplier isAtEnd = exitAtEnd ? shared.reachesPresentEnd(partitions) : () -> false;
+            try (ShareConsumer<byte[], byte[]> consumer = shareConsumer(groupId)) {
+                consumer.subscribe(List.of(topic));
+                var printer = new SharePrinter(consumer, printed, terminal.err(), maxRecords);
+                return printer.run(timeoutMs, isAtEnd, stop::isRequested) || maxRecords == Long.MAX_VALUE
+                        ? ExitCode.OK
+                        : tooFew(printer.printed());
+            }
+        }
+    }
+
+    private ExitCode read(RecordOutput printed) throws IOException {
+        StartOffset from = from();
+        Instant untilTime = untilTime();
+        connect.requireListener();
+        Consumer<byte[], byte[]> consumer = consumer();
+        try (var stop = new StopSignal(consumer::wakeup);
+                consumer) {
+            return read(consumer, printed, from, untilTime, stop);
         }
     }
 
@@ -183,13 +223,13 @@ public final class ConsumeCommand implements Callable<Integer> {
 
     private ExitCode read(
             Consumer<byte[], byte[]> consumer,
-            PrintFormat format,
+            RecordOutput printed,
             StartOffset from,
             @Nullable Instant untilTime,
             StopSignal stop)
             throws IOException {
         start(consumer, from);
-        var printer = new RecordPrinter(consumer, format, terminal.out(), maxRecords, group != null, skipsUnreadable);
+        var printer = new RecordPrinter(consumer, printed, maxRecords, group != null);
         var end = untilTime != null
                 ? EndOffsets.at(consumer, untilTime)
                 : exitAtEnd ? EndOffsets.now(consumer) : EndOffsets.never();
@@ -271,6 +311,9 @@ public final class ConsumeCommand implements Callable<Integer> {
 
     private void validate() {
         records.validate();
+        if (share != null) {
+            validateShared();
+        }
         if ((records.topic == null) == (include == null)) {
             throw CommandFailure.usage("expected either --topic or --include", "specify what to read");
         }
@@ -295,6 +338,31 @@ public final class ConsumeCommand implements Callable<Integer> {
         }
     }
 
+    private void validateShared() {
+        if (group != null || include != null) {
+            throw CommandFailure.usage(
+                    "--share cannot be combined with --group or --include", "use --share with --topic");
+        }
+        if (records.partition != null || !offsets.isEmpty() || since != null || until != null) {
+            throw CommandFailure.usage(
+                    "the broker chooses the records for the members of a share group",
+                    "remove --partition, --offset, --since and --until; `splashdam groups --reset-offsets` moves the group");
+        }
+    }
+
+    /** Locks few records at a time, so that other members receive some too. */
+    private ShareConsumer<byte[], byte[]> shareConsumer(String groupId) {
+        var defaults = new LinkedHashMap<String, Object>();
+        defaults.put("group.id", groupId);
+        defaults.put("share.acknowledgement.mode", "explicit");
+        defaults.put("share.acquire.mode", "record_limit");
+        defaults.put("max.poll.records", (int) Math.min(maxRecords, MAX_LOCKED_RECORDS));
+        defaults.put("enable.metrics.push", "false");
+        defaults.put("default.api.timeout.ms", 15_000);
+        return new KafkaShareConsumer<>(
+                connect.clientConfig(defaults), new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    }
+
     private Consumer<byte[], byte[]> consumer() {
         var defaults = new LinkedHashMap<String, Object>();
         if (group != null) {
@@ -302,7 +370,7 @@ public final class ConsumeCommand implements Callable<Integer> {
         }
         defaults.put("enable.auto.commit", false);
         defaults.put("auto.offset.reset", fromBeginning ? "earliest" : "latest");
-        defaults.put("isolation.level", isolationLevel);
+        defaults.put("isolation.level", Objects.requireNonNullElse(isolationLevel, "read_uncommitted"));
         defaults.put("allow.auto.create.topics", false);
         defaults.put("enable.metrics.push", "false");
         defaults.put("default.api.timeout.ms", 15_000);

@@ -1,5 +1,6 @@
 package io.splashdam.app.records;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.splashdam.shell.ByteFormat;
 import io.splashdam.shell.Json;
 import io.splashdam.shell.Notation;
@@ -23,7 +24,10 @@ record JsonFormat(Notation key, Notation value) implements PrintFormat {
             String timestampType,
             @Nullable Object key,
             @Nullable Object value,
-            List<HeaderLine> headers) {}
+            List<HeaderLine> headers,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Short deliveryCount) {}
 
     /** A header. Several headers may have the same key. */
     record HeaderLine(String key, @Nullable Object value) {}
@@ -42,7 +46,8 @@ record JsonFormat(Notation key, Notation value) implements PrintFormat {
                 record.timestampType().toString(),
                 orNull(key, record.key()),
                 orNull(value, record.value()),
-                headers);
+                headers,
+                record.deliveryCount().orElse(null));
         out.write(Json.line(line).getBytes(StandardCharsets.UTF_8));
         out.write('\n');
     }

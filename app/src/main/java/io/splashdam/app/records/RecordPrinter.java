@@ -1,14 +1,8 @@
 package io.splashdam.app.records;
 
-import io.splashdam.broker.record.RowBlock;
-import io.splashdam.shell.ByteFormat;
-import io.splashdam.shell.CommandFailure;
-import io.splashdam.shell.ExitCode;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -16,7 +10,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.header.internals.RecordHeaders;
 
 /** Polls records and prints them. Used by the command's thread. */
 final class RecordPrinter {
@@ -24,27 +17,17 @@ final class RecordPrinter {
     private static final long COMMIT_INTERVAL_MS = 1_000;
 
     private final Consumer<byte[], byte[]> consumer;
-    private final PrintFormat format;
-    private final PrintStream out;
+    private final RecordOutput output;
     private final long maxRecords;
     private final boolean isMember;
-    private final boolean skipsUnreadable;
     private final Map<TopicPartition, OffsetAndMetadata> printedUpTo = new HashMap<>();
     private long printed;
 
-    RecordPrinter(
-            Consumer<byte[], byte[]> consumer,
-            PrintFormat format,
-            PrintStream out,
-            long maxRecords,
-            boolean isMember,
-            boolean skipsUnreadable) {
+    RecordPrinter(Consumer<byte[], byte[]> consumer, RecordOutput output, long maxRecords, boolean isMember) {
         this.consumer = consumer;
-        this.format = format;
-        this.out = out;
+        this.output = output;
         this.maxRecords = maxRecords;
         this.isMember = isMember;
-        this.skipsUnreadable = skipsUnreadable;
     }
 
     long printed() {
@@ -87,60 +70,14 @@ final class RecordPrinter {
             if (end.isPastEnd(partition, record.offset())) {
                 continue;
             }
-            boolean isPrinted = print(record);
+            boolean isPrinted = output.print(record);
             printedUpTo.put(partition, new OffsetAndMetadata(record.offset() + 1));
             if (isPrinted && ++printed == maxRecords) {
-                out.flush();
+                output.out().flush();
                 return true;
             }
         }
-        return out.checkError();
-    }
-
-    /** Returns false if the record was skipped. */
-    boolean print(ConsumerRecord<byte[], byte[]> record) throws IOException {
-        try {
-            List<ConsumerRecord<byte[], byte[]>> rows = rowsOf(record);
-            for (ConsumerRecord<byte[], byte[]> row : rows) {
-                format.write(row, out);
-            }
-            return !rows.isEmpty();
-        } catch (ByteFormat.Mismatch mismatch) {
-            if (skipsUnreadable) {
-                return false;
-            }
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    record.topic() + "-" + record.partition() + " offset " + record.offset() + ": "
-                            + mismatch.getMessage(),
-                    "choose --key-format, --key-window and --value-format, or pass --skip-message-on-error to consume");
-        }
-    }
-
-    /** Returns the rows that {@code exchange=packed} has put into a record, or else the record. */
-    private static List<ConsumerRecord<byte[], byte[]>> rowsOf(ConsumerRecord<byte[], byte[]> record) {
-        byte[] value = record.key() == null ? record.value() : null;
-        List<RowBlock.Row> rows = value == null ? null : RowBlock.rowsOf(value, 0, value.length);
-        return rows == null
-                ? List.of(record)
-                : rows.stream().map(row -> asRecord(row, record)).toList();
-    }
-
-    private static ConsumerRecord<byte[], byte[]> asRecord(RowBlock.Row row, ConsumerRecord<?, ?> block) {
-        var headers = new RecordHeaders();
-        row.headers().forEach(header -> headers.add(header.key(), header.value()));
-        return new ConsumerRecord<>(
-                block.topic(),
-                block.partition(),
-                block.offset(),
-                row.timestampMs(),
-                block.timestampType(),
-                row.key() == null ? -1 : row.key().length,
-                row.value() == null ? -1 : row.value().length,
-                row.key(),
-                row.value(),
-                headers,
-                block.leaderEpoch());
+        return output.out().checkError();
     }
 
     /**

@@ -58,6 +58,8 @@ public final class KafkaProduct implements Product {
             settings.put("offsets.topic.replication.factor", "1");
             settings.put("transaction.state.log.replication.factor", "1");
             settings.put("transaction.state.log.min.isr", "1");
+            settings.put("share.coordinator.state.topic.replication.factor", "1");
+            settings.put("share.coordinator.state.topic.min.isr", "1");
         }
         // This is Splashdam's default. Kafka's would delay the start of each streams application by 3 s.
         settings.put("group.initial.rebalance.delay.ms", "0");

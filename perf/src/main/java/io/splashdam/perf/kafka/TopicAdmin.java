@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -21,6 +23,8 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.config.ConfigResource;
+import org.jspecify.annotations.Nullable;
 
 /** Creates, inspects and deletes the topics of a comparison. Methods throw {@link CommandFailure} if a request fails. */
 public final class TopicAdmin implements AutoCloseable {
@@ -115,6 +119,32 @@ public final class TopicAdmin implements AutoCloseable {
                 throw failure;
             }
         }
+    }
+
+    /** Lets a share group begin with the first record of each partition. */
+    void startShareGroupAtEarliest(String groupId) {
+        alter(new ConfigResource(ConfigResource.Type.GROUP, groupId), "share.auto.offset.reset", "earliest");
+    }
+
+    /** Deletes a share group without members, and its settings. */
+    void deleteShareGroup(String groupId) {
+        await(admin.deleteShareGroups(List.of(groupId)).all(), "deleting group '" + groupId + "'");
+        alter(new ConfigResource(ConfigResource.Type.GROUP, groupId), "share.auto.offset.reset", null);
+    }
+
+    /** Sets or removes {@code flush.messages=1} on the topic that stores the acknowledgements of all share groups. */
+    public void flushShareState(boolean isFlushed) {
+        var topic = new ConfigResource(ConfigResource.Type.TOPIC, "__share_group_state");
+        alter(topic, "flush.messages", isFlushed ? "1" : null);
+    }
+
+    /** A value of null removes the setting. */
+    private void alter(ConfigResource resource, String key, @Nullable String value) {
+        var change = new AlterConfigOp(
+                new ConfigEntry(key, value), value == null ? AlterConfigOp.OpType.DELETE : AlterConfigOp.OpType.SET);
+        await(
+                admin.incrementalAlterConfigs(Map.of(resource, List.of(change))).all(),
+                "changing " + key + " of " + resource.name());
     }
 
     private Collection<String> names() {

@@ -5,6 +5,7 @@ import io.splashdam.perf.compare.ComparedWorkload;
 import io.splashdam.perf.compare.broker.OwnTopic.Shape;
 import io.splashdam.perf.compare.broker.ReadWorkload.Input;
 import io.splashdam.perf.compare.broker.ReadWorkload.Prefetch;
+import io.splashdam.perf.kafka.ShareWorkers.Crew;
 import io.splashdam.perf.load.LoadPlan;
 import java.util.List;
 
@@ -79,6 +80,35 @@ public final class BrokerWorkloads {
                 new Write("transactions", "Transactions", Writer.transactions(100, 8), new Shape(3, false))
                         .of(amount(600, 1_000), amount(1_200, 4_000)),
                 new MemoryWorkload());
+    }
+
+    /** Returns the workloads of share groups. They begin after the memory was read, because they start further threads. */
+    public List<ComparedWorkload> queues() {
+        var batches = new Crew(8, 500, false, 0);
+        var few = new Crew(8, 10, true, 0);
+        return List.of(
+                new QueueWorkload("queue-batches", "Queue, 500 per fetch", batches, backlog(500_000, 1_000_000), false),
+                new QueueWorkload(
+                        "queue-durable",
+                        "Queue, 500 per fetch, both durable",
+                        batches,
+                        backlog(500_000, 1_000_000),
+                        true),
+                new QueueWorkload("queue-small", "Queue, 10 per fetch", few, backlog(30_000, 60_000), false),
+                new QueueWorkload(
+                        "queue-small-durable", "Queue, 10 per fetch, both durable", few, backlog(30_000, 60_000), true),
+                new QueueWorkload(
+                        "queue-work-1", "Jobs of 10 ms, 1 worker", new Crew(1, 10, true, 10), backlog(200, 400), false),
+                new QueueWorkload(
+                        "queue-work-32",
+                        "Jobs of 10 ms, 32 workers",
+                        new Crew(32, 10, true, 10),
+                        backlog(6_400, 12_800),
+                        false));
+    }
+
+    private LoadPlan backlog(long quick, long full) {
+        return new LoadPlan(amount(quick, full), MAX_TURN_NS, 0, 200);
     }
 
     /** Returns the workloads that kill a node. */
