@@ -119,6 +119,7 @@
     <kafka.streams.version>4.4.0</kafka.streams.version>
     <kafka.examples.version>4.3.1</kafka.examples.version>
     <!-- Three old clients, which must keep working. -->
+    <kafka.clients.share.version>4.2.2</kafka.clients.share.version>
     <kafka.clients.3.version>3.9.2</kafka.clients.3.version>
     <kafka.clients.2.version>2.8.2</kafka.clients.2.version>
     <kafka.clients.oldest.version>2.1.1</kafka.clients.oldest.version>

@@ -53,6 +53,7 @@
               <skip>${maven.test.skip}</skip>
               <outputDirectory>${project.build.directory}/clients</outputDirectory>
               <artifactItems>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.clients.share.version}</version><destFileName>kafka-clients-share.jar</destFileName></artifactItem>
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.clients.3.version}</version><destFileName>kafka-clients-3.jar</destFileName></artifactItem>
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.clients.2.version}</version><destFileName>kafka-clients-2.jar</destFileName></artifactItem>
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.clients.oldest.version}</version><destFileName>kafka-clients-oldest.jar</destFileName></artifactItem>

@@ -1,4 +1,5 @@
 package io.splashdam.perf.compare.broker;
+import io.splashdam.perf.kafka.TopicAdmin;
 
 import io.splashdam.perf.compare.ComparedWorkload;
 import io.splashdam.perf.compare.Metric;

@@ -48,6 +48,21 @@ class OfficialClientsIT {
         }
     }
 
+    @Test
+    void currentShareConsumerWorks() throws Exception {
+        try (Splashdam splashdam = Splashdam.inMemory()) {
+            assertThat(new ClientScenarioWithShareGroups().apply(splashdam.listen(0))).startsWith("4.4.");
+        }
+    }
+
+    @Test
+    void firstStableShareConsumerWorks() throws Exception {
+        try (Splashdam splashdam = Splashdam.open(directory);
+                ClientLoader loader = ClientLoader.of(Path.of("target", "clients", "kafka-clients-share.jar"))) {
+            assertThat(run(loader, ClientScenarioWithShareGroups.class, splashdam.listen(0))).startsWith("4.2.");
+        }
+    }
+
     private static String run(ClientLoader loader, String bootstrap) throws Exception {
         return run(loader, ClientScenario.class, bootstrap);
     }

@@ -1,0 +1,64 @@
+package io.splashdam.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Timeout;
+
+/** Tests {@code consume --share} against a broker in this JVM. */
+@Timeout(60)
+class ConsumeShareIT {
+    private static TestBroker broker;
+
+    @BeforeAll
+    static void startBroker() {
+        broker = TestBroker.start();
+    }
+
+    @AfterAll
+    static void stopBroker() {
+        broker.close();
+    }
+
+    @Test
+    void eachRecordIsPrintedByOneRunOnly() throws Exception {
+        broker.withInput("a\nb\nc\nd\n", "produce -t jobs");
+
+        assertThat(broker.json("consume -t jobs --share workers --from-beginning -n 1").get("delivery_count").asInt()).isEqualTo(1);
+        assertThat(broker.run("consume -t jobs --share workers -n 2").out()).isEqualTo("b\nc\n");
+        assertThat(broker.run("consume -t jobs --share workers --exit-at-end").out()).isEqualTo("d\n");
+    }
+
+    @Test
+    void aNewGroupReadsCommittedRecordsAndKeepsItsLevel() {
+        broker.withInput("a\n", "produce -t results");
+        broker.run("consume -t results --share readers --from-beginning -n 1");
+
+        CommandRun other = broker.run("consume -t results --share readers --isolation-level read_uncommitted -e");
+
+        assertThat(other.exitCode()).isEqualTo(2);
+        assertThat(other.err()).contains("share.isolation.level=read_committed");
+        String remedy = other.err().replaceAll("(?s).*`splashdam (.*)`.*", "$1");
+        assertThat(broker.run(remedy).exitCode()).isZero();
+        assertThat(broker.run("consume -t results --share readers --isolation-level read_uncommitted -e").exitCode()).isZero();
+    }
+
+    @Test
+    void anUnreadableRecordStaysInTheQueue() {
+        broker.withInput("12345678\nshort\n", "produce -t numbers");
+
+        assertThat(broker.run("consume -t numbers --share adders --from-beginning --value-format long -e").exitCode()).isEqualTo(1);
+
+        assertThat(broker.run("consume -t numbers --share adders -e").out()).isEqualTo("short\n");
+    }
+
+    @Test
+    void mistakesAreNamed() {
+        broker.withInput("a\n", "produce -t orders");
+        broker.run("consume -t orders --group audit --from-beginning -n 1");
+
+        assertThat(broker.run("consume -t nowhere --share workers").exitCode()).isEqualTo(ExitCode.NOT_FOUND.number());
+        assertThat(broker.run("consume -t orders --share workers --offset -1").err()).contains("groups --reset-offsets");
+        assertThat(broker.run("consume -t orders --share audit -n 1").err()).contains("not a share group");
+        assertThat(broker.run("configs --describe --group audit").out()).doesNotContain("share.isolation.level");
+    }
+}
