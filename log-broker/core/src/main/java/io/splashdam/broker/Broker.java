@@ -24,6 +24,8 @@ import io.splashdam.broker.controller.MetadataMemory;
 import io.splashdam.broker.controller.Topics;
 import io.splashdam.broker.coordinator.group.GroupCoordinator;
 import io.splashdam.broker.coordinator.host.Coordinators;
+import io.splashdam.broker.coordinator.host.ShareGroupActivation;
+import io.splashdam.broker.coordinator.host.ShareOffsets;
 import io.splashdam.broker.coordinator.routing.TransactionVerifier;
 import io.splashdam.broker.coordinator.share.ShareCoordinator;
 import io.splashdam.broker.coordinator.share.SharePersister;
@@ -45,6 +47,7 @@ import io.splashdam.broker.peer.ControlPlane;
 import io.splashdam.broker.peer.Peers;
 import io.splashdam.broker.quota.ClientQuotas;
 import io.splashdam.broker.replica.LocalStorage;
+import io.splashdam.broker.replica.Replicas;
 import io.splashdam.broker.ring.Ring;
 import io.splashdam.broker.share.SharePartitions;
 import io.splashdam.broker.supervision.Supervisor;
@@ -81,6 +84,7 @@ public final class Broker implements AutoCloseable {
     private final GroupConfigChanges groupSettings;
     private final Coordinators coordinators;
     private final SharePartitions shares;
+    private final ShareGroupActivation shareActivation;
     private final LocalClient client;
     private final BrokerShutdown shutdown;
     private final Supervisor supervisor;
@@ -121,6 +125,7 @@ public final class Broker implements AutoCloseable {
         image = loaded.image();
         startup.applyMetadata(image, security, monitoring);
         recoveryReport = startup.recoverLogs(directory, loaded);
+        Replicas.raiseFormat(directory, image);
         monitoring.onRecovered(recoveryReport, descriptors);
 
         quotas = new ClientQuotas(config().quota(), () -> image.security(), () -> System.nanoTime() / 1_000_000);
@@ -136,6 +141,7 @@ public final class Broker implements AutoCloseable {
         coordinators.start(startup.expiryClock()::read).forEach(supervisor::add);
         shares = startup.createSharePartitions(this::image, coordinators, monitoring);
 
+        shareActivation = new ShareGroupActivation(this::image, controller, topics, peers);
         ClusterClient clusterClient = startup.createClusterClient(loaded, this::image);
         client = startup.createClient(this::image, ring, topics, coordinators, security, clusterClient);
         UnreadOffsets unread = new UnreadOffsets(this::image, groups(), peers);
@@ -334,6 +340,16 @@ public final class Broker implements AutoCloseable {
     /** Returns the verifier for the first writes of transactions. */
     public TransactionVerifier verifier() {
         return coordinators.verifier();
+    }
+
+    /** Returns the step that precedes the first share group. */
+    public ShareGroupActivation shareActivation() {
+        return shareActivation;
+    }
+
+    /** Returns the start offsets and the lag of share groups. */
+    public ShareOffsets shareOffsets() {
+        return new ShareOffsets(this::image, partitions, sharePersister(), peers);
     }
 
     /** Returns the group coordinator. It creates {@code __consumer_offsets} when the first group needs it. */

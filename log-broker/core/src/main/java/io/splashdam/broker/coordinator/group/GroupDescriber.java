@@ -11,6 +11,7 @@ import io.splashdam.broker.coordinator.group.consumer.ConsumerMember;
 import io.splashdam.broker.coordinator.group.consumer.MemberSubscription;
 import io.splashdam.broker.coordinator.group.consumer.OwnedPartitions;
 import io.splashdam.broker.coordinator.group.offset.GroupStore;
+import io.splashdam.broker.coordinator.group.share.ShareGroup;
 import io.splashdam.broker.coordinator.group.streams.StreamsGroup;
 import io.splashdam.broker.limit.Owner;
 import java.util.ArrayList;
@@ -140,6 +141,10 @@ final class GroupDescriber {
         if (streams != null) {
             return new ListedGroup(
                     groupId, ListedGroup.STREAMS, streams.state().kafkaName(), ListedGroup.STREAMS, owner);
+        }
+        ShareGroup share = store.shareGroup(groupId);
+        if (share != null) {
+            return new ListedGroup(groupId, ListedGroup.SHARE, share.state(), ListedGroup.SHARE, owner);
         }
         if (classic != null) {
             String state = classic.state().kafkaName();

@@ -94,7 +94,8 @@ final class ChurningNode {
                     return image;
                 },
                 budgets,
-                swapFile);
+                swapFile,
+                new ManualPersister());
         transactions = new TransactionCoordinator(
                 config.transaction(),
                 partitioner,
