@@ -2,6 +2,10 @@ package io.splashdam.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.shell.ExitCode;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests {@code consume --share} against a broker in this JVM. */
@@ -23,9 +27,13 @@ class ConsumeShareIT {
     void eachRecordIsPrintedByOneRunOnly() throws Exception {
         broker.withInput("a\nb\nc\nd\n", "produce -t jobs");
 
-        assertThat(broker.json("consume -t jobs --share workers --from-beginning -n 1").get("delivery_count").asInt()).isEqualTo(1);
+        assertThat(broker.json("consume -t jobs --share workers --from-beginning -n 1")
+                        .get("delivery_count")
+                        .asInt())
+                .isEqualTo(1);
         assertThat(broker.run("consume -t jobs --share workers -n 2").out()).isEqualTo("b\nc\n");
-        assertThat(broker.run("consume -t jobs --share workers --exit-at-end").out()).isEqualTo("d\n");
+        assertThat(broker.run("consume -t jobs --share workers --exit-at-end").out())
+                .isEqualTo("d\n");
     }
 
     @Test
@@ -39,14 +47,18 @@ class ConsumeShareIT {
         assertThat(other.err()).contains("share.isolation.level=read_committed");
         String remedy = other.err().replaceAll("(?s).*`splashdam (.*)`.*", "$1");
         assertThat(broker.run(remedy).exitCode()).isZero();
-        assertThat(broker.run("consume -t results --share readers --isolation-level read_uncommitted -e").exitCode()).isZero();
+        assertThat(broker.run("consume -t results --share readers --isolation-level read_uncommitted -e")
+                        .exitCode())
+                .isZero();
     }
 
     @Test
     void anUnreadableRecordStaysInTheQueue() {
         broker.withInput("12345678\nshort\n", "produce -t numbers");
 
-        assertThat(broker.run("consume -t numbers --share adders --from-beginning --value-format long -e").exitCode()).isEqualTo(1);
+        assertThat(broker.run("consume -t numbers --share adders --from-beginning --value-format long -e")
+                        .exitCode())
+                .isEqualTo(1);
 
         assertThat(broker.run("consume -t numbers --share adders -e").out()).isEqualTo("short\n");
     }
@@ -57,7 +69,8 @@ class ConsumeShareIT {
         broker.run("consume -t orders --group audit --from-beginning -n 1");
 
         assertThat(broker.run("consume -t nowhere --share workers").exitCode()).isEqualTo(ExitCode.NOT_FOUND.number());
-        assertThat(broker.run("consume -t orders --share workers --offset -1").err()).contains("groups --reset-offsets");
+        assertThat(broker.run("consume -t orders --share workers --offset -1").err())
+                .contains("groups --reset-offsets");
         assertThat(broker.run("consume -t orders --share audit -n 1").err()).contains("not a share group");
         assertThat(broker.run("configs --describe --group audit").out()).doesNotContain("share.isolation.level");
     }

@@ -70,7 +70,11 @@ final class ShareGroup implements AutoCloseable {
 
     private boolean exists() {
         KafkaFuture<?> description = admin.describeShareGroups(List.of(id)).all();
-        if (KafkaFailures.failureOf(description) instanceof GroupIdNotFoundException) {
+        if (KafkaFailures.failureOf(description) instanceof GroupIdNotFoundException missing) {
+            // Only the message distinguishes a group of another type from one that does not exist.
+            if (String.valueOf(missing.getMessage()).contains("not a share group")) {
+                throw CommandFailure.usage("'" + id + "' is not a share group", "choose another id, or use --group");
+            }
             return false;
         }
         await(description, "describing");

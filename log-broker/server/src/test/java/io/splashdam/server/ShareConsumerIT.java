@@ -3,14 +3,39 @@ package io.splashdam.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import org.apache.kafka.clients.consumer.AcknowledgeType;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.common.quota.ClientQuotaEntity;
-import org.junit.jupiter.api.Timeout;
+import io.splashdam.broker.Broker;
+import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.coordinator.share.SharePartitionKey;
+import io.splashdam.broker.coordinator.share.ShareState;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.clients.consumer.ShareConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests share groups with Kafka's {@link KafkaShareConsumer} on a single node. */
 @Timeout(60)
@@ -82,8 +107,8 @@ class ShareConsumerIT {
     @Test
     void acknowledgementsAndDeliveryCountsSurviveARestart() throws Exception {
         produce(4, "job");
-        List<AcknowledgeType> types =
-                List.of(AcknowledgeType.RELEASE, AcknowledgeType.ACCEPT, AcknowledgeType.REJECT, AcknowledgeType.RELEASE);
+        List<AcknowledgeType> types = List.of(
+                AcknowledgeType.RELEASE, AcknowledgeType.ACCEPT, AcknowledgeType.REJECT, AcknowledgeType.RELEASE);
         try (var worker = worker(Map.of())) {
             next(worker).forEach(record -> worker.acknowledge(record, types.get((int) record.offset())));
             commit(worker);
@@ -94,7 +119,8 @@ class ShareConsumerIT {
 
         try (var worker = worker(Map.of())) {
             assertThat(next(worker))
-                    .extracting(record -> record.offset() + " x" + record.deliveryCount().orElseThrow())
+                    .extracting(record ->
+                            record.offset() + " x" + record.deliveryCount().orElseThrow())
                     .containsExactly("0 x2", "3 x2");
         }
     }
@@ -142,7 +168,9 @@ class ShareConsumerIT {
     void largeRecordsAreSentFromTheirFileAndThrottledWithoutLosingADelivery() throws Exception {
         var client = new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, "limited"));
         var limit = new ClientQuotaAlteration.Op("consumer_byte_rate", 150_000.0);
-        admin.alterClientQuotas(List.of(new ClientQuotaAlteration(client, List.of(limit)))).all().get();
+        admin.alterClientQuotas(List.of(new ClientQuotaAlteration(client, List.of(limit))))
+                .all()
+                .get();
         String large = "x".repeat(400_000);
         produce(5, large);
 
@@ -160,7 +188,9 @@ class ShareConsumerIT {
                     .matches(metric -> (double) metric.getValue().metricValue() > 0);
         }
 
-        assertThat(records).allMatch(record -> record.value().equals(large) && record.deliveryCount().orElseThrow() == 1);
+        assertThat(records)
+                .allMatch(record ->
+                        record.value().equals(large) && record.deliveryCount().orElseThrow() == 1);
     }
 
     /** Accepts records until the group's start offset has reached an offset, and returns their values. */
@@ -179,15 +209,23 @@ class ShareConsumerIT {
     }
 
     private ShareState stored() {
-        return Broker.of(splashdam).sharePersister().readSummary(key()).toCompletableFuture().join().state();
+        return Broker.of(splashdam)
+                .sharePersister()
+                .readSummary(key())
+                .toCompletableFuture()
+                .join()
+                .state();
     }
 
     private SharePartitionKey key() {
-        return new SharePartitionKey(GROUP, Broker.of(splashdam).image().topic(TOPIC).id(), 0);
+        return new SharePartitionKey(
+                GROUP, Broker.of(splashdam).image().topic(TOPIC).id(), 0);
     }
 
     private static ConsumerRecords<String, String> next(ShareConsumer<String, String> worker) {
-        return await().pollInSameThread().pollInterval(Duration.ofMillis(1)).until(() -> worker.poll(POLL), records -> !records.isEmpty());
+        return await().pollInSameThread()
+                .pollInterval(Duration.ofMillis(1))
+                .until(() -> worker.poll(POLL), records -> !records.isEmpty());
     }
 
     private static void commit(ShareConsumer<String, String> worker) {
@@ -222,6 +260,8 @@ class ShareConsumerIT {
 
     private void set(ConfigResource.Type type, String name, String key, String value) throws Exception {
         var change = new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET);
-        admin.incrementalAlterConfigs(Map.of(new ConfigResource(type, name), List.of(change))).all().get();
+        admin.incrementalAlterConfigs(Map.of(new ConfigResource(type, name), List.of(change)))
+                .all()
+                .get();
     }
 }

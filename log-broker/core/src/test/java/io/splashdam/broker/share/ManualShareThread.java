@@ -1,5 +1,11 @@
 package io.splashdam.broker.share;
 
+import io.splashdam.broker.coordinator.ClockReading;
+import java.util.Comparator;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
 /** Runs the tasks of the share partitions on the test's thread, with a clock that the test moves. */
 final class ManualShareThread implements ShareThread {
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();

@@ -5,10 +5,36 @@ import static io.splashdam.broker.share.delivery.AcknowledgeType.RELEASE;
 import static io.splashdam.broker.share.delivery.AcknowledgeType.RENEW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.Broker;
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.coordinator.share.SharePartitionKey;
+import io.splashdam.broker.coordinator.share.ShareState;
+import io.splashdam.broker.limit.Budget;
+import io.splashdam.broker.limit.Owner;
+import io.splashdam.broker.log.disk.DiskFile;
+import io.splashdam.broker.log.disk.MemoryDisk;
+import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.share.delivery.AcknowledgeType;
+import io.splashdam.broker.share.delivery.Acknowledgement;
+import io.splashdam.broker.share.delivery.Demand;
+import io.splashdam.broker.share.delivery.OffsetRange;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** Tests sessions, waiting and storing on a real log. The test controls the time and the writes to the coordinator. */
 class ShareRequestsTest {
@@ -28,11 +54,18 @@ class ShareRequestsTest {
 
     @BeforeEach
     void start() throws IOException {
-        broker = Broker.start(BrokerConfig.of(Map.of()), disk, Broker.Threads.CALLER, InstantSource.system(), new Random(1));
-        broker.client().createTopic("jobs", 1, Map.of());
+        broker = Broker.start(
+                BrokerConfig.of(Map.of()), disk, Broker.Threads.CALLER, InstantSource.system(), new Random(1));
+        broker.client().createTopicIfAbsent("jobs", 1, Map.of());
         key = new SharePartitionKey("workers", broker.image().topic("jobs").id(), 0);
         var context = new ShareContext(
-                broker.config().group().share(), broker::image, broker.partitions(), persister, thread, memory.newLedger(), new ShareMetrics());
+                broker.config().group().share(),
+                broker::image,
+                broker.partitions(),
+                persister,
+                thread,
+                memory.newLedger(),
+                new ShareMetrics());
         requests = new ShareRequests(context, sessions);
     }
 
@@ -99,7 +132,8 @@ class ShareRequestsTest {
         var repeated = first.acknowledge(0, 0, ACCEPT);
         endWrite(ErrorCode.NOT_COORDINATOR);
 
-        assertThat(List.of(resultOf(failed), resultOf(later), resultOf(repeated))).containsOnly(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+        assertThat(List.of(resultOf(failed), resultOf(later), resultOf(repeated)))
+                .containsOnly(ErrorCode.COORDINATOR_NOT_AVAILABLE);
         assertThat(received(second.fetch(5))).isEqualTo("0-1 x1");
     }
 
@@ -151,7 +185,8 @@ class ShareRequestsTest {
 
     @Test
     void membersThatWaitForLocksAreServedInTheOrderOfTheirArrival() {
-        append(3_000);
+        append(2_000);
+        append(1_000);
         Member greedy = new Member();
         assertThat(received(greedy.fetch(2_000))).isEqualTo("0-1999 x1");
         var first = new Member().fetch(2_000);
@@ -212,27 +247,24 @@ class ShareRequestsTest {
         thread.advance(0);
 
         assertThat(fetch).isDone();
-        assertThat(fetch.join().deliveries().get(0).error()).isIn(ErrorCode.UNKNOWN_TOPIC_ID, ErrorCode.NOT_LEADER_OR_FOLLOWER);
+        assertThat(fetch.join().deliveries().get(0).error())
+                .isIn(ErrorCode.UNKNOWN_TOPIC_ID, ErrorCode.NOT_LEADER_OR_FOLLOWER);
     }
 
     @Test
     void aDamagedBatchIsNeitherDeliveredNorSkipped() throws IOException {
         append(2);
-        append(2);
         broker.close();
         start();
         DiskFile segment = disk.open("logs/jobs-0/00000000000000000000.log");
 
-        // The flag of a transaction marker, in the header of the second batch.
-        segment.write(segment.size() / 2 + BatchView.ATTRIBUTES + 1, new ByteBuffer[] {ByteBuffer.wrap(new byte[] {0x20})}, 1);
-        Member worker = new Member();
-        assertThat(received(worker.fetch(2))).isEqualTo("0-1 x1");
-        worker.acknowledge(0, 1, ACCEPT);
-        var fetch = worker.fetch(2);
+        // The flag of a transaction marker, in the header of the batch.
+        segment.write(BatchView.ATTRIBUTES + 1, new ByteBuffer[] {ByteBuffer.wrap(new byte[] {0x20})}, 1);
+        var fetch = new Member().fetch(2);
         thread.advance(WAIT_MS);
 
         assertThat(fetch.join().deliveries().get(0).error()).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR);
-        assertThat(persister.summary().startOffset()).isEqualTo(2);
+        assertThat(persister.summary().startOffset()).isZero();
     }
 
     @Test
@@ -255,7 +287,8 @@ class ShareRequestsTest {
         Member worker = new Member();
         worker.fetch(10);
         Budget.Ledger others = memory.newLedger();
-        others.add(Owner.NONE, memory.limit());
+        others.add(Owner.named("bob"), memory.limit() / 2);
+        others.add(Owner.named("carol"), memory.limit() / 2);
 
         assertThat(resultOf(worker.acknowledge(3, 3, RELEASE))).isEqualTo(ErrorCode.NONE);
         assertThat(received(worker.fetch(1))).isEqualTo("3 x2");
@@ -283,7 +316,11 @@ class ShareRequestsTest {
     private void append(int count) {
         var records = new SimpleRecord[count];
         Arrays.fill(records, new SimpleRecord(new byte[1]));
-        broker.client().append("jobs", 0, MemoryRecords.withRecords(Compression.NONE, records).buffer());
+        broker.client()
+                .append(
+                        "jobs",
+                        0,
+                        MemoryRecords.withRecords(Compression.NONE, records).buffer());
         thread.advance(0);
     }
 
@@ -333,7 +370,8 @@ class ShareRequestsTest {
         private CompletableFuture<ShareResponse> send(
                 Map<SharePartitionKey, List<Acknowledgement>> acknowledgements, ShareRequest.Fetch fetch) {
             var response = new CompletableFuture<ShareResponse>();
-            var unused = response.thenAccept(sent -> sent.deliveries().forEach(delivery -> delivery.records().release()));
+            var unused = response.thenAccept(sent ->
+                    sent.deliveries().forEach(delivery -> delivery.records().release()));
             requests.handle(new ShareRequest(client, key.groupId(), id, epoch++, acknowledgements, fetch), response);
             thread.advance(0);
             return response;

@@ -1,5 +1,17 @@
 package io.splashdam.broker.share;
 
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.coordinator.share.SharePartitionKey;
+import io.splashdam.broker.coordinator.share.SharePersister;
+import io.splashdam.broker.coordinator.share.ShareState;
+import io.splashdam.broker.coordinator.share.StateBatch;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
 /** Stores the state of one share partition in memory. A test can hold its writes, and decide how they end. */
 final class SlowPersister implements SharePersister {
     private final Deque<Write> held = new ArrayDeque<>();
@@ -20,7 +32,8 @@ final class SlowPersister implements SharePersister {
 
     @Override
     public CompletionStage<Result> read(SharePartitionKey key, int leaderEpoch) {
-        List<StateBatch> batches = List.copyOf(byOffset.tailMap(summary.startOffset()).values());
+        List<StateBatch> batches =
+                List.copyOf(byOffset.tailMap(summary.startOffset()).values());
         var state = new ShareState(summary.stateEpoch(), summary.startOffset(), 0, summary.exhaustedCount(), batches);
         return CompletableFuture.completedFuture(new Result(readError, state));
     }

@@ -1,5 +1,4 @@
 package io.splashdam.perf.compare.broker;
-import io.splashdam.perf.kafka.TopicAdmin;
 
 import io.splashdam.perf.compare.ComparedWorkload;
 import io.splashdam.perf.compare.Metric;
@@ -7,6 +6,7 @@ import io.splashdam.perf.compare.Side;
 import io.splashdam.perf.compare.Turn;
 import io.splashdam.perf.kafka.ShareWorkers;
 import io.splashdam.perf.kafka.ShareWorkers.Crew;
+import io.splashdam.perf.kafka.TopicAdmin;
 import io.splashdam.perf.load.Load;
 import io.splashdam.perf.load.LoadPlan;
 import java.util.HashMap;

@@ -43,8 +43,12 @@ class ShareListenerIT {
         Map<String, Object> client = Map.of("bootstrap.servers", bootstrap);
         try (Admin admin = Admin.create(client);
                 var producer = new KafkaProducer<>(client, new StringSerializer(), new StringSerializer())) {
-            var earliest = new AlterConfigOp(new ConfigEntry("share.auto.offset.reset", "earliest"), AlterConfigOp.OpType.SET);
-            admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, "workers"), List.of(earliest))).all().get();
+            var earliest =
+                    new AlterConfigOp(new ConfigEntry("share.auto.offset.reset", "earliest"), AlterConfigOp.OpType.SET);
+            admin.incrementalAlterConfigs(
+                            Map.of(new ConfigResource(ConfigResource.Type.GROUP, "workers"), List.of(earliest)))
+                    .all()
+                    .get();
             for (int job = 0; job < JOBS; job++) {
                 producer.send(new ProducerRecord<>("jobs", "job " + job)).get();
             }
@@ -64,10 +68,14 @@ class ShareListenerIT {
         @Bean
         ShareKafkaListenerContainerFactory<String, String> shareFactory() {
             Map<String, Object> settings = Map.of(
-                    "bootstrap.servers", bootstrap,
-                    "key.deserializer", StringDeserializer.class,
-                    "value.deserializer", StringDeserializer.class,
-                    "max.poll.records", 10);
+                    "bootstrap.servers",
+                    bootstrap,
+                    "key.deserializer",
+                    StringDeserializer.class,
+                    "value.deserializer",
+                    StringDeserializer.class,
+                    "max.poll.records",
+                    10);
             return new ShareKafkaListenerContainerFactory<>(new DefaultShareConsumerFactory<>(settings));
         }
 

@@ -51,7 +51,8 @@ class OfficialClientsIT {
     @Test
     void currentShareConsumerWorks() throws Exception {
         try (Splashdam splashdam = Splashdam.inMemory()) {
-            assertThat(new ClientScenarioWithShareGroups().apply(splashdam.listen(0))).startsWith("4.4.");
+            assertThat(new ClientScenarioWithShareGroups().apply(splashdam.listen(0)))
+                    .startsWith("4.4.");
         }
     }
 
@@ -59,7 +60,8 @@ class OfficialClientsIT {
     void firstStableShareConsumerWorks() throws Exception {
         try (Splashdam splashdam = Splashdam.open(directory);
                 ClientLoader loader = ClientLoader.of(Path.of("target", "clients", "kafka-clients-share.jar"))) {
-            assertThat(run(loader, ClientScenarioWithShareGroups.class, splashdam.listen(0))).startsWith("4.2.");
+            assertThat(run(loader, ClientScenarioWithShareGroups.class, splashdam.listen(0)))
+                    .startsWith("4.2.");
         }
     }
 
