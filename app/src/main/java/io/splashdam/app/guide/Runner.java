@@ -105,6 +105,8 @@ final class Runner {
         List<String> warnings = log.toString(UTF_8)
                 .lines()
                 .filter(line -> line.matches(".*\\b(WARN|ERROR) .*"))
+                // This warning depends on the load of the machine.
+                .filter(line -> !line.contains("event=request.slow "))
                 .toList();
         warnings.forEach(REPORT::println);
         String shown =
