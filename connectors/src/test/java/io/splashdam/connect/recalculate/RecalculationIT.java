@@ -1,4 +1,6 @@
 package io.splashdam.connect.recalculate;
+
+import io.splashdam.broker.coordinator.share.SharePartitionKey;
 import io.splashdam.broker.Broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
