@@ -1,14 +1,13 @@
 package io.splashdam.connect.recalculate;
 
-import io.splashdam.broker.coordinator.share.SharePartitionKey;
-import io.splashdam.broker.Broker;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.coordinator.share.SharePartitionKey;
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.Pipeline;
@@ -308,10 +307,16 @@ class RecalculationIT {
     void shareGroupOfAnOutputIsAnObstacle() throws Exception {
         run(program(SPLIT));
         Broker broker = Broker.of(splashdam);
-        var partition = new SharePartitionKey("workers", broker.image().topic("revenue").id(), 0);
-        broker.groups().shares().alterOffsets("workers", Map.of(partition, 0L)).toCompletableFuture().get();
+        var partition =
+                new SharePartitionKey("workers", broker.image().topic("revenue").id(), 0);
+        broker.groups()
+                .shares()
+                .alterOffsets("workers", Map.of(partition, 0L))
+                .toCompletableFuture()
+                .get();
 
-        assertThat(failure(program(SPLIT.withFactor(2)).recalculateOnChange())).hasMessageContainingAll("topic.revenue", "share group workers", "may skip");
+        assertThat(failure(program(SPLIT.withFactor(2)).recalculateOnChange()))
+                .hasMessageContainingAll("topic.revenue", "share group workers", "may skip");
     }
 
     @Test
