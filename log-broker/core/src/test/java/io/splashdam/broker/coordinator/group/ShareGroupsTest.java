@@ -134,12 +134,13 @@ class ShareGroupsTest {
     }
 
     @Test
-    void emptyGroupDoesNotExpire() {
+    void emptyGroupNeitherExpiresNorLeavesTheHeap() {
         createEmptyGroup();
 
         world.advance(2 * world.config.offsetsRetentionMs());
 
         assertThat(describe().sharePartitions()).containsExactly(FIRST, SECOND);
+        assertThat(world.shard().store().isIdle(GROUP)).isFalse();
     }
 
     @Test
