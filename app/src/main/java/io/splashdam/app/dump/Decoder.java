@@ -19,12 +19,22 @@ enum Decoder {
         void read(byte[] key, byte @Nullable [] value, Map<String, Object> fields) {
             TransactionsTopic.read(key, value, fields);
         }
+    },
+    /** {@code __share_group_state}. */
+    SHARE_STATE {
+        @Override
+        void read(byte[] key, byte @Nullable [] value, Map<String, Object> fields) {
+            ShareStateTopic.read(key, value, fields);
+        }
     };
 
     /** Returns the decoder for the partition with this directory name, or null if its topic is not internal. */
     static @Nullable Decoder ofDirectory(String directory) {
         if (directory.startsWith("__consumer_offsets-")) {
             return OFFSETS;
+        }
+        if (directory.startsWith("__share_group_state-")) {
+            return SHARE_STATE;
         }
         return directory.startsWith("__transaction_state-") ? TRANSACTIONS : null;
     }

@@ -15,6 +15,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -70,6 +71,9 @@ public final class DumpLogCommand implements Callable<Integer> {
     @Option(names = "--transaction-log-decoder", description = "Decode records as those of __transaction_state.")
     private boolean transactionDecoder;
 
+    @Option(names = "--share-group-state-decoder", description = "Decode records as those of __share_group_state.")
+    private boolean shareStateDecoder;
+
     @Option(
             names = {"--key-format", "--key-decoder-class"},
             converter = ByteFormat.Converter.class,
@@ -124,9 +128,10 @@ public final class DumpLogCommand implements Callable<Integer> {
         if (named.isEmpty()) {
             throw CommandFailure.usage("no files given", "name files or directories");
         }
-        if (offsetsDecoder && transactionDecoder) {
+        if (Collections.frequency(List.of(offsetsDecoder, transactionDecoder, shareStateDecoder), true) > 1) {
             throw CommandFailure.usage(
-                    "--offsets-decoder and --transaction-log-decoder are mutually exclusive", "use one of them");
+                    "--offsets-decoder, --transaction-log-decoder and --share-group-state-decoder are mutually exclusive",
+                    "use one of them");
         }
         for (Path path : named) {
             if (!Files.isReadable(path)) {
@@ -209,6 +214,9 @@ public final class DumpLogCommand implements Callable<Integer> {
         }
         if (transactionDecoder) {
             return Decoder.TRANSACTIONS;
+        }
+        if (shareStateDecoder) {
+            return Decoder.SHARE_STATE;
         }
         Path directory = file.toAbsolutePath().normalize().getParent();
         return directory == null ? null : Decoder.ofDirectory(String.valueOf(directory.getFileName()));

@@ -72,6 +72,33 @@ class DecoderTest {
     }
 
     @Test
+    void decodesUpdatesOfSharePartitions() {
+        byte[] key = ByteBuffer.allocate(25)
+                .put(key((short) 1, "g"))
+                .putLong(0)
+                .putLong(1)
+                .putInt(3)
+                .array();
+        ByteBuffer value =
+                ByteBuffer.allocate(50).putShort((short) 0).putInt(2).putInt(7).putLong(40);
+        value.put((byte) 2)
+                .putLong(42)
+                .putLong(44)
+                .put((byte) 2)
+                .putShort((short) 1)
+                .putShort((short) 0);
+
+        assertThat(decoded(Decoder.ofDirectory("__share_group_state-0"), key, value))
+                .containsEntry("kind", "update")
+                .containsEntry("topic_id", "AAAAAAAAAAAAAAAAAAAAAQ")
+                .containsEntry("partition", 3)
+                .containsEntry("leader_epoch", 7)
+                .containsEntry("start_offset", 40L)
+                .satisfies(fields -> assertThat(fields.get("batches"))
+                        .hasToString("[{first_offset=42, last_offset=44, state=acknowledged, delivery_count=1}]"));
+    }
+
+    @Test
     void decodesTombstones() {
         var fields = new LinkedHashMap<String, Object>();
         Decoder.OFFSETS.decode(key((short) 2, "g"), null, fields);
@@ -97,7 +124,7 @@ class DecoderTest {
             }
             var fields = new LinkedHashMap<String, Object>();
 
-            Decoder.values()[random.nextInt(2)].decode(key, value, fields);
+            Decoder.values()[random.nextInt(Decoder.values().length)].decode(key, value, fields);
 
             assertThat(fields).as("seed %d", seed).isNotEmpty();
         }

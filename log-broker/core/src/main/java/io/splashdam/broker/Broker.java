@@ -37,6 +37,7 @@ import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.FileDescriptors;
 import io.splashdam.broker.log.recovery.RecoveryReport;
 import io.splashdam.broker.metrics.ProducerTraffic;
+import io.splashdam.broker.metrics.ShareCoordinatorMetrics;
 import io.splashdam.broker.monitoring.BrokerMonitoring;
 import io.splashdam.broker.monitoring.BrokerStatus;
 import io.splashdam.broker.observe.Metrics;
@@ -147,6 +148,7 @@ public final class Broker implements AutoCloseable {
         remoteReports = new RemoteReports(() -> console() != null, budgets.reports(), groups().admin(), clock());
         site().addRemote(remoteReports);
         mode.addMetrics(monitoring.metrics());
+        monitoring.metrics().add(new ShareCoordinatorMetrics(shareCoordinator()));
         monitoring.onComponentsStarted(directory, ring, groups(), transactions(), controlPlane(), mode::isUnreachable);
         shutdown = new BrokerShutdown(startup, monitoring, clusterClient);
         endpoints = new BrokerEndpoints(this, monitoring, peers, startup.toClose());

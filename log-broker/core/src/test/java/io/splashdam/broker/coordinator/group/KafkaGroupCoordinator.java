@@ -1,7 +1,7 @@
 package io.splashdam.broker.coordinator.group;
 
 import io.splashdam.broker.cluster.ClusterImage;
-import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.coordinator.KafkaTopics;
 import java.lang.reflect.Field;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
@@ -14,13 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
@@ -39,7 +36,6 @@ import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.internals.LogContext;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorExecutor;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorMetadataDelta;
-import org.apache.kafka.coordinator.common.runtime.CoordinatorMetadataImage;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorRecord;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorResult;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorTimer;
@@ -105,80 +101,19 @@ final class KafkaGroupCoordinator {
             written.add(read);
             shard.replay(offset++, -1L, (short) -1, read);
         }
-        shard.onLoaded(new Topics(topics));
+        shard.onLoaded(new KafkaTopics(topics));
         groups = groupsOf(shard);
     }
 
     /** Tells the coordinator that any of these topics may have changed. */
     void updateTopics(ClusterImage image) {
-        Topics topics = new Topics(image);
+        KafkaTopics topics = new KafkaTopics(image);
         var delta = (CoordinatorMetadataDelta) Proxy.newProxyInstance(
                 KafkaGroupCoordinator.class.getClassLoader(),
                 new Class<?>[] {CoordinatorMetadataDelta.class},
                 (proxy, method, arguments) ->
                         method.getName().equals("changedTopicIds") ? topics.topicIds() : Set.of());
         groups.onMetadataUpdate(delta, topics);
-    }
-
-    /** Adapts our cluster metadata for Kafka's coordinator. */
-    private record Topics(ClusterImage image) implements CoordinatorMetadataImage {
-        private record Topic(TopicImage topic) implements TopicMetadata {
-            @Override
-            public String name() {
-                return topic.name();
-            }
-
-            @Override
-            public Uuid id() {
-                return new Uuid(topic.id().getMostSignificantBits(), topic.id().getLeastSignificantBits());
-            }
-
-            @Override
-            public int partitionCount() {
-                return topic.partitions();
-            }
-
-            @Override
-            public List<String> partitionRacks(int partition) {
-                return new ArrayList<>();
-            }
-        }
-
-        @Override
-        public Set<Uuid> topicIds() {
-            return image.topics().stream().map(topic -> new Topic(topic).id()).collect(Collectors.toSet());
-        }
-
-        @Override
-        public Set<String> topicNames() {
-            return image.topics().stream().map(TopicImage::name).collect(Collectors.toSet());
-        }
-
-        @Override
-        public Optional<TopicMetadata> topicMetadata(String name) {
-            return Optional.ofNullable(image.topic(name)).map(Topic::new);
-        }
-
-        @Override
-        public Optional<TopicMetadata> topicMetadata(Uuid id) {
-            return Optional.ofNullable(image.topic(new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits())))
-                    .map(Topic::new);
-        }
-
-        @Override
-        public CoordinatorMetadataDelta emptyDelta() {
-            return CoordinatorMetadataDelta.EMPTY;
-        }
-
-        @Override
-        public long version() {
-            return 1;
-        }
-
-        @Override
-        public boolean isEmpty() {
-            return image.topics().isEmpty();
-        }
     }
 
     private static GroupMetadataManager groupsOf(GroupCoordinatorShard shard) {
