@@ -37,6 +37,7 @@ class DifferentialIT {
         "group.consumer.assignor.offload.enable=false",
         "offsets.topic.num.partitions=4",
         "transaction.state.log.num.partitions=4",
+        "share.coordinator.state.topic.num.partitions=4",
         "transaction.abort.timed.out.transaction.cleanup.interval.ms=100"
     };
 

@@ -23,6 +23,9 @@ final class Script {
         TransactionProducerSteps.add(script);
         TransactionDataSteps.add(script);
         StreamsGroupSteps.add(script);
+        ShareStateSteps.add(script);
+        ShareGroupSteps.add(script);
+        ShareFetchSteps.add(script);
         return script.steps;
     }
 
@@ -68,6 +71,12 @@ final class Script {
             BiConsumer<Side, ApiMessage> learn) {
         steps.add(new Step(name, version, request, learn));
         return this;
+    }
+
+    /** Repeats a request until its response is the expected one, and then sends it once more for the comparison. */
+    <R extends ApiMessage> Script until(
+            String name, int version, Function<Side, ApiMessage> request, Class<R> type, Predicate<R> isExpected) {
+        return ask("until " + name, version, side -> side.await(name, version, request, type, isExpected));
     }
 
     /**

@@ -106,6 +106,22 @@ final class Side implements AutoCloseable {
         return recall("id of " + topic);
     }
 
+    /** Repeats a request until its response is the expected one, and returns the next request. */
+    <R extends ApiMessage> ApiMessage await(
+            String name, int version, Function<Side, ApiMessage> request, Class<R> type, Predicate<R> isExpected) {
+        Awaitility.await(name + " on " + bootstrap)
+                .pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .atMost(PATIENCE)
+                .until(() -> send(request.apply(this), version, type), isExpected);
+        return request.apply(this);
+    }
+
+    /** Sends a request whose response is not compared. */
+    <R extends ApiMessage> R send(ApiMessage request, int version, Class<R> type) {
+        return client.ask(request, version, type);
+    }
+
     /**
      * Waits until all topics exist.
      *

@@ -1,0 +1,54 @@
+package io.splashdam.tests.cluster;
+
+import org.apache.kafka.clients.admin.NewTopic;
+/**
+ * Moves the group coordinator, the share coordinator and the leader of a queue between a broker of Apache Kafka and one of
+ * Splashdam, while workers process jobs.
+ */
+class MixedShareGroupIT extends ClusterFixture {
+    private static final int KAFKA = 1;
+    private static final int SPLASHDAM = 2;
+    private static final int JOBS_PER_MOVE = 5_000;
+    private static final String GROUPS = ClusterImage.OFFSETS_TOPIC;
+    private static final String STATE = ClusterImage.SHARE_STATE_TOPIC;
+    private static final String JOBS = ShareJobs.TOPIC;
+
+    /** Each move changes the broker of one topic. Together they pass through all eight placements, and return. */
+    private static final List<String> MOVES = List.of(STATE, JOBS, STATE, GROUPS, STATE, JOBS, STATE, GROUPS);
+
+    @ParameterizedTest
+    @ValueSource(ints = {KAFKA, SPLASHDAM})
+    void noJobIsLostOrReturnsInAnyPlacement(int firstBroker) throws Exception {
+        start();
+        Map<String, Integer> leaders = new HashMap<>();
+        for (String topic : List.of(GROUPS, STATE, JOBS)) {
+            leaders.put(topic, firstBroker);
+            MixedCoordinatorsIT.moveLeaders(cluster, topic, firstBroker);
+        }
+        try (ShareJobs jobs = new ShareJobs(cluster)) {
+            jobs.startWorker();
+            jobs.startWorker();
+            for (String topic : MOVES) {
+                leaders.compute(topic, (name, leader) -> leader == KAFKA ? SPLASHDAM : KAFKA);
+                System.out.println("leaders: " + leaders);
+
+                jobs.addAndAwaitWork(JOBS_PER_MOVE);
+                MixedCoordinatorsIT.moveLeaders(cluster, topic, leaders.get(topic));
+                jobs.addAndAwaitWork(JOBS_PER_MOVE);
+
+                jobs.awaitAllComplete();
+            }
+            jobs.verify();
+        }
+    }
+
+    private void start() throws Exception {
+        cluster.add(1, Product.KAFKA, NodeProcess.Roles.BOTH, ShareJobs.BROKER_SETTINGS).start();
+        cluster.add(1, Product.SPLASHDAM, NodeProcess.Roles.BROKER, ShareJobs.BROKER_SETTINGS);
+        cluster.node(SPLASHDAM).addSettings(ShareJobs.FREQUENT_PRUNING);
+        cluster.start();
+        cluster.create(new NewTopic(JOBS, 2, (short) 2));
+        cluster.create(new NewTopic(GROUPS, 4, (short) 2).configs(Map.of("cleanup.policy", "compact")));
+        cluster.create(new NewTopic(STATE, 4, (short) 2).configs(Map.of("retention.ms", "-1")));
+    }
+}
