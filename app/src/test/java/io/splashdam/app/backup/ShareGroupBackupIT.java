@@ -6,8 +6,22 @@ import static org.awaitility.Awaitility.await;
 import io.splashdam.app.CommandRun;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.embedded.TopicWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restores a share group from both kinds of backup. Its state topic is pruned all the time. */
 @Timeout(120)
@@ -27,7 +41,8 @@ class ShareGroupBackupIT {
         try (Splashdam source = Splashdam.open(data, SETTINGS)) {
             String bootstrap = source.listen(0);
             write(source, "accepted", "released", "rejected", "accepted too");
-            succeed("configs -b " + bootstrap + " --alter --group workers --add-config share.auto.offset.reset=earliest");
+            succeed("configs -b " + bootstrap
+                    + " --alter --group workers --add-config share.auto.offset.reset=earliest");
             try (KafkaShareConsumer<String, String> worker = worker(bootstrap)) {
                 assertThat(work(worker, 4, ShareGroupBackupIT::outcomeOf)).hasSize(4);
 
@@ -70,7 +85,14 @@ class ShareGroupBackupIT {
 
     private static KafkaShareConsumer<String, String> worker(String bootstrap) {
         Map<String, Object> settings = Map.of(
-                "bootstrap.servers", bootstrap, "group.id", "workers", "share.acknowledgement.mode", "explicit", "fetch.max.wait.ms", 50);
+                "bootstrap.servers",
+                bootstrap,
+                "group.id",
+                "workers",
+                "share.acknowledgement.mode",
+                "explicit",
+                "fetch.max.wait.ms",
+                50);
         var worker = new KafkaShareConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
         worker.subscribe(List.of("jobs"));
         return worker;

@@ -1,10 +1,17 @@
 package io.splashdam.tests.cluster;
 
-import org.apache.kafka.clients.admin.NewTopic;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.coordinator.ShardPartitioner;
 import io.splashdam.broker.process.Soak;
-import java.util.UUID;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.requests.MetadataResponse.PartitionMetadata;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Kills workers and nodes while a share group processes jobs. The profile {@code soak} has a million jobs in ten rounds. */
 class KilledShareGroupIT {
@@ -39,9 +46,8 @@ class KilledShareGroupIT {
         cluster.start();
         cluster.awaitQuorum();
         int partition = round % PARTITIONS;
-        NodeProcess victim = round % 2 == 0
-                ? shareCoordinatorOf(cluster, partition)
-                : leaderOf(cluster, ShareJobs.TOPIC, partition);
+        NodeProcess victim =
+                round % 2 == 0 ? shareCoordinatorOf(cluster, partition) : leaderOf(cluster, ShareJobs.TOPIC, partition);
 
         jobs.addAndAwaitWork(JOBS / ROUNDS);
         victim.kill().join();
@@ -52,7 +58,12 @@ class KilledShareGroupIT {
     }
 
     private static NodeProcess shareCoordinatorOf(ProcessCluster cluster, int partition) throws Exception {
-        Uuid topicId = cluster.admin().describeTopics(List.of(ShareJobs.TOPIC)).allTopicNames().get().get(ShareJobs.TOPIC).topicId();
+        Uuid topicId = cluster.admin()
+                .describeTopics(List.of(ShareJobs.TOPIC))
+                .allTopicNames()
+                .get()
+                .get(ShareJobs.TOPIC)
+                .topicId();
         int shards = cluster.partitions(ClusterImage.SHARE_STATE_TOPIC).size();
         int shard = ShardPartitioner.of(shards).partitionFor(ShareJobs.GROUP + ":" + topicId + ":" + partition);
         return leaderOf(cluster, ClusterImage.SHARE_STATE_TOPIC, shard);

@@ -1,6 +1,13 @@
 package io.splashdam.tests.cluster;
 
+import io.splashdam.broker.cluster.ClusterImage;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 /**
  * Moves the group coordinator, the share coordinator and the leader of a queue between a broker of Apache Kafka and one of
  * Splashdam, while workers process jobs.
@@ -43,7 +50,8 @@ class MixedShareGroupIT extends ClusterFixture {
     }
 
     private void start() throws Exception {
-        cluster.add(1, Product.KAFKA, NodeProcess.Roles.BOTH, ShareJobs.BROKER_SETTINGS).start();
+        cluster.add(1, Product.KAFKA, NodeProcess.Roles.BOTH, ShareJobs.BROKER_SETTINGS)
+                .start();
         cluster.add(1, Product.SPLASHDAM, NodeProcess.Roles.BROKER, ShareJobs.BROKER_SETTINGS);
         cluster.node(SPLASHDAM).addSettings(ShareJobs.FREQUENT_PRUNING);
         cluster.start();

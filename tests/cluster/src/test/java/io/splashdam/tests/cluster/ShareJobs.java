@@ -5,10 +5,32 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.tests.cluster.ShareWorker.Event;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsOptions;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.LongSerializer;
 
 /** Writes numbered jobs, runs {@link ShareWorker} processes, and checks what they report. Used by the test's thread. */
 final class ShareJobs implements AutoCloseable {
@@ -46,9 +68,11 @@ final class ShareJobs implements AutoCloseable {
     ShareJobs(ProcessCluster cluster) throws Exception {
         this.cluster = cluster;
         partitions = cluster.partitions(TOPIC).size();
-        var earliest = new AlterConfigOp(new ConfigEntry("share.auto.offset.reset", "earliest"), AlterConfigOp.OpType.SET);
+        var earliest =
+                new AlterConfigOp(new ConfigEntry("share.auto.offset.reset", "earliest"), AlterConfigOp.OpType.SET);
         cluster.admin()
-                .incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, GROUP), List.of(earliest)))
+                .incrementalAlterConfigs(
+                        Map.of(new ConfigResource(ConfigResource.Type.GROUP, GROUP), List.of(earliest)))
                 .all()
                 .get();
         producer = new KafkaProducer<>(
@@ -79,7 +103,8 @@ final class ShareJobs implements AutoCloseable {
         for (int i = 0; i < count; i++, jobCount++) {
             producer.send(new ProducerRecord<>(TOPIC, jobCount % partitions, null, (long) jobCount), this::onSent);
         }
-        Eventually.holds("the workers make progress", () -> assertThat(reportedBytes()).isGreaterThan(reportedBefore));
+        Eventually.holds(
+                "the workers make progress", () -> assertThat(reportedBytes()).isGreaterThan(reportedBefore));
     }
 
     private void onSent(RecordMetadata sent, Exception failure) {
@@ -102,7 +127,9 @@ final class ShareJobs implements AutoCloseable {
             assertThat(workers).allMatch(Process::isAlive);
             Map<TopicPartition, Long> startOffsets = new HashMap<>();
             cluster.admin()
-                    .listShareGroupOffsets(Map.of(GROUP, new ListShareGroupOffsetsSpec()), new ListShareGroupOffsetsOptions().timeoutMs(5_000))
+                    .listShareGroupOffsets(
+                            Map.of(GROUP, new ListShareGroupOffsetsSpec()),
+                            new ListShareGroupOffsetsOptions().timeoutMs(5_000))
                     .partitionsToOffsetInfo(GROUP)
                     .get()
                     .forEach((partition, info) -> startOffsets.put(partition, info == null ? -1 : info.startOffset()));
@@ -122,10 +149,21 @@ final class ShareJobs implements AutoCloseable {
         int[] releasing = counts.get(Event.RELEASING);
         System.out.printf(
                 "%d jobs, %d workers: %d acceptances, %d of them confirmed, %d releases, %d poison jobs%n",
-                jobCount, files.size(), IntStream.of(accepting).sum(), IntStream.of(confirmed).sum(), IntStream.of(releasing).sum(), jobs(ShareWorker::isPoison).size());
-        assertThat(jobs(job -> confirmed[job] > 1)).as("jobs that were confirmed twice").isEmpty();
-        assertThat(jobs(job -> accepting[job] == 0 && !ShareWorker.isPoison(job))).as("lost jobs").isEmpty();
-        assertThat(jobs(job -> ShareWorker.isPoison(job) && releasing[job] < 2)).as("poison jobs that were not repeated").isEmpty();
+                jobCount,
+                files.size(),
+                IntStream.of(accepting).sum(),
+                IntStream.of(confirmed).sum(),
+                IntStream.of(releasing).sum(),
+                jobs(ShareWorker::isPoison).size());
+        assertThat(jobs(job -> confirmed[job] > 1))
+                .as("jobs that were confirmed twice")
+                .isEmpty();
+        assertThat(jobs(job -> accepting[job] == 0 && !ShareWorker.isPoison(job)))
+                .as("lost jobs")
+                .isEmpty();
+        assertThat(jobs(job -> ShareWorker.isPoison(job) && releasing[job] < 2))
+                .as("poison jobs that were not repeated")
+                .isEmpty();
         assertThat(IntStream.of(confirmed).sum()).as("confirmations").isGreaterThan(jobCount / 2);
     }
 

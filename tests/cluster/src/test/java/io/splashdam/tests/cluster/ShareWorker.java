@@ -2,7 +2,25 @@ package io.splashdam.tests.cluster;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.serialization.LongDeserializer;
 
 /**
  * The program of a member of a share group. The value of each record is the number of its job. The worker appends one line
@@ -31,14 +49,23 @@ final class ShareWorker {
 
     /** Takes the bootstrap servers and the file. Runs until it is killed, or its parent has ended. */
     public static void main(String[] arguments) throws IOException {
-        ProcessHandle.current().parent().orElseThrow().onExit().thenRun(() -> Runtime.getRuntime().halt(1));
+        ProcessHandle.current()
+                .parent()
+                .orElseThrow()
+                .onExit()
+                .thenRun(() -> Runtime.getRuntime().halt(1));
         Map<String, Object> settings = new HashMap<>(ProcessCluster.CLIENT_TIMES);
         settings.putAll(Map.of(
-                "bootstrap.servers", arguments[0],
-                "group.id", ShareJobs.GROUP,
-                "share.acknowledgement.mode", "explicit",
-                "max.poll.records", 100,
-                "enable.metrics.push", false));
+                "bootstrap.servers",
+                arguments[0],
+                "group.id",
+                ShareJobs.GROUP,
+                "share.acknowledgement.mode",
+                "explicit",
+                "max.poll.records",
+                100,
+                "enable.metrics.push",
+                false));
         var consumer = new KafkaShareConsumer<>(settings, new LongDeserializer(), new LongDeserializer());
         consumer.subscribe(List.of(ShareJobs.TOPIC));
         ShareWorker worker = new ShareWorker(consumer, Path.of(arguments[1]));
@@ -79,7 +106,8 @@ final class ShareWorker {
 
     private void write(Event event, List<ConsumerRecord<Long, Long>> records) throws IOException {
         StringBuilder lines = new StringBuilder();
-        records.forEach(record -> lines.append(event).append(' ').append(record.value()).append('\n'));
+        records.forEach(
+                record -> lines.append(event).append(' ').append(record.value()).append('\n'));
         Files.writeString(file, lines, US_ASCII, StandardOpenOption.APPEND);
     }
 }

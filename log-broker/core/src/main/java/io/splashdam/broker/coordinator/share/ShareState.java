@@ -25,11 +25,8 @@ public record ShareState(
     /** The state in the result of a request that has failed. */
     public static final ShareState NONE = new ShareState(0, UNKNOWN, UNKNOWN, 0, List.of());
 
-    /**
-     * Returns this state with a change applied. Applying it to an earlier change gives one change with the effect of
-     * both.
-     */
-    public ShareState with(ShareState change) {
+    /** Returns this state with a change applied. The result of several changes does not depend on their order. */
+    ShareState with(ShareState change) {
         long start = Math.max(startOffset, change.startOffset);
         return new ShareState(
                 stateEpoch,

@@ -20,10 +20,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -123,22 +123,25 @@ class ShareStateInAClusterTest {
     }
 
     @Test
-    void writesThatWaitForAnotherBrokerAreMerged() throws InterruptedException {
+    void requestsThatWaitForAnotherBrokerGetOneMessageForEachGroup() throws InterruptedException {
         node.elect(STATE, 2);
-        persister.write(key, 0, accepted(1));
-        var second = persister.write(key, 0, accepted(5)).toCompletableFuture();
-        var third = persister.write(key, 0, accepted(6)).toCompletableFuture();
-        var ofNextLeader = persister.write(key, 1, accepted(9)).toCompletableFuture();
+        SharePartitionKey second = new SharePartitionKey(key.groupId(), key.topicId(), 1);
+        SharePartitionKey ofOthers = new SharePartitionKey("others", key.topicId(), 0);
+        persister.delete(key);
+        List<CompletableFuture<ErrorCode>> waiting = Stream.of(key, second, ofOthers)
+                .map(each -> persister.delete(each).toCompletableFuture())
+                .toList();
 
         respond(nextSent(), ErrorCode.NONE);
 
-        SentShareState merged = nextSent();
-        ShareState both = new ShareState(1, 0, 1, 0, List.of(new StateBatch(5, 6, ACKNOWLEDGED, 1)));
-        assertThat(merged.requests()).containsExactly(new StateRequest.Write(key, 0, both));
-        respond(merged, ErrorCode.FENCED_LEADER_EPOCH);
-        respond(nextSent(), ErrorCode.NONE);
-        assertThat(List.of(second, third)).allMatch(each -> each.getNow(null) == ErrorCode.FENCED_LEADER_EPOCH);
-        assertThat(ofNextLeader).isCompletedWithValue(ErrorCode.NONE);
+        List<SentShareState> messages = List.of(nextSent(), nextSent());
+        assertThat(messages)
+                .extracting(SentShareState::requests)
+                .containsExactlyInAnyOrder(
+                        List.of(new StateRequest.Delete(key), new StateRequest.Delete(second)),
+                        List.of(new StateRequest.Delete(ofOthers)));
+        messages.forEach(each -> respond(each, ErrorCode.NONE));
+        assertThat(waiting).allMatch(each -> each.getNow(null) == ErrorCode.NONE);
     }
 
     @Test
@@ -183,6 +186,8 @@ class ShareStateInAClusterTest {
     }
 
     private void respond(SentShareState sent, ErrorCode error) {
-        sent.response().complete(Map.of(key, Result.of(error)));
+        sent.response()
+                .complete(
+                        sent.requests().stream().collect(Collectors.toMap(StateRequest::key, any -> Result.of(error))));
     }
 }

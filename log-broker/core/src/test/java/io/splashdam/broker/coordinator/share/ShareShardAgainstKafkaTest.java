@@ -101,13 +101,13 @@ class ShareShardAgainstKafkaTest {
     }
 
     @Test
-    void mergedWritesHaveTheEffectOfBoth() {
+    void aRepeatedOrLateWriteChangesNothing() {
         forSeeds(5_000, random -> {
             ShareState stored = ShareState.NONE.with(change(random, 0, 0));
             ShareState first = change(random, 0, 0);
             ShareState second = change(random, 0, 0);
 
-            assertThat(stored.with(first.with(second)))
+            assertThat(stored.with(first).with(second).with(first))
                     .isEqualTo(stored.with(first).with(second))
                     .isEqualTo(stored.with(second).with(first));
         });

@@ -73,7 +73,8 @@ final class Flat {
      * Messages for people, which have a different wording. Their codes are compared. The message of a success is compared too,
      * because clients distinguish null from an empty text.
      */
-    private static final Set<String> SENTENCES = Set.of("errorMessage", "acknowledgeErrorMessage", "batchIndexErrorMessage", "statusDetail");
+    private static final Set<String> SENTENCES =
+            Set.of("errorMessage", "acknowledgeErrorMessage", "batchIndexErrorMessage", "statusDetail");
 
     private final Map<String, String> fields = new TreeMap<>();
     private final Map<Object, String> names;

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /** A sequence of requests. */
@@ -23,6 +24,13 @@ final class Script {
         TransactionProducerSteps.add(script);
         TransactionDataSteps.add(script);
         StreamsGroupSteps.add(script);
+        script.steps.addAll(ofShareGroups());
+        return script.steps;
+    }
+
+    /** Returns the requests for share groups. They do not depend on the other requests. */
+    static List<Step> ofShareGroups() {
+        Script script = new Script();
         ShareStateSteps.add(script);
         ShareGroupSteps.add(script);
         ShareFetchSteps.add(script);

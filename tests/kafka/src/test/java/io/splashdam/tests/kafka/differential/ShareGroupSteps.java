@@ -2,11 +2,26 @@ package io.splashdam.tests.kafka.differential;
 
 import static io.splashdam.tests.kafka.differential.Script.versions;
 
+import java.util.List;
+import java.util.function.BiConsumer;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestPartition;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestTopic;
+import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.DeleteGroupsRequestData;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData.DeleteShareGroupOffsetsRequestTopic;
+import org.apache.kafka.common.message.DescribeGroupsRequestData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestTopic;
+import org.apache.kafka.common.message.ListGroupsRequestData;
+import org.apache.kafka.common.message.ShareGroupDescribeRequestData;
+import org.apache.kafka.common.message.ShareGroupDescribeResponseData;
+import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
 
 /** Requests for the members and the offsets of share groups (KIP-932). */
 final class ShareGroupSteps {
@@ -20,7 +35,10 @@ final class ShareGroupSteps {
         script.coordinated(GROUP, CONSUMERS)
                 .ask("create a topic for a share group", 7, side -> TopicSteps.create(TopicSteps.topic(TOPIC, 1, 1)))
                 .known(TOPIC)
-                .ask("produce for a share group", 9, side -> RecordSteps.produce(TOPIC, 0, RecordSteps.plain("a", "b", "c")));
+                .ask(
+                        "produce for a share group",
+                        9,
+                        side -> RecordSteps.produce(TOPIC, 0, RecordSteps.plain("a", "b", "c")));
         refusals(script);
         otherKinds(script);
         members(script);
@@ -57,7 +75,12 @@ final class ShareGroupSteps {
 
     private static void members(Script script) {
         script.ask("join a share group", 1, side -> joining("a"), learn("a"))
-                .until("the first member has its partition", 1, side -> beatAndDescribe(side, "a"), ShareGroupDescribeResponseData.class, ShareGroupSteps::areAllAssigned)
+                .until(
+                        "the first member has its partition",
+                        1,
+                        side -> beatAndDescribe(side, "a"),
+                        ShareGroupDescribeResponseData.class,
+                        ShareGroupSteps::areAllAssigned)
                 .ask("beat in a share group", 1, side -> beat(side, "a", 0))
                 .ask("beat in a later epoch of a share group", 1, side -> beat(side, "a", 1))
                 .ask("beat as nobody in a share group", 1, side -> beat("nobody", 1))
@@ -65,15 +88,28 @@ final class ShareGroupSteps {
                 .ask("join a share group as the second", 1, side -> joining("b").setRackId("rack"), learn("b"))
                 .ask("beat after the second has joined", 1, side -> beat(side, "a", 0), learn("a"))
                 .ask("beat in the previous epoch of a share group", 1, side -> beat(side, "a", -1))
-                .ask("share a missing topic too", 1, side -> beat(side, "b", 0).setSubscribedTopicNames(List.of(TOPIC, "missing")), learn("b"))
+                .ask(
+                        "share a missing topic too",
+                        1,
+                        side -> beat(side, "b", 0).setSubscribedTopicNames(List.of(TOPIC, "missing")),
+                        learn("b"))
                 .ask("join a share group again", 1, side -> joining("a"), learn("a"))
                 .ask("describe a share group", 1, side -> describe(GROUP).setIncludeAuthorizedOperations(true))
                 .ask("list the share groups", 5, side -> new ListGroupsRequestData().setTypesFilter(List.of("share")))
                 .ask("consume in a share group", 1, side -> joiningConsumers(GROUP))
                 .ask("join a share group with the classic protocol", 9, side -> GroupSteps.joining(GROUP, "", 30_000))
-                .ask("describe a share group as a classic one", versions(5, 6), side -> new DescribeGroupsRequestData().setGroups(List.of(GROUP)))
-                .ask("describe a share group as a consumer group", 1, side -> new ConsumerGroupDescribeRequestData().setGroupIds(List.of(GROUP)))
-                .ask("fetch the committed offsets of a share group", 8, side -> TransactionRequests.offsets(GROUP, false))
+                .ask(
+                        "describe a share group as a classic one",
+                        versions(5, 6),
+                        side -> new DescribeGroupsRequestData().setGroups(List.of(GROUP)))
+                .ask(
+                        "describe a share group as a consumer group",
+                        1,
+                        side -> new ConsumerGroupDescribeRequestData().setGroupIds(List.of(GROUP)))
+                .ask(
+                        "fetch the committed offsets of a share group",
+                        8,
+                        side -> TransactionRequests.offsets(GROUP, false))
                 .ask("alter the offsets of a share group with members", 0, side -> alter(GROUP, TOPIC, 0, 1))
                 .ask("delete the offsets of a share group with members", 0, side -> deleteOffsets(GROUP, TOPIC))
                 .ask("delete a share group with members", 2, side -> deleteGroup())
@@ -127,11 +163,19 @@ final class ShareGroupSteps {
     }
 
     private static ShareGroupHeartbeatRequestData beat(String member, int epoch) {
-        return new ShareGroupHeartbeatRequestData().setGroupId(GROUP).setMemberId(member).setMemberEpoch(epoch);
+        return new ShareGroupHeartbeatRequestData()
+                .setGroupId(GROUP)
+                .setMemberId(member)
+                .setMemberEpoch(epoch);
     }
 
     private static ConsumerGroupHeartbeatRequestData joiningConsumers(String group) {
-        return new ConsumerGroupHeartbeatRequestData().setGroupId(group).setMemberId("consumer").setRebalanceTimeoutMs(30_000).setSubscribedTopicNames(List.of(TOPIC)).setTopicPartitions(List.of());
+        return new ConsumerGroupHeartbeatRequestData()
+                .setGroupId(group)
+                .setMemberId("consumer")
+                .setRebalanceTimeoutMs(30_000)
+                .setSubscribedTopicNames(List.of(TOPIC))
+                .setTopicPartitions(List.of());
     }
 
     private static ShareGroupDescribeRequestData describe(String group) {
@@ -143,23 +187,37 @@ final class ShareGroupSteps {
     }
 
     static DescribeShareGroupOffsetsRequestData allOffsets(String group) {
-        return new DescribeShareGroupOffsetsRequestData().setGroups(List.of(new DescribeShareGroupOffsetsRequestGroup().setGroupId(group).setTopics(null)));
+        return new DescribeShareGroupOffsetsRequestData()
+                .setGroups(List.of(new DescribeShareGroupOffsetsRequestGroup()
+                        .setGroupId(group)
+                        .setTopics(null)));
     }
 
     private static DescribeShareGroupOffsetsRequestData offsets(String group, String topic, int partition) {
         DescribeShareGroupOffsetsRequestData request = allOffsets(group);
-        request.groups().get(0).setTopics(List.of(new DescribeShareGroupOffsetsRequestTopic().setTopicName(topic).setPartitions(List.of(partition))));
+        request.groups()
+                .get(0)
+                .setTopics(List.of(new DescribeShareGroupOffsetsRequestTopic()
+                        .setTopicName(topic)
+                        .setPartitions(List.of(partition))));
         return request;
     }
 
     static AlterShareGroupOffsetsRequestData alter(String group, String topic, int partition, long startOffset) {
-        var offset = new AlterShareGroupOffsetsRequestPartition().setPartitionIndex(partition).setStartOffset(startOffset);
+        var offset = new AlterShareGroupOffsetsRequestPartition()
+                .setPartitionIndex(partition)
+                .setStartOffset(startOffset);
         var request = new AlterShareGroupOffsetsRequestData().setGroupId(group);
-        request.topics().add(new AlterShareGroupOffsetsRequestTopic().setTopicName(topic).setPartitions(List.of(offset)));
+        request.topics()
+                .add(new AlterShareGroupOffsetsRequestTopic()
+                        .setTopicName(topic)
+                        .setPartitions(List.of(offset)));
         return request;
     }
 
     private static DeleteShareGroupOffsetsRequestData deleteOffsets(String group, String topic) {
-        return new DeleteShareGroupOffsetsRequestData().setGroupId(group).setTopics(List.of(new DeleteShareGroupOffsetsRequestTopic().setTopicName(topic)));
+        return new DeleteShareGroupOffsetsRequestData()
+                .setGroupId(group)
+                .setTopics(List.of(new DeleteShareGroupOffsetsRequestTopic().setTopicName(topic)));
     }
 }

@@ -2,6 +2,16 @@ package io.splashdam.tests.kafka.differential;
 
 import static io.splashdam.tests.kafka.differential.Script.versions;
 
+import java.util.List;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.DeleteShareGroupStateRequestData;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData;
+import org.apache.kafka.common.message.InitializeShareGroupStateRequestData;
+import org.apache.kafka.common.message.ReadShareGroupStateRequestData;
+import org.apache.kafka.common.message.ReadShareGroupStateSummaryRequestData;
+import org.apache.kafka.common.message.ReadShareGroupStateSummaryResponseData;
+import org.apache.kafka.common.message.WriteShareGroupStateRequestData;
 import org.apache.kafka.common.message.WriteShareGroupStateRequestData.StateBatch;
 
 /** Requests that brokers send to the share coordinator. */
@@ -17,7 +27,10 @@ final class ShareStateSteps {
     private ShareStateSteps() {}
 
     static void add(Script script) {
-        script.ask("create a topic for share state", 7, side -> TopicSteps.create(TopicSteps.topic(TOPIC, PARTITIONS, 1)))
+        script.ask(
+                        "create a topic for share state",
+                        7,
+                        side -> TopicSteps.create(TopicSteps.topic(TOPIC, PARTITIONS, 1)))
                 .known(TOPIC);
         find(script);
         refusals(script);
@@ -26,14 +39,21 @@ final class ShareStateSteps {
     }
 
     private static void find(Script script) {
-        script.until("there is a share coordinator", 6, side -> findRequest(KEY),
-                        FindCoordinatorResponseData.class, found -> found.coordinators().get(0).errorCode() == 0)
+        script.until(
+                        "there is a share coordinator",
+                        6,
+                        side -> findRequest(KEY),
+                        FindCoordinatorResponseData.class,
+                        found -> found.coordinators().get(0).errorCode() == 0)
                 .ask("find the share coordinator of a bad key", 6, side -> findRequest("a:b"))
                 .ask("find a share coordinator too early", 5, side -> findRequest(KEY));
         // Kafka loads the partitions of the state topic one by one.
         for (int i = 0; i < 16; i++) {
             String group = "group-" + i;
-            script.until("a share coordinator is loaded", 1, side -> summary(side, 0).setGroupId(group),
+            script.until(
+                    "a share coordinator is loaded",
+                    1,
+                    side -> summary(side, 0).setGroupId(group),
                     ReadShareGroupStateSummaryResponseData.class,
                     response -> response.results().get(0).partitions().get(0).errorCode() == 0);
         }
@@ -50,8 +70,14 @@ final class ShareStateSteps {
         script.ask("initialize a negative partition", 0, side -> initialize(side, -1, 1, 0))
                 .ask("initialize a missing partition", 0, side -> initialize(side, PARTITIONS, 1, 0))
                 .ask("initialize with a negative epoch", 0, side -> initialize(side, 0, -1, 0))
-                .ask("initialize without a group", 0, side -> initialize(side, 0, 1, 0).setGroupId(""))
-                .ask("initialize without topics", 0, side -> initialize(side, 0, 1, 0).setTopics(List.of()));
+                .ask(
+                        "initialize without a group",
+                        0,
+                        side -> initialize(side, 0, 1, 0).setGroupId(""))
+                .ask(
+                        "initialize without topics",
+                        0,
+                        side -> initialize(side, 0, 1, 0).setTopics(List.of()));
     }
 
     private static void changes(Script script) {
@@ -59,8 +85,14 @@ final class ShareStateSteps {
                 .ask("initialize with a start offset", 0, side -> initialize(side, 1, 2, 7))
                 .ask("read a new summary", versions(0, 1), side -> summary(side, 1))
                 .ask("read a new state", 0, side -> read(side, 0, 3))
-                .ask("write batches", versions(0, 1), side -> write(side, 0, 3, 2, 5, batch(5, 20, AVAILABLE, 1), batch(30, 40, ACKNOWLEDGED, 1)))
-                .ask("write overlapping batches", 1, side -> write(side, 0, 3, 2, 8, batch(15, 35, AVAILABLE, 2), batch(0, 9, ARCHIVED, 1)))
+                .ask(
+                        "write batches",
+                        versions(0, 1),
+                        side -> write(side, 0, 3, 2, 5, batch(5, 20, AVAILABLE, 1), batch(30, 40, ACKNOWLEDGED, 1)))
+                .ask(
+                        "write overlapping batches",
+                        1,
+                        side -> write(side, 0, 3, 2, 8, batch(15, 35, AVAILABLE, 2), batch(0, 9, ARCHIVED, 1)))
                 .ask("write an earlier start offset", 1, side -> write(side, 0, 3, 2, 1))
                 .ask("read the written state", 0, side -> read(side, 0, 3))
                 .ask("read the written summary", versions(0, 1), side -> summary(side, 0));
@@ -83,37 +115,64 @@ final class ShareStateSteps {
         return new FindCoordinatorRequestData().setKeyType((byte) 2).setCoordinatorKeys(List.of(key));
     }
 
-    private static InitializeShareGroupStateRequestData initialize(Side side, int partition, int epoch, long startOffset) {
-        var part = new InitializeShareGroupStateRequestData.PartitionData().setPartition(partition).setStateEpoch(epoch).setStartOffset(startOffset);
-        var topic = new InitializeShareGroupStateRequestData.InitializeStateData().setTopicId(side.idOf(TOPIC)).setPartitions(List.of(part));
+    private static InitializeShareGroupStateRequestData initialize(
+            Side side, int partition, int epoch, long startOffset) {
+        var part = new InitializeShareGroupStateRequestData.PartitionData()
+                .setPartition(partition)
+                .setStateEpoch(epoch)
+                .setStartOffset(startOffset);
+        var topic = new InitializeShareGroupStateRequestData.InitializeStateData()
+                .setTopicId(side.idOf(TOPIC))
+                .setPartitions(List.of(part));
         return new InitializeShareGroupStateRequestData().setGroupId(GROUP).setTopics(List.of(topic));
     }
 
     private static ReadShareGroupStateRequestData read(Side side, int partition, int leaderEpoch) {
-        var part = new ReadShareGroupStateRequestData.PartitionData().setPartition(partition).setLeaderEpoch(leaderEpoch);
-        var topic = new ReadShareGroupStateRequestData.ReadStateData().setTopicId(side.idOf(TOPIC)).setPartitions(List.of(part));
+        var part = new ReadShareGroupStateRequestData.PartitionData()
+                .setPartition(partition)
+                .setLeaderEpoch(leaderEpoch);
+        var topic = new ReadShareGroupStateRequestData.ReadStateData()
+                .setTopicId(side.idOf(TOPIC))
+                .setPartitions(List.of(part));
         return new ReadShareGroupStateRequestData().setGroupId(GROUP).setTopics(List.of(topic));
     }
 
-    private static WriteShareGroupStateRequestData write(Side side, int partition, int leaderEpoch, int stateEpoch, long startOffset, StateBatch... batches) {
-        var part = new WriteShareGroupStateRequestData.PartitionData().setPartition(partition).setLeaderEpoch(leaderEpoch).setStateEpoch(stateEpoch).setStartOffset(startOffset).setDeliveryCompleteCount(batches.length).setStateBatches(List.of(batches));
-        var topic = new WriteShareGroupStateRequestData.WriteStateData().setTopicId(side.idOf(TOPIC)).setPartitions(List.of(part));
+    private static WriteShareGroupStateRequestData write(
+            Side side, int partition, int leaderEpoch, int stateEpoch, long startOffset, StateBatch... batches) {
+        var part = new WriteShareGroupStateRequestData.PartitionData()
+                .setPartition(partition)
+                .setLeaderEpoch(leaderEpoch)
+                .setStateEpoch(stateEpoch)
+                .setStartOffset(startOffset)
+                .setDeliveryCompleteCount(batches.length)
+                .setStateBatches(List.of(batches));
+        var topic = new WriteShareGroupStateRequestData.WriteStateData()
+                .setTopicId(side.idOf(TOPIC))
+                .setPartitions(List.of(part));
         return new WriteShareGroupStateRequestData().setGroupId(GROUP).setTopics(List.of(topic));
     }
 
     private static StateBatch batch(long first, long last, int state, int deliveryCount) {
-        return new StateBatch().setFirstOffset(first).setLastOffset(last).setDeliveryState((byte) state).setDeliveryCount((short) deliveryCount);
+        return new StateBatch()
+                .setFirstOffset(first)
+                .setLastOffset(last)
+                .setDeliveryState((byte) state)
+                .setDeliveryCount((short) deliveryCount);
     }
 
     private static ReadShareGroupStateSummaryRequestData summary(Side side, int partition) {
         var part = new ReadShareGroupStateSummaryRequestData.PartitionData().setPartition(partition);
-        var topic = new ReadShareGroupStateSummaryRequestData.ReadStateSummaryData().setTopicId(side.idOf(TOPIC)).setPartitions(List.of(part));
+        var topic = new ReadShareGroupStateSummaryRequestData.ReadStateSummaryData()
+                .setTopicId(side.idOf(TOPIC))
+                .setPartitions(List.of(part));
         return new ReadShareGroupStateSummaryRequestData().setGroupId(GROUP).setTopics(List.of(topic));
     }
 
     private static DeleteShareGroupStateRequestData delete(Side side, int partition) {
         var part = new DeleteShareGroupStateRequestData.PartitionData().setPartition(partition);
-        var topic = new DeleteShareGroupStateRequestData.DeleteStateData().setTopicId(side.idOf(TOPIC)).setPartitions(List.of(part));
+        var topic = new DeleteShareGroupStateRequestData.DeleteStateData()
+                .setTopicId(side.idOf(TOPIC))
+                .setPartitions(List.of(part));
         return new DeleteShareGroupStateRequestData().setGroupId(GROUP).setTopics(List.of(topic));
     }
 }
