@@ -1,7 +1,6 @@
 package io.splashdam.kraft.formation;
 
 import io.splashdam.broker.config.Endpoint;
-import io.splashdam.broker.failure.FormatVersion;
 import io.splashdam.broker.log.directory.DirectoryFormat;
 import io.splashdam.kraft.storage.Fields;
 import java.util.Map;
@@ -44,7 +43,7 @@ public record NodeIdentity(
 
     Fields toFields() {
         return new Fields()
-                .with(DirectoryFormat.KEY, FormatVersion.DATA_DIRECTORY.current())
+                .with(DirectoryFormat.KEY, DirectoryFormat.WITHOUT_SHARE_GROUPS)
                 .with("node.id", nodeId)
                 .with("directory.id", directoryId)
                 .with("cluster.id", clusterId)

@@ -10,10 +10,13 @@ import io.splashdam.server.api.request.AdvertisedListener;
 import io.splashdam.server.api.request.PartitionLookup;
 import io.splashdam.server.api.request.Routes;
 import java.util.function.Supplier;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
@@ -22,6 +25,8 @@ import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
+import org.apache.kafka.common.message.ShareGroupDescribeRequestData;
+import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.StreamsGroupTopologyDescriptionUpdateRequestData;
@@ -55,6 +60,8 @@ public final class GroupApis {
         routes.add(47, OffsetDeleteRequestData.class, new OffsetDelete(images, groups));
         routes.add(68, ConsumerGroupHeartbeatRequestData.class, new ConsumerGroupHeartbeat(groups));
         routes.add(69, ConsumerGroupDescribeRequestData.class, new ConsumerGroupDescribe(images, admin));
+        routes.add(76, ShareGroupHeartbeatRequestData.class, new ShareGroupHeartbeat(broker.shareActivation(), groups));
+        routes.add(77, ShareGroupDescribeRequestData.class, new ShareGroupDescribe(images, groups.shares()));
         routes.add(
                 88,
                 StreamsGroupHeartbeatRequestData.class,
@@ -63,6 +70,15 @@ public final class GroupApis {
                 89,
                 StreamsGroupDescribeRequestData.class,
                 new StreamsGroupDescribe(images, admin, reports.descriptions()));
+        routes.add(
+                90,
+                DescribeShareGroupOffsetsRequestData.class,
+                new DescribeShareGroupOffsets(images, groups.shares(), broker.shareOffsets()));
+        routes.add(
+                91,
+                AlterShareGroupOffsetsRequestData.class,
+                new AlterShareGroupOffsets(images, broker.shareActivation(), groups));
+        routes.add(92, DeleteShareGroupOffsetsRequestData.class, new DeleteShareGroupOffsets(images, groups.shares()));
         routes.add(
                 93,
                 StreamsGroupTopologyDescriptionUpdateRequestData.class,
