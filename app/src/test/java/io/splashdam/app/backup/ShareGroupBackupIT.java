@@ -40,6 +40,7 @@ class ShareGroupBackupIT {
         Path data = directory.resolve("data");
         try (Splashdam source = Splashdam.open(data, SETTINGS)) {
             String bootstrap = source.listen(0);
+            source.client().createTopic("jobs", 1, Map.of());
             write(source, "accepted", "released", "rejected", "accepted too");
             succeed("configs -b " + bootstrap
                     + " --alter --group workers --add-config share.auto.offset.reset=earliest");

@@ -60,7 +60,7 @@ public final class SampleRequest {
             case OFFSET_FETCH -> set("member_id", NULL).set("member_epoch", -1);
             case INIT_PRODUCER_ID -> set("producer_id producer_epoch", -1);
             case CREATE_PARTITIONS -> set("assignments", NULL);
-            case CONSUMER_GROUP_HEARTBEAT -> set("member_epoch", 1);
+            case CONSUMER_GROUP_HEARTBEAT, SHARE_GROUP_HEARTBEAT -> set("member_epoch", 1);
             case STREAMS_GROUP_HEARTBEAT -> set("member_epoch", 1).set("topology user_endpoint", NULL);
             case DESCRIBE_CONFIGS -> set("configuration_keys", "max.message.bytes");
             case DESCRIBE_QUORUM -> set("topic_name", "__cluster_metadata");

@@ -33,7 +33,7 @@ record AccessCase(ApiKeys api, int version, String variant, String topic, String
                     "secret-missing open open")) {
                 String[] each = names.split(" ", -1);
                 var added = new AccessCase(api, version, variant, each[0], each[1], each[2]);
-                if (!variant.equals("by id") || version >= (api == ApiKeys.METADATA ? 12 : 6)) {
+                if (version >= firstVersion(api, variant)) {
                     distinct.putIfAbsent(added.request(name -> new Uuid(1, name.hashCode())), added);
                 }
             }
@@ -41,13 +41,22 @@ record AccessCase(ApiKeys api, int version, String variant, String topic, String
         return distinct.values();
     }
 
+    private static int firstVersion(ApiKeys api, String variant) {
+        return switch (variant) {
+            case "by id" -> api == ApiKeys.METADATA ? 12 : 6;
+            case "of share partition" -> 6;
+            default -> 0;
+        };
+    }
+
     private static List<String> variants(ApiKeys api) {
         return switch (api) {
-            case PRODUCE, FIND_COORDINATOR -> List.of("", "transactional");
+            case PRODUCE -> List.of("", "transactional");
+            case FIND_COORDINATOR -> List.of("", "transactional", "of share partition");
             case FETCH -> List.of("", "as replica");
             case METADATA -> List.of("", "all", "by id", "creating");
             case DELETE_TOPICS -> List.of("", "by id");
-            case OFFSET_FETCH, DESCRIBE_TOPIC_PARTITIONS -> List.of("", "all");
+            case OFFSET_FETCH, DESCRIBE_TOPIC_PARTITIONS, DESCRIBE_SHARE_GROUP_OFFSETS -> List.of("", "all");
             case INIT_PRODUCER_ID -> List.of("", "idempotent");
             case DESCRIBE_CONFIGS, ALTER_CONFIGS, INCREMENTAL_ALTER_CONFIGS -> List.of("", "of group", "of broker");
             default -> List.of("");
@@ -74,8 +83,11 @@ record AccessCase(ApiKeys api, int version, String variant, String topic, String
                                 "records",
                                 MemoryRecords.withTransactionalRecords(
                                         Compression.NONE, 4711, (short) 0, 0, new SimpleRecord(1, new byte[1])));
+            case "of share partition" ->
+                sample.set("coordinator_keys", group + ":" + MISSING_ID + ":0").set("key_type", 2);
             case "as replica" -> sample.set("replica_id", 7);
-            case "all" -> sample.set("topics", version == 0 ? List.of() : SampleRequest.NULL);
+            case "all" ->
+                sample.set("topics", api == ApiKeys.METADATA && version == 0 ? List.of() : SampleRequest.NULL);
             case "by id" -> sample.set("name", SampleRequest.NULL).set("topic_id", id);
             case "creating" -> sample.set("allow_auto_topic_creation", true);
             case "idempotent" -> sample.set("transactional_id", SampleRequest.NULL);

@@ -158,7 +158,37 @@ enum AllowedDifference {
             ".*(partitions|partitionResponses)\\[1]\\.(offset|baseOffset)",
             "end offset of a partition that was added to a transaction, but not written to",
             "unchanged; Kafka writes a marker",
-            "there are no records to commit or abort");
+            "there are no records to commit or abort"),
+    SHORT_SHARE_HEARTBEATS(
+            "(join a share group|share a missing topic too) .*",
+            "heartbeatIntervalMs",
+            "heartbeat interval of a member of a share group that waits for partitions",
+            "shorter than the setting at first",
+            "a new worker gets its first record without waiting for five seconds"),
+    REPEATED_SHARE_ASSIGNMENT(
+            "beat in the previous epoch of a share group .*",
+            "assignment.*",
+            "ShareGroupHeartbeat with the previous member epoch",
+            "returns the assignment again; Kafka returns none",
+            "the member has missed the response that contained it"),
+    SHARE_OFFSETS_OF_NO_GROUP(
+            "describe share offsets without a group .*",
+            "groups.*",
+            "DescribeShareGroupOffsets with an empty group id",
+            "no offsets; Kafka: UNKNOWN_SERVER_ERROR",
+            "both brokers return no offsets for other unknown groups"),
+    CURRENT_START_OFFSET(
+            "describe the (lag|end) of the queue .*",
+            ".*startOffset",
+            "start offset in DescribeShareGroupOffsets",
+            "follows the last acknowledgement; in Kafka it is one acknowledgement behind",
+            "the start offset is stored with the acknowledgement that moves it; the lag is the same"),
+    ADJACENT_ACQUIRED_RECORDS(
+            "acquire as another member .*",
+            ".*acquiredRecords.*",
+            "adjacent acquired records with the same delivery count",
+            "one range; Kafka may return several",
+            "the member gets the same records");
 
     private final Pattern step;
     private final Pattern path;

@@ -147,6 +147,7 @@ class AuthorizationMatrixIT {
                 "super.users=User:root;User:ANONYMOUS",
                 "log.retention.ms=-1",
                 "offsets.topic.num.partitions=4",
+                "share.coordinator.state.topic.num.partitions=4",
                 "transaction.state.log.num.partitions=4");
     }
 
@@ -167,6 +168,7 @@ class AuthorizationMatrixIT {
             AccessCase.TOPICS.forEach(this::create);
             root.awaitCoordinator("open", "secret");
             root.awaitProducerIds();
+            ShareStateSteps.awaitCoordinators(root, root.idOf("open"));
             AccessCase.TOPICS.forEach(root::awaitTransactions);
         }
 

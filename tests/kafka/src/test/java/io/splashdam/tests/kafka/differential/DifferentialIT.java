@@ -66,14 +66,6 @@ class DifferentialIT {
 
     @Test
     @Tag("soak")
-    void TMP() throws Exception {
-        unexplained(Script.ofShareGroups(), EnumSet.noneOf(AllowedDifference.class))
-                .forEach(d -> System.out.println(
-                        "DIFF " + d.step() + " | " + d.path() + " | " + d.kafka() + " | " + d.ours()));
-    }
-
-    @Test
-    @Tag("soak")
     void exhaustedEpochsAreHandledAsInKafka() throws Exception {
         assertThat(unexplained(Script.ofEpochs(), EnumSet.noneOf(AllowedDifference.class)))
                 .isEmpty();

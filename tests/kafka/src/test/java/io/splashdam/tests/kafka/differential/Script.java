@@ -24,13 +24,6 @@ final class Script {
         TransactionProducerSteps.add(script);
         TransactionDataSteps.add(script);
         StreamsGroupSteps.add(script);
-        script.steps.addAll(ofShareGroups());
-        return script.steps;
-    }
-
-    /** Returns the requests for share groups. They do not depend on the other requests. */
-    static List<Step> ofShareGroups() {
-        Script script = new Script();
         ShareStateSteps.add(script);
         ShareGroupSteps.add(script);
         ShareFetchSteps.add(script);

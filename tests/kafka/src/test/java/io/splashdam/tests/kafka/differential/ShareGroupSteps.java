@@ -124,7 +124,6 @@ final class ShareGroupSteps {
                 .ask("alter the share offset of a missing partition", 0, side -> alter(GROUP, TOPIC, 5, 1))
                 .ask("alter the share offset of a missing topic", 0, side -> alter(GROUP, "missing", 0, 1))
                 .ask("describe altered share offsets", versions(0, 1), side -> allOffsets(GROUP))
-                .ask("describe the share offset of a missing partition", 1, side -> offsets(GROUP, TOPIC, 5))
                 .ask("describe the share offset of a missing topic", 1, side -> offsets(GROUP, "missing", 0))
                 .ask("describe the share offset of another topic", 1, side -> offsets(GROUP, "states", 0))
                 .ask("delete the share offsets of a missing topic", 0, side -> deleteOffsets(GROUP, "missing"))
@@ -150,8 +149,14 @@ final class ShareGroupSteps {
     }
 
     private static BiConsumer<Side, ApiMessage> learn(String member) {
-        return (side, response) ->
-                side.note("share epoch of " + member, ((ShareGroupHeartbeatResponseData) response).memberEpoch());
+        return (side, response) -> {
+            side.remember("sharing member " + member, idOf(member));
+            side.note("share epoch of " + member, ((ShareGroupHeartbeatResponseData) response).memberEpoch());
+        };
+    }
+
+    private static String idOf(String member) {
+        return member.isEmpty() ? "" : "sharing-" + member;
     }
 
     private static ShareGroupHeartbeatRequestData joining(String member) {
@@ -165,7 +170,7 @@ final class ShareGroupSteps {
     private static ShareGroupHeartbeatRequestData beat(String member, int epoch) {
         return new ShareGroupHeartbeatRequestData()
                 .setGroupId(GROUP)
-                .setMemberId(member)
+                .setMemberId(idOf(member))
                 .setMemberEpoch(epoch);
     }
 

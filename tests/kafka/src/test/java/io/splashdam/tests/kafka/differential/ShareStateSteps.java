@@ -39,24 +39,30 @@ final class ShareStateSteps {
     }
 
     private static void find(Script script) {
-        script.until(
-                        "there is a share coordinator",
-                        6,
-                        side -> findRequest(KEY),
-                        FindCoordinatorResponseData.class,
-                        found -> found.coordinators().get(0).errorCode() == 0)
+        script.ask("find a share coordinator", 6, side -> awaitCoordinators(side, side.idOf(TOPIC)))
                 .ask("find the share coordinator of a bad key", 6, side -> findRequest("a:b"))
                 .ask("find a share coordinator too early", 5, side -> findRequest(KEY));
-        // Kafka loads the partitions of the state topic one by one.
+    }
+
+    /** Waits until the state topic exists and its partitions are loaded. Returns a request that finds a coordinator. */
+    static FindCoordinatorRequestData awaitCoordinators(Side side, Uuid topicId) {
+        side.await(
+                "a share coordinator",
+                6,
+                any -> findRequest(KEY),
+                FindCoordinatorResponseData.class,
+                found -> found.coordinators().get(0).errorCode() == 0);
+        // These groups cover all four partitions in nearly all runs.
         for (int i = 0; i < 16; i++) {
             String group = "group-" + i;
-            script.until(
-                    "a share coordinator is loaded",
+            side.await(
+                    "a loaded share coordinator",
                     1,
-                    side -> summary(side, 0).setGroupId(group),
+                    any -> summary(topicId, 0).setGroupId(group),
                     ReadShareGroupStateSummaryResponseData.class,
                     response -> response.results().get(0).partitions().get(0).errorCode() == 0);
         }
+        return findRequest(KEY);
     }
 
     private static void refusals(Script script) {
@@ -64,7 +70,7 @@ final class ShareStateSteps {
             String which = " of the uninitialized partition " + partition;
             script.ask("read the state" + which, 0, side -> read(side, partition, 0))
                     .ask("write the state" + which, versions(0, 1), side -> write(side, partition, 0, 0, 0))
-                    .ask("read the summary" + which, versions(0, 1), side -> summary(side, partition))
+                    .ask("read the summary" + which, versions(0, 1), side -> summary(side.idOf(TOPIC), partition))
                     .ask("delete the state" + which, 0, side -> delete(side, partition));
         }
         script.ask("initialize a negative partition", 0, side -> initialize(side, -1, 1, 0))
@@ -83,7 +89,7 @@ final class ShareStateSteps {
     private static void changes(Script script) {
         script.ask("initialize without a start offset", 0, side -> initialize(side, 0, 2, -1))
                 .ask("initialize with a start offset", 0, side -> initialize(side, 1, 2, 7))
-                .ask("read a new summary", versions(0, 1), side -> summary(side, 1))
+                .ask("read a new summary", versions(0, 1), side -> summary(side.idOf(TOPIC), 1))
                 .ask("read a new state", 0, side -> read(side, 0, 3))
                 .ask(
                         "write batches",
@@ -95,7 +101,7 @@ final class ShareStateSteps {
                         side -> write(side, 0, 3, 2, 8, batch(15, 35, AVAILABLE, 2), batch(0, 9, ARCHIVED, 1)))
                 .ask("write an earlier start offset", 1, side -> write(side, 0, 3, 2, 1))
                 .ask("read the written state", 0, side -> read(side, 0, 3))
-                .ask("read the written summary", versions(0, 1), side -> summary(side, 0));
+                .ask("read the written summary", versions(0, 1), side -> summary(side.idOf(TOPIC), 0));
     }
 
     private static void fences(Script script) {
@@ -105,7 +111,7 @@ final class ShareStateSteps {
                 .ask("write in an earlier state epoch", 1, side -> write(side, 0, 3, 1, 9))
                 .ask("initialize in an earlier state epoch", 0, side -> initialize(side, 0, 1, 0))
                 .ask("initialize again", 0, side -> initialize(side, 0, 3, 0))
-                .ask("read the summary after a reset", 1, side -> summary(side, 0))
+                .ask("read the summary after a reset", 1, side -> summary(side.idOf(TOPIC), 0))
                 .ask("read the state after a reset", 0, side -> read(side, 0, 3))
                 .ask("delete the state", 0, side -> delete(side, 0))
                 .ask("read a deleted state", 0, side -> read(side, 0, 3));
@@ -160,10 +166,10 @@ final class ShareStateSteps {
                 .setDeliveryCount((short) deliveryCount);
     }
 
-    private static ReadShareGroupStateSummaryRequestData summary(Side side, int partition) {
+    private static ReadShareGroupStateSummaryRequestData summary(Uuid topicId, int partition) {
         var part = new ReadShareGroupStateSummaryRequestData.PartitionData().setPartition(partition);
         var topic = new ReadShareGroupStateSummaryRequestData.ReadStateSummaryData()
-                .setTopicId(side.idOf(TOPIC))
+                .setTopicId(topicId)
                 .setPartitions(List.of(part));
         return new ReadShareGroupStateSummaryRequestData().setGroupId(GROUP).setTopics(List.of(topic));
     }
