@@ -59,7 +59,6 @@ final class ShareJobs implements AutoCloseable {
     private final KafkaProducer<Long, Long> producer;
     private final Deque<Process> workers = new ArrayDeque<>();
     private final List<Path> files = new ArrayList<>();
-    private final Map<TopicPartition, Long> endOffsets = new ConcurrentHashMap<>();
     private final AtomicReference<Exception> sendFailure = new AtomicReference<>();
     private final int partitions;
     private int jobCount;
@@ -108,9 +107,7 @@ final class ShareJobs implements AutoCloseable {
     }
 
     private void onSent(RecordMetadata sent, Exception failure) {
-        if (failure == null) {
-            endOffsets.merge(new TopicPartition(TOPIC, sent.partition()), sent.offset() + 1, Math::max);
-        } else {
+        if (failure != null) {
             sendFailure.set(failure);
         }
     }
@@ -119,21 +116,21 @@ final class ShareJobs implements AutoCloseable {
         return files.stream().mapToLong(file -> file.toFile().length()).sum();
     }
 
-    /** Waits until the stored start offsets of the group have passed all jobs. */
+    /** Waits until the stored state of the group has no lag. */
     void awaitAllComplete() {
         producer.flush();
         assertThat(sendFailure.get()).isNull();
         Eventually.holds("all jobs are complete", () -> {
             assertThat(workers).allMatch(Process::isAlive);
-            Map<TopicPartition, Long> startOffsets = new HashMap<>();
+            Map<TopicPartition, Long> lags = new HashMap<>();
             cluster.admin()
                     .listShareGroupOffsets(
                             Map.of(GROUP, new ListShareGroupOffsetsSpec()),
                             new ListShareGroupOffsetsOptions().timeoutMs(5_000))
                     .partitionsToOffsetInfo(GROUP)
                     .get()
-                    .forEach((partition, info) -> startOffsets.put(partition, info == null ? -1 : info.startOffset()));
-            assertThat(startOffsets).isEqualTo(endOffsets);
+                    .forEach((partition, info) -> lags.put(partition, info == null ? -1 : info.lag().orElse(-1L)));
+            assertThat(lags).hasSize(partitions).allSatisfy((partition, lag) -> assertThat(lag).isZero());
         });
     }
 

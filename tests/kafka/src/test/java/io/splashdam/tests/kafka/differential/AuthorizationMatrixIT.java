@@ -40,6 +40,7 @@ class AuthorizationMatrixIT {
             "Fetch.*abortedTransactions(; absent; null|.count; 0; absent)",
             "Fetch as replica; .*(errorCode; 6; 0|currentLeader.*|(Watermark|Offset); -1; .*|records; ; .*)",
             "CreateTopics; .*(configs.count; 37; 38|durability.*|min.insync.replicas].configSource; 3; 5|topicId; <an id>; none)",
+            "AlterShareGroupOffsets; responses\\[secret].topicId; <an id>; none",
             "DescribeProducers; .*activeProducers.*",
             "DescribeQuorum; .*(listeners|logEndOffset|highWatermark).*",
             "ListConfigResources; .*resourceType; [48]; [48]");

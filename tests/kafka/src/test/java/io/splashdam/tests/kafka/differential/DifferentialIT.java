@@ -87,6 +87,8 @@ class DifferentialIT {
                                 "0",
                                 "group.streams.assignment.interval.ms",
                                 "0",
+                                "group.share.assignment.interval.ms",
+                                "0",
                                 "group.streams.initial.rebalance.delay.ms",
                                 "0"));
                 Side kafka = new Side(process.bootstrap());
