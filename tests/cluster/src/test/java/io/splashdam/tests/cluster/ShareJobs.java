@@ -16,7 +16,6 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -129,8 +128,11 @@ final class ShareJobs implements AutoCloseable {
                             new ListShareGroupOffsetsOptions().timeoutMs(5_000))
                     .partitionsToOffsetInfo(GROUP)
                     .get()
-                    .forEach((partition, info) -> lags.put(partition, info == null ? -1 : info.lag().orElse(-1L)));
-            assertThat(lags).hasSize(partitions).allSatisfy((partition, lag) -> assertThat(lag).isZero());
+                    .forEach((partition, info) ->
+                            lags.put(partition, info == null ? -1 : info.lag().orElse(-1L)));
+            assertThat(lags)
+                    .hasSize(partitions)
+                    .allSatisfy((partition, lag) -> assertThat(lag).isZero());
         });
     }
 
