@@ -20,7 +20,6 @@ enum Decoder {
             TransactionsTopic.read(key, value, fields);
         }
     },
-
     /** {@code __share_group_state}. */
     SHARE_STATE {
         @Override

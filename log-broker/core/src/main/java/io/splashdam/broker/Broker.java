@@ -41,6 +41,7 @@ import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.FileDescriptors;
 import io.splashdam.broker.log.recovery.RecoveryReport;
 import io.splashdam.broker.metrics.ProducerTraffic;
+import io.splashdam.broker.metrics.ShareCoordinatorMetrics;
 import io.splashdam.broker.monitoring.BrokerMonitoring;
 import io.splashdam.broker.monitoring.BrokerStatus;
 import io.splashdam.broker.observe.Metrics;
@@ -161,8 +162,13 @@ public final class Broker implements AutoCloseable {
         remoteReports = new RemoteReports(() -> console() != null, budgets.reports(), groups().admin(), clock());
         site().addRemote(remoteReports);
         mode.addMetrics(monitoring.metrics());
+<<<<<<< HEAD
         monitoring.onComponentsStarted(
                 directory, ring, groups(), shareOffsets(), transactions(), controlPlane(), mode::isUnreachable);
+=======
+        monitoring.metrics().add(new ShareCoordinatorMetrics(shareCoordinator()));
+        monitoring.onComponentsStarted(directory, ring, groups(), transactions(), controlPlane(), mode::isUnreachable);
+>>>>>>> queues
         shutdown = new BrokerShutdown(startup, monitoring, clusterClient);
         endpoints = new BrokerEndpoints(this, monitoring, peers, startup.toClose());
         schemaRegistry = startup.openSchemaRegistry(this);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /** A sequence of requests. */
@@ -23,6 +24,9 @@ final class Script {
         TransactionProducerSteps.add(script);
         TransactionDataSteps.add(script);
         StreamsGroupSteps.add(script);
+        ShareStateSteps.add(script);
+        ShareGroupSteps.add(script);
+        ShareFetchSteps.add(script);
         return script.steps;
     }
 
@@ -68,6 +72,12 @@ final class Script {
             BiConsumer<Side, ApiMessage> learn) {
         steps.add(new Step(name, version, request, learn));
         return this;
+    }
+
+    /** Repeats a request until its response is the expected one, and then sends it once more for the comparison. */
+    <R extends ApiMessage> Script until(
+            String name, int version, Function<Side, ApiMessage> request, Class<R> type, Predicate<R> isExpected) {
+        return ask("until " + name, version, side -> side.await(name, version, request, type, isExpected));
     }
 
     /**

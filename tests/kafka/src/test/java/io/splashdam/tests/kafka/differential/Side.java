@@ -7,6 +7,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
@@ -104,6 +106,22 @@ final class Side implements AutoCloseable {
 
     Uuid idOf(String topic) {
         return recall("id of " + topic);
+    }
+
+    /** Repeats a request until its response is the expected one, and returns the next request. */
+    <R extends ApiMessage> ApiMessage await(
+            String name, int version, Function<Side, ApiMessage> request, Class<R> type, Predicate<R> isExpected) {
+        Awaitility.await(name + " on " + bootstrap)
+                .pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .atMost(PATIENCE)
+                .until(() -> send(request.apply(this), version, type), isExpected);
+        return request.apply(this);
+    }
+
+    /** Sends a request whose response is not compared. */
+    <R extends ApiMessage> R send(ApiMessage request, int version, Class<R> type) {
+        return client.ask(request, version, type);
     }
 
     /**
