@@ -85,7 +85,7 @@ class ShareGroupsCommandIT {
     void recordsOfBothTopicsAreDecoded() {
         assertThat(CommandRun.of("dump-log", "--records", data.toString()).out())
                 .contains("kind=share group partition state group=workers", "jobs:[0]")
-                .contains("kind=share snapshot group=workers", "start_offset=0")
+                .contains("kind=snapshot group=workers", "start_offset=0")
                 .doesNotContain("unknown_key");
     }
 

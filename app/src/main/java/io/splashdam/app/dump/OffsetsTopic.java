@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.apache.kafka.common.Uuid;
+import io.splashdam.broker.log.PartitionMetadata;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -162,7 +162,7 @@ final class OffsetsTopic {
                 fields.put("host", in.string());
                 fields.put("topics", in.strings());
             }
-            case 13 -> fields.put("partitions", in.structures(() -> topicId(in.uuid()) + ":" + in.array(in::int32)));
+            case 13 -> fields.put("partitions", in.structures(() -> PartitionMetadata.encode(in.uuid()) + ":" + in.array(in::int32)));
             case 15 -> {
                 fields.put("initializing", in.structures(() -> topicName(in) + ":" + in.array(in::int32)));
                 fields.put("initialized", in.structures(() -> topicName(in) + ":" + in.array(in::int32)));
@@ -176,10 +176,5 @@ final class OffsetsTopic {
     private static String topicName(SchemaReader in) {
         in.uuid();
         return in.string();
-    }
-
-    /** Returns an id in Kafka's notation. */
-    static String topicId(UUID id) {
-        return new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits()).toString();
     }
 }

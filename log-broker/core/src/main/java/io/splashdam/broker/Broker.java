@@ -162,13 +162,9 @@ public final class Broker implements AutoCloseable {
         remoteReports = new RemoteReports(() -> console() != null, budgets.reports(), groups().admin(), clock());
         site().addRemote(remoteReports);
         mode.addMetrics(monitoring.metrics());
-<<<<<<< HEAD
+        monitoring.metrics().add(new ShareCoordinatorMetrics(shareCoordinator()));
         monitoring.onComponentsStarted(
                 directory, ring, groups(), shareOffsets(), transactions(), controlPlane(), mode::isUnreachable);
-=======
-        monitoring.metrics().add(new ShareCoordinatorMetrics(shareCoordinator()));
-        monitoring.onComponentsStarted(directory, ring, groups(), transactions(), controlPlane(), mode::isUnreachable);
->>>>>>> queues
         shutdown = new BrokerShutdown(startup, monitoring, clusterClient);
         endpoints = new BrokerEndpoints(this, monitoring, peers, startup.toClose());
         schemaRegistry = startup.openSchemaRegistry(this);
