@@ -22,10 +22,19 @@ public record PipelinePlan(
     /**
      * Describes how the application with the id {@code application} runs.
      *
+     * @param threads {@code num.stream.threads}
+     * @param workingThreads how many of these threads get work, if the instance runs alone
      * @param findings the planner's warnings
      * @param text all this in several lines
      */
-    public record Tasks(String application, int maxInstances, List<Stage> stages, List<String> findings, String text) {}
+    public record Tasks(
+            String application,
+            int maxInstances,
+            int threads,
+            int workingThreads,
+            List<Stage> stages,
+            List<String> findings,
+            String text) {}
 
     /**
      * Describes a sub-topology.

@@ -181,7 +181,20 @@ class PipelineFileIT {
         assertThat(unchanged.exitCode()).isZero();
         assertThat(unchanged.out())
                 .contains(" kept ", "Application sums-a has ", "    reads   raw\n", "    writes  result\n");
-        assertThat(changed.out()).contains("\"max_instances\":1", "\"reads\":[\"raw\"]");
+        assertThat(changed.out())
+                .contains("\"max_instances\":1,\"threads\":1,\"working_threads\":1", "\"reads\":[\"raw\"]");
+    }
+
+    @Test
+    void planAsJsonSaysHowManyThreadsCanWork() throws IOException {
+        TestPipelines.appendMinutes(temp, 0, 2);
+        String file = TestPipelines.file(temp, "a>minutes:raw:result");
+        String data = temp.resolve("data").toString();
+
+        CommandRun plan =
+                CommandRun.of("run", file, "--embedded", data, "--plan", "--set", "num.stream.threads=4", "-o", "json");
+
+        assertThat(plan.out()).contains("\"threads\":4,\"working_threads\":1");
     }
 
     @ParameterizedTest

@@ -11,9 +11,21 @@ import java.util.stream.Stream;
 
 /** Prints the result of {@code run --plan}. */
 public record PlanReport(PrintStream out, boolean isJson) {
-    private record Tasks(String application, int maxInstances, List<PipelinePlan.Stage> stages, List<String> findings) {
+    private record Tasks(
+            String application,
+            int maxInstances,
+            int threads,
+            int workingThreads,
+            List<PipelinePlan.Stage> stages,
+            List<String> findings) {
         Tasks(PipelinePlan.Tasks tasks) {
-            this(tasks.application(), tasks.maxInstances(), tasks.stages(), tasks.findings());
+            this(
+                    tasks.application(),
+                    tasks.maxInstances(),
+                    tasks.threads(),
+                    tasks.workingThreads(),
+                    tasks.stages(),
+                    tasks.findings());
         }
     }
 

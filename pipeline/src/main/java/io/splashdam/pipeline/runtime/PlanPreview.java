@@ -43,7 +43,13 @@ final class PlanPreview {
                         it.id(), it.tasks(), it.reads(), it.inserted(), it.calls(), it.writes(), it.costs()))
                 .toList();
         return new Tasks(
-                plan.semantics().applicationId(), plan.maxInstances(), stages, plan.findings(), plan.explain());
+                plan.semantics().applicationId(),
+                plan.maxInstances(),
+                plan.threads().setting().count(),
+                plan.threads().working(),
+                stages,
+                plan.findings(),
+                plan.explain());
     }
 
     /** Explains the conflicts of all applications, if there are any, with the keys that the pipeline's file needs. */
