@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.JavaCommand;
+import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.file.DirectoryWatch;
 import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.format.CsvLines;
@@ -36,7 +37,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
@@ -56,6 +59,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class UnsortedFilesIT {
     private static final int ORDERS = 5_840;
     private static final int SHOPS = 8;
+    private static final int BUFFER_BYTES = 8 << 10;
     private static final int KILLED = 137;
     private static final String HEADER = "shop,placed,cents\n";
     private static final ZoneId OSLO = ZoneId.of("Europe/Oslo");
@@ -215,6 +219,75 @@ class UnsortedFilesIT {
 
             awaitAll(log, pipeline);
         }
+    }
+
+    /** A program flushes its buffer of 8 KiB, and the source reads each piece before the next one. No piece is a load. */
+    @Test
+    void serviceCountsAnAdditionThatArrivesInPieces() throws Exception {
+        Path file = Files.writeString(directory.resolve("orders.csv"), HEADER);
+        var definition = revenue(directory, 1, Results.UPDATES)
+                .source("orders", DataFiles.of(file).as(CsvLines.of("shop")));
+        try (var log = Splashdam.open(directory.resolve("data"));
+                var pipeline = definition.build(Embedded.on(log))) {
+            pipeline.start();
+            String text = text(lines(Layout.REVERSED, ORDERS));
+            for (int from = 0; from < text.length(); from += BUFFER_BYTES) {
+                int to = Math.min(text.length(), from + BUFFER_BYTES);
+                Files.writeString(file, text.substring(from, to), StandardOpenOption.APPEND);
+                awaitOrders(
+                        pipeline, text.chars().limit(to).filter(c -> c == '\n').count());
+            }
+            awaitAll(log, pipeline);
+        }
+    }
+
+    /** Both additions are sorted. The second one is in the topic in time, but the application reaches it only after the wait. */
+    @Test
+    void slowServiceCountsALoadThatArrivesBehindAnother() throws Exception {
+        Path file = Files.writeString(directory.resolve("orders.csv"), HEADER);
+        // The first addition is much more than the application fetches ahead.
+        String addition = text(lines(Layout.FILE_FOR_EACH_SHOP, 60_000));
+        var seen = new AtomicLong();
+        var isSecondWritten = new CompletableFuture<Void>();
+        var definition = Pipeline.builder("count")
+                .source("orders", DataFiles.of(file).as(CsvLines.of("shop")))
+                .set("late.records.wait.ms", 1_000)
+                .application(
+                        "days",
+                        builder -> builder.withTypes(Order.class).stream(
+                                        "orders", Consumed.of(Order.class).withEventTime(Order::placed))
+                                .peek((shop, order) -> {
+                                    long count = seen.incrementAndGet();
+                                    isSecondWritten.join();
+                                    LockSupport.parkNanos(count < 40_000 && count % 20 == 0 ? 1_000_000 : 0);
+                                })
+                                .groupByKey()
+                                .windowedBy(CalendarWindows.days(OSLO))
+                                .count());
+        try (var log = Splashdam.open(directory.resolve("data"));
+                var pipeline = definition.build(Embedded.on(log))) {
+            pipeline.start();
+            try {
+                assertThat(pipeline.awaitCaughtUp(LIMIT)).isTrue();
+                Files.writeString(file, addition, StandardOpenOption.APPEND);
+                Awaitility.await().atMost(LIMIT).until(() -> seen.get() > 0);
+                Files.writeString(file, addition, StandardOpenOption.APPEND);
+                awaitOrders(pipeline, 120_000);
+            } finally {
+                isSecondWritten.complete(null);
+            }
+
+            assertThat(pipeline.awaitCaughtUp(LIMIT)).isTrue();
+            assertThat(seen).hasValue(120_000);
+            assertThat(pipeline.app().droppedRecords()).isEmpty();
+        }
+    }
+
+    private static void awaitOrders(Pipeline pipeline, long count) {
+        Awaitility.await()
+                .pollInterval(Duration.ofMillis(5))
+                .atMost(LIMIT)
+                .until(() -> pipeline.connectors().status("orders").records() == count);
     }
 
     /** The process that has begun the load stops, and the other one continues it. Both have tasks. */

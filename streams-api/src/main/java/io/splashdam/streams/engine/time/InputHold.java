@@ -19,6 +19,9 @@ import java.util.Map;
 public final class InputHold {
     private static final int MAX_RANGES = 256;
 
+    /** A task that is behind looks for new records this often within a wait. */
+    private static final int SCANS_PER_WAIT = 4;
+
     /** The entry in the metadata for the hold of the arrivals. A scan is not committed, because the next run may extract other times. */
     private static final String ARRIVED = CommitMetadata.OF_INPUT + "arrived";
 
@@ -36,6 +39,9 @@ public final class InputHold {
 
     /** The records before this offset have been scanned. */
     private long scannedOffset;
+
+    /** The {@link Arrivals#elapsedMs} at which the last scan ended. */
+    private long scannedAtMs;
 
     /** The records from this offset on did not exist when the task or its pipeline started. */
     private long firstArrivalOffset;
@@ -128,7 +134,13 @@ public final class InputHold {
 
     /** Called if much more is unread than has been fetched, from an offset on. */
     public void onBacklog(long offset) {
-        if (scan == Scan.NONE && offset >= scannedOffset && wait.hasProducers()) {
+        if (offset >= scannedOffset) {
+            scanFurther();
+        }
+    }
+
+    private void scanFurther() {
+        if (scan == Scan.NONE && wait.hasProducers()) {
             scan = Scan.FURTHER;
             scanHeldMs = Math.min(heldMs(), newestMs);
         }
@@ -184,6 +196,7 @@ public final class InputHold {
             }
         }
         scan = Scan.NONE;
+        scannedAtMs = arrivals.elapsedMs();
         onPosition(position);
     }
 
@@ -208,6 +221,12 @@ public final class InputHold {
         boolean isArrival = offset >= firstArrivalOffset;
         arrivals.onRecord(timestampMs, isArrival);
         newestMs = Math.max(newestMs, timestampMs);
+        // The wait passes while the task works through what it has scanned, and more can arrive behind that meanwhile.
+        if (isArrival
+                && offset < scannedOffset
+                && arrivals.elapsedMs() - scannedAtMs > wait.waitMs() / SCANS_PER_WAIT) {
+            scanFurther();
+        }
         if (isArrival && wait.isExchanged()) {
             // Without the inserted exchange, the windows of this partition would wait for it.
             activeUntilMs = arrivals.elapsedMs() + InputWait.LONG_MS;

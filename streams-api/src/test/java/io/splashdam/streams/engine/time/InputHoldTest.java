@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.Map;
 import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** One partition with a grace period of a second and a wait of two seconds. */
@@ -113,6 +114,31 @@ class InputHoldTest {
         run(500 + AFTER_WAIT_MS, timeMs -> hold.onQueued(timeMs - 400));
 
         assertThat(hold.heldMs()).isEqualTo(NOTHING);
+    }
+
+    @Test
+    void taskThatWorksThroughALoadFindsWhatArrivesBehindItWithinTheWait() {
+        start(CommitMetadata.NONE);
+        hold.onLoad();
+        scan(LongStream.range(0, 100).map(i -> YESTERDAY_MS + 10_000 + i).toArray());
+
+        run(1_000, any -> process(YESTERDAY_MS + 10_000 + offset));
+        assertThat(hold.neededScan()).isEqualTo(InputHold.Scan.FURTHER);
+        scan(YESTERDAY_MS);
+        run(AFTER_WAIT_MS, any -> {});
+
+        assertThat(hold.heldMs()).isEqualTo(YESTERDAY_MS);
+    }
+
+    @Test
+    void backlogOfTheStartAndInputThatIsReadAtOnceNeedNoFurtherScan() {
+        start(
+                CommitMetadata.NONE,
+                LongStream.range(0, 50).map(i -> YESTERDAY_MS + i).toArray());
+
+        run(10_000, any -> process(YESTERDAY_MS + offset));
+
+        assertThat(hold.neededScan()).isEqualTo(InputHold.Scan.NONE);
     }
 
     @Test
