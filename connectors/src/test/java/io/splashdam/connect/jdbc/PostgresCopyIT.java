@@ -2,17 +2,27 @@ package io.splashdam.connect.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
+import io.splashdam.broker.Splashdam;
+import io.splashdam.pipeline.PausedPart;
+import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.Sink;
 import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.embedded.TopicReader;
+import io.splashdam.streams.embedded.TopicWriter;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Large batches, which can use {@code COPY}, have the results of small ones. */
 class PostgresCopyIT {
     private static final int ROWS = 2 * PostgresCopy.MIN_ROWS;
+    private static final Duration LIMIT = Duration.ofSeconds(30);
 
     /** The default records the statement that has inserted a row. */
     private static final String TABLE = "CREATE TABLE items (id INT PRIMARY KEY, name TEXT CHECK (name <> 'bad'),"
@@ -138,6 +149,53 @@ class PostgresCopyIT {
         assertThat(rejected).containsOnlyKeys((long) ROWS);
         assertThat(rejected.get((long) ROWS)).contains("check constraint", "INSERT INTO");
         assertThat(Tables.rows(connection, "SELECT count(*) FROM items")).containsExactly("" + 2 * ROWS);
+    }
+
+    @Test
+    void aServicePausesAtABadRowAndCopiesAgainAfterItIsSkipped() throws Exception {
+        Tables.execute(connection, TABLE);
+        addNewRows(0);
+        add(-1, "\"bad\"");
+        for (int part = 1; part < 20; part++) {
+            addNewRows(part * ROWS);
+        }
+        var definition = Pipeline.builder("shop")
+                .topic("items", 1)
+                .sink("table", "items", sink)
+                .set("sink.table.commit.max.bytes", 100_000)
+                .set("console", "off");
+
+        try (var splashdam = Splashdam.inMemory();
+                var pipeline = definition.build(Embedded.on(splashdam))) {
+            writeTopic(splashdam);
+            pipeline.start();
+            PausedPart part = await().atMost(LIMIT)
+                    .until(pipeline::paused, parts -> !parts.isEmpty())
+                    .get(0);
+            assertThat(part.record()).endsWith("offset " + ROWS);
+            assertThat(part.cause()).contains("check constraint");
+
+            assertThat(pipeline.skip(part)).isTrue();
+
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(Tables.rows(connection, "SELECT count(*), min(id) FROM items"))
+                            .containsExactly(20 * ROWS + " 0"));
+            List<String> letters = new ArrayList<>();
+            TopicReader.forEach(
+                    splashdam, "shop-dead-letters", Serdes.String(), Serdes.String(), (key, value) -> letters.add(key));
+            assertThat(letters).containsExactly("-1");
+            assertThat(Tables.rows(connection, "SELECT DISTINCT origin FROM items WHERE id > " + ROWS))
+                    .contains("COPY");
+        }
+    }
+
+    private void writeTopic(Splashdam splashdam) {
+        Broker.of(splashdam).client().createTopicIfAbsent("items", 1, Map.of());
+        try (var writer = TopicWriter.of(splashdam, "items", Serdes.String(), Serdes.String())) {
+            for (int i = 0; i < records.size(); i += 2) {
+                var unused = writer.write(records.get(i), records.get(i + 1));
+            }
+        }
     }
 
     @ParameterizedTest
