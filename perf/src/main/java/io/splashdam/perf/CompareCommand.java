@@ -6,6 +6,7 @@ import io.splashdam.perf.compare.Comparison;
 import io.splashdam.perf.compare.Machine;
 import io.splashdam.perf.compare.Report;
 import io.splashdam.perf.compare.broker.BrokerWorkloads;
+import io.splashdam.perf.compare.pipeline.PipelineComparison;
 import io.splashdam.perf.compare.report.TextReport;
 import io.splashdam.perf.measure.ShownSettings;
 import io.splashdam.perf.topology.ApplicationOptions;
@@ -35,12 +36,14 @@ import picocli.CommandLine.Spec;
 /** Implements {@code perf compare}. */
 @Command(
         name = "compare",
-        description = "Run the same workloads on Splashdam and on Apache Kafka in turns, and print the ratios.",
+        description =
+                "Run the same workloads on Splashdam and on Apache Kafka or Flink in turns, and print the ratios.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  splashdam perf compare --quick --report report.html",
             "  splashdam perf compare --workloads produce,latency --pairs 5 --json report.json",
             "  splashdam perf compare --quick --workloads variation,flink",
+            "  splashdam perf compare --workloads pipeline --rows 1000000 --pairs 3",
             "  splashdam perf compare --cluster 3",
             "  splashdam perf compare --quick --against kafka.example.com:9092",
             "  splashdam perf compare --from report.json --report report.html --markdown report.md",
@@ -50,6 +53,8 @@ import picocli.CommandLine.Spec;
             "failover-controller, orders, enrichment, cleanup, wordcount, map, window, tablejoin, streamjoin,",
             "foreignkey, count-latency, variation (15 workloads), nexmark-q0 to nexmark-q11, and flink.",
             "'streams' includes none of the last three, and 'all' does not include flink. perf/README.md describes them.",
+            "'pipeline' runs the first pipeline and the demo beside Flink, and cannot be combined with other workloads.",
+            "Its parts are pipeline-revenue and pipeline-delays, each also with -heap or -rocksdb for Flink's state.",
             "The exit code is 1 if a workload has failed. The results of all others are still reported."
         })
 final class CompareCommand implements Callable<Integer> {
@@ -103,6 +108,9 @@ final class CompareCommand implements Callable<Integer> {
     private ContenderOptions contenders = new ContenderOptions();
 
     @Mixin
+    private PipelineWorkloadOptions pipelines = new PipelineWorkloadOptions();
+
+    @Mixin
     private ReportFiles files = new ReportFiles();
 
     @Mixin
@@ -134,6 +142,7 @@ final class CompareCommand implements Callable<Integer> {
             throw CommandFailure.usage("--scale " + scale + " is out of range", "use more than 0, and at most 1000");
         }
         contenders.validate();
+        pipelines.validate(workloads, spec.commandLine().getParseResult());
         files.validate();
         Report report = saved != null ? Report.read(saved) : measure();
         if (output.isJson()) {
@@ -158,13 +167,30 @@ final class CompareCommand implements Callable<Integer> {
     }
 
     private Report compare(Bench bench) throws Exception {
+        return PipelineWorkloadOptions.selectsPipelines(workloads) ? comparePipelines(bench) : compareBrokers(bench);
+    }
+
+    private Report comparePipelines(Bench bench) throws Exception {
+        long rows = pipelines.rows(bench);
+        Path data = bench.workspace().directory();
+        requireSpace(data, PipelineComparison.diskBytes(rows));
+        return new PipelineComparison(run(0, 0, data), rows, bench).run(workloads, files::write);
+    }
+
+    private Report compareBrokers(Bench bench) throws Exception {
         int nodes = contenders.nodes();
         var selection = WorkloadSelection.of(workloads, bench, nodes, applications);
         long warmUpRecords = bench.amount(QUICK_WARM_UP_RECORDS, FULL_WARM_UP_RECORDS);
         ComparedWorkload warmUp = new BrokerWorkloads(bench, nodes).warmUp(warmUpRecords);
         Path data = bench.workspace().directory();
         requireSpace(data, Stream.concat(Stream.of(warmUp), selection.workloads().stream()));
-        var run = new Report.Run(
+        Report.Run run = run(nodes, warmUpRecords, data);
+        return new Comparison(run, contenders.splashdam(bench), contenders.other(bench), bench)
+                .run(new Comparison.Plan(selection::workloads, selection.hasStartup(), warmUp), files::write);
+    }
+
+    private Report.Run run(int nodes, long warmUpRecords, Path data) throws IOException {
+        return new Report.Run(
                 commandLine(),
                 Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
                 isQuick,
@@ -172,14 +198,16 @@ final class CompareCommand implements Callable<Integer> {
                 nodes,
                 warmUpRecords,
                 Machine.current(data));
-        return new Comparison(run, contenders.splashdam(bench), contenders.other(bench), bench)
-                .run(new Comparison.Plan(selection::workloads, selection.hasStartup(), warmUp), files::write);
     }
 
     /** Both sides may hold the data of a workload at the same time. */
     private void requireSpace(Path data, Stream<ComparedWorkload> selected) throws IOException {
         long largest = selected.mapToLong(ComparedWorkload::diskBytes).max().orElse(0);
-        long needed = 2 * contenders.nodes() * largest + DISK_RESERVE_BYTES;
+        requireSpace(data, 2 * contenders.nodes() * largest);
+    }
+
+    private static void requireSpace(Path data, long bytes) throws IOException {
+        long needed = bytes + DISK_RESERVE_BYTES;
         long free = Files.getFileStore(data).getUsableSpace();
         if (free < needed) {
             throw new CommandFailure(

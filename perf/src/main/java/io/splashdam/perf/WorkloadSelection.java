@@ -78,8 +78,8 @@ record WorkloadSelection(List<String> words, Bench bench, int nodes, Application
             List<String> names = all().stream().map(ComparedWorkload::name).toList();
             throw CommandFailure.usage(
                     "--workloads: '" + word + "' is unknown",
-                    "choose from " + String.join(", ", names) + ", " + Comparison.STARTUP + ", " + STREAMS + " and "
-                            + ALL);
+                    "choose from " + String.join(", ", names) + ", " + Comparison.STARTUP + ", pipeline, " + STREAMS
+                            + " and " + ALL);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.splashdam.perf.cluster;
 
 import java.util.List;
+import java.util.ResourceBundle;
 
 /** Lists the programs with which Splashdam is compared. They are downloaded when a workload needs them. */
 public enum Peer {
@@ -13,7 +14,15 @@ public enum Peer {
             "Flink",
             "org.apache.flink:flink-clients:" + Peer.FLINK_VERSION,
             "org.apache.flink:flink-connector-base:" + Peer.FLINK_VERSION,
-            "org.apache.flink:flink-connector-kafka:5.0.0-2.2");
+            "org.apache.flink:flink-connector-kafka:5.0.0-2.2"),
+
+    /** Needs no connector for Kafka, and can therefore be the latest version. */
+    FLINK_WITH_FILES(
+            "Flink",
+            "org.apache.flink:flink-clients:" + versionInPom("flink"),
+            "org.apache.flink:flink-connector-files:" + versionInPom("flink"),
+            "org.apache.flink:flink-csv:" + versionInPom("flink"),
+            "org.apache.flink:flink-statebackend-rocksdb:" + versionInPom("flink"));
 
     private static final String KAFKA_VERSION = "4.4.0";
 
@@ -26,6 +35,10 @@ public enum Peer {
     Peer(String name, String... coordinates) {
         this.title = name + " " + coordinates[0].substring(coordinates[0].lastIndexOf(':') + 1);
         this.coordinates = List.of(coordinates);
+    }
+
+    private static String versionInPom(String program) {
+        return ResourceBundle.getBundle("io.splashdam.perf.cluster.versions").getString(program);
     }
 
     /** Returns the name and the version. */

@@ -1,5 +1,9 @@
 package io.splashdam.perf.compare;
 
+import io.splashdam.shell.plot.Numbers;
+import java.util.Map;
+import java.util.stream.Collectors;
+
 /**
  * Describes a figure. The report has plots for the constants of this class; other metrics appear in its table.
  *
@@ -40,4 +44,27 @@ public record Metric(String key, String label, String unit, boolean isHigherBett
 
     /** The longest time without an acknowledgement. */
     public static final Metric GAP = new Metric("gap", "longest gap", "ms", false);
+
+    /** The time from the creation of a pipeline's process until its exit. */
+    public static final Metric TIME = new Metric("time", "time", "s", false);
+
+    /** The CPU time of a pipeline's process. */
+    public static final Metric CPU_TIME = new Metric("cpu_time", "CPU time", "s", false);
+
+    /** The greatest resident memory of a pipeline's process. */
+    public static final Metric PEAK_MEMORY = new Metric("peak_memory", "peak memory", "MB", false);
+
+    /** The bytes that a pipeline's process has written to files. */
+    public static final Metric DISK_WRITTEN = new Metric("disk_written", "written to disk", "MB", false);
+
+    /** The size of the files that a pipeline has left, including its results. */
+    public static final Metric DISK_LEFT = new Metric("disk_left", "left on disk", "MB", false);
+
+    /** Returns the figures of a turn for a line of progress. */
+    public static String describe(Map<Metric, Double> figures) {
+        return figures.entrySet().stream()
+                .filter(figure -> Double.isFinite(figure.getValue()))
+                .map(figure -> figure.getKey().label() + " " + Numbers.brief(figure.getValue()))
+                .collect(Collectors.joining(", "));
+    }
 }

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  * Waits before a turn until the work of the previous one has ended: dirty pages are written, deleted topics are removed,
  * and the compilers of the brokers and of this process are idle. Owned by one thread.
  */
-final class Quiet {
+public final class Quiet {
     private static final long WINDOW_MS = 200;
     private static final int MAX_WINDOWS = 20;
     private static final long SYNC_TIMEOUT_S = 60;
@@ -26,12 +26,12 @@ final class Quiet {
     private final Workspace workspace;
 
     /** Creates an instance for the file system of a workspace. */
-    Quiet(Workspace workspace) {
+    public Quiet(Workspace workspace) {
         this.workspace = workspace;
     }
 
     /** Blocks until the processes are idle, for at most four seconds after the dirty pages have been written. */
-    void await(List<Side> sides) throws IOException, InterruptedException {
+    public void await(List<Side> sides) throws IOException, InterruptedException {
         List<Long> pids = sides.stream()
                 .filter(side -> side.cluster() != null)
                 .flatMap(side -> side.pids().stream())
@@ -55,7 +55,7 @@ final class Quiet {
     }
 
     /** Returns the mean share of all cores that was in use at the ends of the waits. */
-    double busyShare() {
+    public double busyShare() {
         return busyShares.getAverage();
     }
 

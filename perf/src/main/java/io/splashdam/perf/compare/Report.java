@@ -34,7 +34,7 @@ public record Report(
      * Describes how a comparison was started.
      *
      * @param startedAt in ISO 8601
-     * @param nodes the number of nodes of each side, which is also the replication factor
+     * @param nodes the number of nodes of each side, which is also the replication factor; 0 for whole pipelines
      * @param warmUpRecords the records that each side receives before its first warm figure
      */
     public record Run(
@@ -44,12 +44,18 @@ public record Report(
             int pairs,
             int nodes,
             long warmUpRecords,
-            Machine machine) {}
+            Machine machine) {
+
+        /** Returns true if whole pipelines were compared, for which no brokers are started. */
+        public boolean comparesPipelines() {
+            return nodes == 0;
+        }
+    }
 
     /**
      * Describes the brokers of one side.
      *
-     * @param command the command line of the first node, without local paths; empty for a broker that was running
+     * @param command the command line of the first node, without local paths; empty for a broker that was running, and for pipelines
      * @param settings those that differ from the defaults
      */
     public record Program(String name, String command, Map<String, String> settings) {}

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the turns of one workload. After a failure it has no figures, because the remaining ones might be biased. */
-final class Tally {
+public final class Tally {
     private final String name;
     private final String title;
     private final String unit;
@@ -23,7 +23,8 @@ final class Tally {
         this(workload.name(), workload.title(), workload.unit(), workload.isStreams(), isCold);
     }
 
-    Tally(String name, String title, String unit, boolean isStreams, boolean isCold) {
+    /** Creates a tally. The arguments are those of its {@link Result}. */
+    public Tally(String name, String title, String unit, boolean isStreams, boolean isCold) {
         this.name = name;
         this.title = title;
         this.unit = unit;
@@ -49,13 +50,15 @@ final class Tally {
         }
     }
 
-    void add(boolean isSplashdam, Setup setup, Map<Metric, Double> figures) {
+    /** Adds the next turn of a side. */
+    public void add(boolean isSplashdam, Setup setup, Map<Metric, Double> figures) {
         Turns turns = isSplashdam ? splashdam : other;
         turns.setup = setup;
         turns.figures.add(figures);
     }
 
-    void fail(String reason) {
+    /** Records a failure, unless there was an earlier one. */
+    public void fail(String reason) {
         if (failure == null) {
             failure = reason;
         }
@@ -66,11 +69,12 @@ final class Tally {
     }
 
     /** Returns whether more turns are useful. */
-    boolean isOpen() {
+    public boolean isOpen() {
         return failure == null && skipped == null;
     }
 
-    Result result() {
+    /** Returns the result of the turns so far. */
+    public Result result() {
         List<Figure> figures = Stream.concat(splashdam.figures.stream(), other.figures.stream())
                 .flatMap(turn -> turn.keySet().stream())
                 .distinct()

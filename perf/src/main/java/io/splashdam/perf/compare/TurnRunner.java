@@ -1,10 +1,7 @@
 package io.splashdam.perf.compare;
 
-import static java.util.stream.Collectors.joining;
-
 import io.splashdam.perf.cluster.LocalCluster;
 import io.splashdam.perf.compare.Result.Setup;
-import io.splashdam.shell.plot.Numbers;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -70,11 +67,7 @@ final class TurnRunner {
     }
 
     void print(String label, Side side, Map<Metric, Double> figures) {
-        String text = figures.entrySet().stream()
-                .filter(figure -> Double.isFinite(figure.getValue()))
-                .map(figure -> figure.getKey().label() + " " + Numbers.brief(figure.getValue()))
-                .collect(joining(", "));
-        bench.progress().println(label + ", " + side.name() + ": " + text);
+        bench.progress().println(label + ", " + side.name() + ": " + Metric.describe(figures));
     }
 
     private void attempt(Tally tally, Side side, Step step) {

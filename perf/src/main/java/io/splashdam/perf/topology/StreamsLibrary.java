@@ -1,15 +1,12 @@
 package io.splashdam.perf.topology;
 
 import io.splashdam.perf.cluster.Peer;
+import io.splashdam.perf.cluster.SourceResource;
 import io.splashdam.perf.cluster.Workspace;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
-import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 
 /**
@@ -37,17 +34,8 @@ public record StreamsLibrary(String name, String classPath, String mainClass) {
     /** Compiles the program for the jars of {@link Peer#FLINK}. */
     public static StreamsLibrary flink(List<Path> jars, Workspace workspace) throws IOException {
         Path classes = workspace.newDirectory("flink");
-        Path source = classes.resolve("FlinkOrders.java");
-        try (InputStream in = StreamsLibrary.class.getResourceAsStream("FlinkOrders.java")) {
-            Files.copy(Objects.requireNonNull(in), source);
-        }
         String classPath = classPath(classes, jars);
-        ToolProvider javac = ToolProvider.findFirst("javac")
-                .orElseThrow(() -> new IOException("the program for Flink needs a compiler; set JAVA_HOME to a JDK"));
-        String[] arguments = {"-proc:none", "-cp", classPath, "-d", classes.toString(), source.toString()};
-        if (javac.run(System.err, System.err, arguments) != 0) {
-            throw new IOException("cannot compile the program for Flink");
-        }
+        SourceResource.compile(StreamsLibrary.class, "FlinkOrders.java", classPath, classes);
         return new StreamsLibrary(Peer.FLINK.title(), classPath, "io.splashdam.perf.workload.FlinkOrders");
     }
 

@@ -49,6 +49,17 @@ class CompareSoakIT {
     }
 
     @Test
+    void wholePipelinesHaveTheExpectedResultsOnAllSides() throws Exception {
+        Report report = compare("--workloads", "pipeline", "--rows", "50000");
+
+        assertThat(report.other().name()).matches("Flink \\d.*");
+        assertThat(report.results()).hasSize(4).allSatisfy(result -> {
+            assertThat(result.splashdam().settings()).startsWith("50,000 rows");
+            assertThat(result.figure(Metric.TIME)).isPresent();
+        });
+    }
+
+    @Test
     void clustersLoseNoAcknowledgedRecordWithTheirLeader() throws Exception {
         Report report = compare("--cluster", "3", "--workloads", "failover");
 

@@ -12,6 +12,10 @@ import java.util.Locale;
 public final class HtmlReport {
     /** The figures at the top of the page. They are the same whichever side wins. */
     private static final List<Headline> HEADLINES = List.of(
+            new Headline("pipeline-revenue-heap", Metric.TIME),
+            new Headline("pipeline-revenue-rocksdb", Metric.TIME),
+            new Headline("pipeline-delays-heap", Metric.TIME),
+            new Headline("pipeline-delays-rocksdb", Metric.TIME),
             new Headline("produce-100b", Metric.RATE),
             new Headline("produce-100b", Metric.BROKER_CPU),
             new Headline("produce-durable", Metric.RATE),
@@ -87,10 +91,12 @@ public final class HtmlReport {
     }
 
     private void addPlots() {
+        String durability = report.run().comparesPipelines()
+                ? ""
+                : " A record is acknowledged after it was forced to disk (fsync), or before that (os).";
         page.add(
-                "<p class=\"dim\">Ratios are %s divided by %s. Bars show medians, and lines the range of all turns."
-                        + " A record is acknowledged after it was forced to disk (fsync), or before that (os).</p>",
-                wording.ourName(), wording.otherName());
+                "<p class=\"dim\">Ratios are %s divided by %s. Bars show medians, and lines the range of all turns.%s</p>",
+                wording.ourName(), wording.otherName(), durability);
         new Plots(report).pictures().forEach(page::addFigure);
     }
 

@@ -50,7 +50,9 @@ record Notes(Report report) {
             warnings.add("The data was in memory (" + run.machine().fileSystem()
                     + "), where forcing costs nothing. Choose a directory on a disk with --dir.");
         }
-        if (report.other().command().isEmpty()) {
+        if (run.comparesPipelines()) {
+            warnings.add(PipelineNotes.DIFFERENCES);
+        } else if (report.other().command().isEmpty()) {
             warnings.add("The broker at " + report.other().name() + " was already running. Its machine, network,"
                     + " security and other load are unknown, while Splashdam shared this machine with the client.");
         }
@@ -92,6 +94,10 @@ record Notes(Report report) {
 
     /** Returns how the figures were measured. */
     List<String> method() {
+        return report.run().comparesPipelines() ? PipelineNotes.METHOD : methodWithBrokers();
+    }
+
+    private List<String> methodWithBrokers() {
         return List.of(
                 "The sides ran in turns (A B A B) with the same client. The values are medians. A ratio is Splashdam's"
                         + " value divided by the other side's within one pair; the table shows the median and the"

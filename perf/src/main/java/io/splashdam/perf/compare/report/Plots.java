@@ -29,6 +29,7 @@ record Plots(Report report) {
         Predicate<Result> warm = result -> !result.isStreams() && !result.isCold();
         Predicate<Result> cold = result -> !result.isStreams() && result.isCold();
         List<Picture> pictures = new ArrayList<>();
+        add(pictures, "Whole pipelines", pipelines());
         add(pictures, "Warm brokers", rateAndCpu(warm, Metric.BROKER_CPU, "Broker"));
         add(pictures, "Latency from producer to consumer", latencies());
         add(pictures, "Stream processing", rateAndCpu(Result::isStreams, Metric.APPLICATION_CPU, "Application"));
@@ -45,6 +46,15 @@ record Plots(Report report) {
         if (!charts.isEmpty()) {
             pictures.add(Picture.of(title, 2, charts));
         }
+    }
+
+    private List<Chart> pipelines() {
+        List<Chart> charts = new ArrayList<>();
+        addBars(charts, "Time (s), less is better", Metric.TIME, Result::isStreams, Scaling.SHARED);
+        addBars(charts, "CPU time (s), less is better", Metric.CPU_TIME, Result::isStreams, Scaling.SHARED);
+        addBars(charts, "Peak memory (MB), less is better", Metric.PEAK_MEMORY, Result::isStreams, Scaling.SHARED);
+        addBars(charts, "Left on disk (MB), less is better", Metric.DISK_LEFT, Result::isStreams, Scaling.SHARED);
+        return charts;
     }
 
     private List<Chart> rateAndCpu(Predicate<Result> selected, Metric cpu, String process) {

@@ -33,8 +33,9 @@ record Wording(Report report) {
 
     String conditions() {
         Report.Run run = report.run();
+        String nodes = (run.nodes() == 1 ? "one node" : run.nodes() + " nodes") + " on each side, ";
         return (run.isQuick() ? "Quick run, " : "Full run, ")
-                + (run.nodes() == 1 ? "one node" : run.nodes() + " nodes") + " on each side, "
+                + (run.comparesPipelines() ? "whole pipelines in new JVMs, " : nodes)
                 + (run.pairs() == 1 ? "one pair" : run.pairs() + " pairs") + " of turns, "
                 + run.machine().cores() + " cores, " + run.startedAt().replaceFirst("T.*", "")
                 + (report.isComplete() ? "." : ". The run did not finish.");
@@ -77,7 +78,8 @@ record Wording(Report report) {
     /** Returns the title of a result, which says whether it is cold. */
     static String title(Result result) {
         boolean isStart = result.figure(Metric.START).isPresent() && !result.isStreams();
-        return result.title() + (result.isCold() && !isStart ? " (cold)" : "");
+        boolean isAlwaysCold = isStart || result.figure(Metric.TIME).isPresent();
+        return result.title() + (result.isCold() && !isAlwaysCold ? " (cold)" : "");
     }
 
     /** Returns lines with the durability, the settings and the warm-up of both sides. */

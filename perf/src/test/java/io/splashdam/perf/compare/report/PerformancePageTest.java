@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -30,9 +31,14 @@ class PerformancePageTest {
         }
         assertThat(commits).hasSize(1);
         Report streams = read("streams");
+        Report pipelines = read("pipelines");
         Map<String, String> blocks = Map.of(
+                "pipelines",
+                        pipelines(pipelines, "time", "cpu_time", "peak_memory", "disk_written", "disk_left") + "\n"
+                                + origin(pipelines),
+                "lead", pipelines(pipelines, "time", "peak_memory", "disk_left"),
                 "commit",
-                        "`perf/measure` has produced all figures on this page, at commit %s on %.10s. Machine: %s.\n"
+                        "`perf/measure` has produced the following figures at commit %s on %.10s. Machine: %s.\n"
                                 .formatted(
                                         commits.iterator().next(),
                                         streams.run().startedAt(),
@@ -68,6 +74,41 @@ class PerformancePageTest {
         assertThat(report.isComplete()).as(part).isTrue();
         assertThat(report.results()).allMatch(result -> result.failure() == null);
         return report;
+    }
+
+    /** Returns a table with all three sides, and the ratios of the times. */
+    private static String pipelines(Report report, String... keys) {
+        String flink = report.other().name();
+        var table = table(report, "pipeline", "figure", "Splashdam", flink + ", heap", flink + ", RocksDB");
+        var ratios = new StringBuilder();
+        for (String job : List.of("revenue", "delays")) {
+            Result heap = result(report, "pipeline-" + job + "-heap");
+            Result rocksDb = result(report, "pipeline-" + job + "-rocksdb");
+            String title = heap.title().replaceFirst(",.*", "");
+            String name = title + ", " + heap.splashdam().settings().replace(", default settings", "");
+            for (String key : keys) {
+                Figure figure = figure(heap, key);
+                table.append(row(
+                        key.equals(keys[0]) ? name : "",
+                        Wording.figure(heap, figure),
+                        Wording.median(figure.splashdam()),
+                        Wording.median(figure.other()),
+                        Wording.median(figure(rocksDb, key).other())));
+            }
+            ratios.append(
+                    "The %s takes %s times as long as on Flink with its state on the heap, and %s times as long as with RocksDB.\n"
+                            .formatted(title.toLowerCase(Locale.ROOT), ratio(heap, "time"), ratio(rocksDb, "time")));
+        }
+        return table + "\n" + ratios;
+    }
+
+    private static String origin(Report report) throws IOException {
+        return "`perf/measure` has produced these medians of %d runs at commit %s on %.10s. Machine: %s.\n"
+                .formatted(
+                        report.run().pairs(),
+                        Files.readString(RESULTS.resolve("pipelines.commit")).strip(),
+                        report.run().startedAt(),
+                        new Wording(report).machine());
     }
 
     private static String newAndWarm(Report report, Peer peer) {

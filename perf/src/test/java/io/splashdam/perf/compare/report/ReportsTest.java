@@ -86,6 +86,20 @@ class ReportsTest {
     }
 
     @Test
+    void everyFormOfAComparisonOfPipelinesSaysWhatDiffersAndNothingAboutBrokers() {
+        Report pipelines = Report.read(Path.of("../docs/performance/pipelines.json"));
+        var text = new ByteArrayOutputStream();
+        TextReport.print(pipelines, new PrintStream(text, true, StandardCharsets.UTF_8));
+        String page = HtmlReport.render(pipelines);
+
+        assertThat(List.of(text.toString(StandardCharsets.UTF_8), MarkdownReport.render(pipelines), page))
+                .allSatisfy(form -> assertThat(form)
+                        .contains("whole pipelines in new JVMs", "without a log", "CPU time, s", "left on disk, MB")
+                        .doesNotContain("Kafka", "(cold)", "fsync", "already running"));
+        assertThat(page).contains("<svg", "Peak memory (MB)", "plain calculation");
+    }
+
+    @Test
     void pageHasPlotsAndNoOutsideReferences() {
         String page = HtmlReport.render(REPORT).replace("xmlns=\"http://www.w3.org/2000/svg\"", "");
 

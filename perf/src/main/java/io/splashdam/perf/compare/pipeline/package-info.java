@@ -1,0 +1,14 @@
+/**
+ * Compares whole pipelines with Flink: from CSV files to a table or to files, each run in a new JVM (ADR 207).
+ *
+ * <pre>
+ *   PipelineJob ─► input files ─► Splashdam, Flink on the heap, Flink with RocksDB ─► results ─► PipelineJob
+ *        └───────► expected results                 (one ProgramRun each, in turns)
+ * </pre>
+ *
+ * <p>The command's thread owns everything.
+ */
+@NullMarked
+package io.splashdam.perf.compare.pipeline;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,67 @@
+package io.splashdam.perf.compare.pipeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PipelineJobsTest {
+    @TempDir
+    Path temp;
+
+    @Test
+    void theMeasuredProgramIsTheFirstPipelineOfTheDocumentation() throws IOException {
+        try (InputStream in = RevenueJob.class.getResourceAsStream(RevenueJob.SOURCE)) {
+            String program = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+
+            assertThat(Files.readString(Path.of("../docs/start/first-pipeline.md")))
+                    .as("copy the program of the page to the resource %s", RevenueJob.SOURCE)
+                    .contains("```java\n" + program + "```");
+        }
+    }
+
+    @Test
+    void aPartOfANameSelectsWorkloads() {
+        assertThat(selectedBy("pipeline")).hasSize(4);
+        assertThat(selectedBy("pipeline-delays")).containsExactly("pipeline-delays-heap", "pipeline-delays-rocksdb");
+        assertThat(selectedBy("pipeline-revenue-heap")).containsExactly("pipeline-revenue-heap");
+        assertThat(selectedBy("pipe")).isEmpty();
+    }
+
+    private static List<String> selectedBy(String word) {
+        return PipelineWorkload.ALL.stream()
+                .filter(workload -> workload.isSelectedBy(word))
+                .map(PipelineWorkload::name)
+                .toList();
+    }
+
+    @Test
+    void theCheckAcceptsAnyOrderButNoMissingRepeatedOrChangedRow() throws IOException {
+        JobInput input = JobInput.generate(new DelaysJob(), 2_000, Files.createDirectory(temp.resolve("input")));
+        List<String> rows = new ArrayList<>(input.expected());
+        Collections.reverse(rows);
+        check(input, rows);
+
+        String last = rows.remove(0);
+        assertThatThrownBy(() -> check(input, rows)).hasMessageEndingWith("no row instead of " + last);
+        rows.add(last.replace("minutes\":", "minutes\":1"));
+        assertThatThrownBy(() -> check(input, rows)).hasMessageEndingWith(" instead of " + last);
+        rows.set(rows.size() - 1, last);
+        rows.add(last);
+        assertThatThrownBy(() -> check(input, rows)).hasMessageEndingWith(last + " instead of no row");
+    }
+
+    private void check(JobInput input, List<String> rows) throws IOException {
+        Files.write(Files.createDirectories(temp.resolve("ranking")).resolve("part-0"), rows);
+        input.check(temp);
+    }
+}
