@@ -102,11 +102,7 @@ final class CheckedFields extends DelegatingDeserializer {
         if (first != JsonToken.START_OBJECT && first != JsonToken.FIELD_NAME && first != JsonToken.END_OBJECT) {
             return super.deserialize(in, context);
         }
-        Fields known = fields;
-        if (known == null) {
-            known = describe(context.getConfig());
-            fields = known;
-        }
+        Fields known = fields(context.getConfig());
         RecordReader shortcut = known.shortcut();
         if (shortcut != null && first == JsonToken.START_OBJECT && context.getAttribute(RecordReader.ALLOWED) != null) {
             return shortcut.read(in, context);
@@ -118,6 +114,21 @@ final class CheckedFields extends DelegatingDeserializer {
             }
         }
         return read;
+    }
+
+    /** Returns null if only the general code can read the class. */
+    @Nullable
+    RecordReader shortcut(DeserializationConfig config) {
+        return fields(config).shortcut();
+    }
+
+    private Fields fields(DeserializationConfig config) {
+        Fields known = fields;
+        if (known == null) {
+            known = describe(config);
+            fields = known;
+        }
+        return known;
     }
 
     /** Must be called after Jackson has resolved the deserializer. Synchronized, because the description is lazy. */

@@ -108,7 +108,8 @@ final class IsoTimes {
         return context.reportBadDefinition(type, "@JsonFormat of " + owner + ": " + reason);
     }
 
-    private static final class Reader<T> extends JsonDeserializer<T> implements ContextualDeserializer {
+    /** Reads the text of a time with the rules of its field. */
+    static final class Reader<T> extends JsonDeserializer<T> implements ContextualDeserializer {
         private final Class<T> type;
         private final BiFunction<TimeText, String, T> parse;
         private final TimeText rules;
@@ -140,6 +141,16 @@ final class IsoTimes {
             return in.getText().isEmpty() ? null : read(in.getText(), context);
         }
 
+        /** Returns null if the text is empty or invalid. */
+        @Nullable
+        T readIfValid(String text) {
+            try {
+                return text.isEmpty() ? null : parse.apply(rules.forText(text), text);
+            } catch (DateTimeException e) {
+                return null;
+            }
+        }
+
         T read(String text, DeserializationContext context) throws JsonMappingException {
             try {
                 return parse.apply(rules.forText(text), text);
@@ -152,7 +163,8 @@ final class IsoTimes {
         }
     }
 
-    private static final class Writer<T> extends JsonSerializer<T> implements ContextualSerializer {
+    /** Writes a time with the pattern of its field. */
+    static final class Writer<T> extends JsonSerializer<T> implements ContextualSerializer {
         private final Class<T> type;
         private final Function<T, String> format;
 
@@ -164,6 +176,10 @@ final class IsoTimes {
         @Override
         public void serialize(T value, JsonGenerator out, SerializerProvider provider) throws IOException {
             out.writeString(format.apply(value));
+        }
+
+        String text(Object value) {
+            return format.apply(type.cast(value));
         }
 
         @Override

@@ -35,6 +35,15 @@ final class JacksonAnnotations {
                 .findFirst();
     }
 
+    /** Returns true for an enum whose JSON is the name of the constant, because it has neither annotations nor interfaces. */
+    static boolean isPlainEnum(Class<?> type) {
+        return type.isEnum()
+                && type.getInterfaces().length == 0
+                && elements(type)
+                        .flatMap(element -> Stream.of(element.getDeclaredAnnotations()))
+                        .noneMatch(annotation -> isOfJackson(annotation.annotationType()));
+    }
+
     /** Returns true if a class has an annotation with which a field that is written may be read with another value. */
     static boolean mayLoseValues(Class<?> type) {
         return ClassUtil.findRawSuperTypes(type, Record.class, true).stream()
@@ -79,7 +88,11 @@ final class JacksonAnnotations {
         return type == JsonAlias.class
                 || type == JsonNaming.class
                 || type == JsonPropertyOrder.class
-                || !(type.isAnnotationPresent(JacksonAnnotation.class)
-                        || type.isAnnotationPresent(JacksonAnnotationsInside.class));
+                || !isOfJackson(type);
+    }
+
+    private static boolean isOfJackson(Class<?> annotation) {
+        return annotation.isAnnotationPresent(JacksonAnnotation.class)
+                || annotation.isAnnotationPresent(JacksonAnnotationsInside.class);
     }
 }

@@ -124,8 +124,10 @@ final class JsonCodec<T> implements CodecSerde<T> {
     public void serialize(T value, ByteSink into) {
         SerdeMeter meter = SerdeMeter.enter();
         try {
-            byte[] bytes = isOfKeys ? SortingGenerator.write(writer, value) : writer.writeValueAsBytes(value);
-            into.write(bytes, 0, bytes.length);
+            if (!writeFlat(value, into)) {
+                byte[] bytes = isOfKeys ? SortingGenerator.write(writer, value) : writer.writeValueAsBytes(value);
+                into.write(bytes, 0, bytes.length);
+            }
         } catch (JsonProcessingException e) {
             throw new SerializationException("A " + type.getName() + " cannot be written as JSON: " + reason(e), e);
         } catch (IOException e) {
@@ -133,6 +135,16 @@ final class JsonCodec<T> implements CodecSerde<T> {
         } finally {
             meter.exit();
         }
+    }
+
+    /** Returns false if Jackson has to write the value. Any other declared type than its class can change its JSON. */
+    private boolean writeFlat(T value, ByteSink into) {
+        if (quickReader == null || !(value instanceof Record)) {
+            return false;
+        }
+        FlatRecordWriter flat =
+                type == value.getClass() || type == Object.class ? FlatRecordWriter.of(value.getClass()) : null;
+        return flat != null && flat.write(value, into);
     }
 
     @Override
@@ -147,7 +159,9 @@ final class JsonCodec<T> implements CodecSerde<T> {
 
     private T readQuickly(ObjectReader quick, byte[] bytes, int at, int length) {
         try {
-            return parse(quick, bytes, at, length);
+            FlatRecordReader flat = FlatRecordReader.of(type);
+            Object record = flat == null || (isOfKeys && flat.hasDoubles()) ? null : flat.read(bytes, at, length);
+            return record != null ? type.cast(record) : parse(quick, bytes, at, length);
         } catch (IOException | RuntimeException e) {
             return read(bytes, at, length);
         }

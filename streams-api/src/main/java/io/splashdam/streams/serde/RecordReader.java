@@ -99,13 +99,13 @@ final class RecordReader {
             throws IOException {
         boolean[] isPresent = new boolean[values.length];
         Arrays.fill(isPresent, 0, inOrder, true);
-        boolean mayBeRenamed = false;
+        boolean hasUnknown = false;
         for (; !in.hasToken(JsonToken.END_OBJECT); in.nextToken()) {
             expect(in.hasToken(JsonToken.FIELD_NAME));
             Integer index = indexOf(in.currentName());
             in.nextToken();
             if (index == null) {
-                mayBeRenamed = !expectsUnknown;
+                hasUnknown = true;
                 // The general code may copy the value too, which finds more damage than skipping it.
                 context.bufferAsCopyOfValue(in);
             } else {
@@ -116,14 +116,35 @@ final class RecordReader {
         }
         for (int i = 0; i < values.length; i++) {
             if (!isPresent[i]) {
-                expect(!mayBeRenamed && !components[i].getType().isPrimitive() && !components[i].isRequired());
+                expect(mayLack(i, hasUnknown));
                 values[i] = components[i].getNullValueProvider().getAbsentValue(context);
             }
         }
     }
 
+    /** Returns the components in the order of the constructor's parameters. */
+    List<SettableBeanProperty> components() {
+        return Arrays.asList(components);
+    }
+
+    /** Returns true if an object may lack a component. An unknown field could be that component under another name. */
+    boolean mayLack(int component, boolean hasUnknown) {
+        boolean mayBeRenamed = hasUnknown && !expectsUnknown;
+        return !mayBeRenamed && !components[component].getType().isPrimitive() && !components[component].isRequired();
+    }
+
+    /** Calls the constructor of the record. */
+    Object create(Object[] values) throws IOException {
+        try {
+            return constructor.getWithArgsCreator().call(values);
+        } catch (Exception e) {
+            throw new IOException("Expected a record, but its constructor has failed", e);
+        }
+    }
+
     /** Returns null for an unknown name. Only the general code decides between names that compete. */
-    private @Nullable Integer indexOf(String name) throws IOException {
+    @Nullable
+    Integer indexOf(String name) throws IOException {
         Integer exact = indexes.get(name);
         if (exact != null) {
             return exact;

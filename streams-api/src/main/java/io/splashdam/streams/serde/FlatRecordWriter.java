@@ -1,0 +1,148 @@
+package io.splashdam.streams.serde;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
+import com.fasterxml.jackson.databind.ser.BeanSerializer;
+import com.fasterxml.jackson.databind.ser.PropertyWriter;
+import io.splashdam.state.ByteSink;
+import java.io.IOException;
+import java.lang.invoke.MethodType;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a record of scalars without a generator of Jackson (ADR 204). It either writes the bytes of the default mapper, or it
+ * writes nothing and leaves the record to that mapper. Thread-safe.
+ */
+final class FlatRecordWriter {
+    /** The JSON of these classes is the result of {@code toString}. */
+    private static final Set<Class<?>> UNQUOTED =
+            Set.of(Integer.class, Long.class, Double.class, BigDecimal.class, Boolean.class);
+
+    private static final ClassValue<Optional<FlatRecordWriter>> WRITERS = new ClassValue<>() {
+        @Override
+        protected Optional<FlatRecordWriter> computeValue(Class<?> type) {
+            try {
+                return Optional.ofNullable(type.isRecord() ? create(type, JsonSerde.DEFAULT_MAPPER) : null);
+            } catch (IOException | RuntimeException e) {
+                // The mapper reports this for each value.
+                return Optional.empty();
+            }
+        }
+    };
+
+    private final Component[] components;
+
+    /**
+     * @param start the separator, the name and the colon
+     * @param toText returns the text that has to be quoted, or is null for a number or a boolean
+     */
+    // Components are never compared.
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Component(
+            byte[] start,
+            BeanPropertyWriter accessor,
+            @Nullable Function<Object, String> toText) {}
+
+    private FlatRecordWriter(List<Component> components) {
+        this.components = components.toArray(Component[]::new);
+    }
+
+    /** Returns null unless the class is a record of scalars. */
+    static @Nullable FlatRecordWriter of(Class<?> type) {
+        return WRITERS.get(type).orElse(null);
+    }
+
+    private static @Nullable FlatRecordWriter create(Class<?> type, ObjectMapper mapper) throws IOException {
+        SerializerProvider provider = mapper.getSerializerProviderInstance();
+        // A serializer that also names the type has another class.
+        JsonSerializer<?> root = provider.findTypedValueSerializer(type, true, null);
+        if (root.getClass() != BeanSerializer.class
+                || JacksonAnnotations.firstWithEffect(type).isPresent()) {
+            return null;
+        }
+        List<Component> components = new ArrayList<>();
+        for (Iterator<PropertyWriter> all = root.properties(); all.hasNext(); ) {
+            BeanPropertyWriter accessor = (BeanPropertyWriter) all.next();
+            Class<?> declared = MethodType.methodType(accessor.getType().getRawClass())
+                    .wrap()
+                    .returnType();
+            Function<Object, String> toText = textOf(declared, provider.findValueSerializer(declared, accessor));
+            if ((toText == null && !UNQUOTED.contains(declared)) || !isPlain(accessor.getName())) {
+                return null;
+            }
+            String start = (components.isEmpty() ? "{\"" : ",\"") + accessor.getName() + "\":";
+            components.add(new Component(start.getBytes(UTF_8), accessor, toText));
+        }
+        return components.isEmpty() ? null : new FlatRecordWriter(components);
+    }
+
+    private static @Nullable Function<Object, String> textOf(Class<?> type, JsonSerializer<?> serializer) {
+        if (serializer instanceof IsoTimes.Writer<?> times) {
+            return times::text;
+        }
+        if (JacksonAnnotations.isPlainEnum(type)) {
+            return constant -> ((Enum<?>) constant).name();
+        }
+        return type == String.class ? String.class::cast : null;
+    }
+
+    /** Returns false, and writes nothing, if the record is left to Jackson. */
+    boolean write(Object record, ByteSink into) {
+        int start = into.size();
+        for (Component component : components) {
+            if (!write(component, record, into)) {
+                into.truncate(start);
+                return false;
+            }
+        }
+        into.writeByte('}');
+        return true;
+    }
+
+    private static boolean write(Component component, Object record, ByteSink into) {
+        into.write(component.start, 0, component.start.length);
+        try {
+            Object value = component.accessor.get(record);
+            return value == null || component.toText == null
+                    ? writeUnquoted(value, into)
+                    : writeQuoted(component.toText.apply(value), into);
+        } catch (Exception e) {
+            // Jackson's message names the component.
+            return false;
+        }
+    }
+
+    private static boolean writeUnquoted(@Nullable Object value, ByteSink into) {
+        into.writeUtf8(String.valueOf(value));
+        return !(value instanceof Double number) || Double.isFinite(number);
+    }
+
+    private static boolean writeQuoted(String text, ByteSink into) {
+        into.writeByte('"');
+        into.writeUtf8(text);
+        into.writeByte('"');
+        return isPlain(text);
+    }
+
+    /** Returns true if Jackson escapes no character of a text. */
+    private static boolean isPlain(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char next = text.charAt(i);
+            if (next < ' ' || next == '"' || next == '\\' || Character.isSurrogate(next)) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

@@ -1,0 +1,179 @@
+package io.splashdam.streams.serde;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/**
+ * Reads the tokens of plain JSON: texts without escapes, short numbers without an exponent, {@code true}, {@code false} and
+ * {@code null}. A method returns false at anything else, whether it is valid JSON or not. Owned by one thread.
+ */
+final class PlainJsonCursor {
+    /** The result of {@link #integer} for a value that is not a plain integer. No plain integer is that large. */
+    static final long NO_INTEGER = Long.MIN_VALUE;
+
+    /** A long holds every number with so many digits. */
+    private static final int MAX_INTEGER_DIGITS = 18;
+
+    /** A double holds every integer with so many digits. */
+    private static final int MAX_DIGITS_BEFORE_POINT = 15;
+
+    private static final int MAX_DIGITS_AFTER_POINT = 25;
+
+    private final byte[] bytes;
+    private final int end;
+    private int at;
+
+    // These fields describe the last value. Its range does not include quotes.
+    private int valueAt;
+    private int valueEnd;
+    private boolean isText;
+    private boolean isAscii;
+
+    PlainJsonCursor(byte[] bytes, int at, int length) {
+        this.bytes = bytes;
+        this.at = at;
+        this.end = at + length;
+    }
+
+    /** Skips a brace, a colon or a comma, and the spaces after it. */
+    boolean skip(char separator) {
+        if (at == end || bytes[at] != separator) {
+            return false;
+        }
+        do {
+            at++;
+        } while (at < end && bytes[at] == ' ');
+        return true;
+    }
+
+    /** Skips the given bytes, if they come next. */
+    boolean skip(byte[] expected) {
+        if (end - at < expected.length) {
+            return false;
+        }
+        for (int i = 0; i < expected.length; i++) {
+            if (bytes[at + i] != expected[i]) {
+                return false;
+            }
+        }
+        at += expected.length;
+        return true;
+    }
+
+    boolean isAtEnd() {
+        return at == end;
+    }
+
+    /** Reads a value or a name, which the other methods then describe. */
+    boolean next() {
+        isText = at < end && bytes[at] == '"';
+        return isText ? nextText() : nextWord();
+    }
+
+    private boolean nextText() {
+        int allBits = 0;
+        for (int i = at + 1; i < end; i++) {
+            int next = bytes[i] & 0xff;
+            if (next == '"') {
+                valueAt = at + 1;
+                valueEnd = i;
+                at = i + 1;
+                isAscii = allBits < 0x80;
+                // Jackson has its own rules for malformed UTF-8, which the JDK replaces by this character.
+                return isAscii || text().indexOf('\uFFFD') < 0;
+            }
+            if (next < ' ' || next == '\\') {
+                return false;
+            }
+            allBits |= next;
+        }
+        return false;
+    }
+
+    private boolean nextWord() {
+        valueAt = at;
+        while (at < end && bytes[at] != ',' && bytes[at] != '}') {
+            at++;
+        }
+        valueEnd = at;
+        isAscii = true;
+        return integer() != NO_INTEGER || isDecimal() || is("null") || is("true") || is("false");
+    }
+
+    boolean isText() {
+        return isText;
+    }
+
+    boolean isNull() {
+        return !isText && bytes[valueAt] == 'n';
+    }
+
+    /** Compares the value with a word, with or without quotes. */
+    boolean is(String word) {
+        if (valueEnd - valueAt != word.length()) {
+            return false;
+        }
+        for (int i = 0; i < word.length(); i++) {
+            if (bytes[valueAt + i] != word.charAt(i)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    String text() {
+        return new String(bytes, valueAt, valueEnd - valueAt, isAscii ? ISO_8859_1 : UTF_8);
+    }
+
+    /** Returns the integer that the value is, with or without quotes, or else {@link #NO_INTEGER}. */
+    long integer() {
+        int first = firstDigit();
+        if (!isWholePart(first, valueEnd, MAX_INTEGER_DIGITS)) {
+            return NO_INTEGER;
+        }
+        long number = 0;
+        for (int i = first; i < valueEnd; i++) {
+            int digit = bytes[i] - '0';
+            if (digit < 0 || digit > 9) {
+                return NO_INTEGER;
+            }
+            number = 10 * number + digit;
+        }
+        return first == valueAt ? number : -number;
+    }
+
+    /** Returns true for a number such as {@code 12} or {@code -0.50}, with or without quotes. */
+    boolean isDecimal() {
+        int first = firstDigit();
+        int point = endOfDigits(first);
+        if (!isWholePart(first, point, MAX_DIGITS_BEFORE_POINT)) {
+            return false;
+        }
+        if (point == valueEnd) {
+            // The sign of -0 depends on whether it is read as an integer.
+            return !is("-0");
+        }
+        int digits = valueEnd - point - 1;
+        return bytes[point] == '.'
+                && digits > 0
+                && digits <= MAX_DIGITS_AFTER_POINT
+                && endOfDigits(point + 1) == valueEnd;
+    }
+
+    private int firstDigit() {
+        return valueAt < valueEnd && bytes[valueAt] == '-' ? valueAt + 1 : valueAt;
+    }
+
+    private int endOfDigits(int from) {
+        int next = from;
+        while (next < valueEnd && bytes[next] >= '0' && bytes[next] <= '9') {
+            next++;
+        }
+        return next;
+    }
+
+    /** JSON allows no leading zeros. */
+    private boolean isWholePart(int from, int to, int maxDigits) {
+        return to - from == 1 || (to > from && to - from <= maxDigits && bytes[from] != '0');
+    }
+}
