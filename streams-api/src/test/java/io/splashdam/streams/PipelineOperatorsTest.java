@@ -281,6 +281,22 @@ class PipelineOperatorsTest {
     }
 
     @Test
+    void calendarWindowDoesNotDependOnEarlierCalls() {
+        long seed = Long.getLong("seed", 1);
+        Random random = new Random(seed);
+        // At one minute past midnight, the clocks were set back to the day before.
+        ZoneId zone = ZoneId.of("America/St_Johns");
+        long changeMs = Instant.parse("2006-10-29T02:31:00Z").toEpochMilli();
+        CalendarWindows used = CalendarWindows.days(zone);
+        for (int i = 0; i < 2_000; i++) {
+            long timeMs = changeMs + (random.nextLong(-1L << 30, 1L << 30) >> random.nextInt(16));
+            assertThat(used.windowOf(timeMs))
+                    .as("-Dseed=%d", seed)
+                    .isEqualTo(CalendarWindows.days(zone).windowOf(timeMs));
+        }
+    }
+
+    @Test
     void daysHaveNeitherGapsNorOverlapsAtAnyChangeOfTheClocks() {
         for (String id : ZoneId.getAvailableZoneIds()) {
             CalendarWindows days = CalendarWindows.days(ZoneId.of(id));

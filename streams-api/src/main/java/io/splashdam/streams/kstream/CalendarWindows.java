@@ -27,11 +27,20 @@ public final class CalendarWindows extends Windows<TimeWindow> {
     /** No time zone has moved its clocks back by this much since 1970. */
     private static final Duration MAX_CLOCK_CHANGE = Duration.ofHours(12);
 
+    /** Operators ask for the windows of a record, of the stream time and of holds, and for the windows before these. */
+    private static final int MAX_RECENT_WINDOWS = 8;
+
     private final String name;
     private final Period length;
     private final TemporalAdjuster firstDay;
     private final ZoneId zone;
     private final long graceMs;
+
+    /**
+     * The windows that were calculated last, the latest first. Each change replaces the array. The field must not be final,
+     * because the fingerprint of a pipeline includes all final fields.
+     */
+    private volatile TimeWindow[] recent = {};
 
     private CalendarWindows(String name, Period length, TemporalAdjuster firstDay, ZoneId zone, long graceMs) {
         this.name = name;
@@ -85,11 +94,26 @@ public final class CalendarWindows extends Windows<TimeWindow> {
 
     /** Returns the window that contains a timestamp, in milliseconds since 1970. No window begins before 0. */
     public TimeWindow windowOf(long timestampMs) {
-        Instant time = Instant.ofEpochMilli(Math.max(0, timestampMs));
+        long timeMs = Math.max(0, timestampMs);
+        TimeWindow[] known = recent;
+        for (TimeWindow window : known) {
+            if (window.start() <= timeMs && timeMs < window.end()) {
+                return window;
+            }
+        }
+        TimeWindow[] more = new TimeWindow[Math.min(MAX_RECENT_WINDOWS, known.length + 1)];
+        more[0] = calculate(timeMs);
+        System.arraycopy(known, 0, more, 1, more.length - 1);
+        recent = more;
+        return more[0];
+    }
+
+    private TimeWindow calculate(long timestampMs) {
+        Instant time = Instant.ofEpochMilli(timestampMs);
         LocalDate first = LocalDate.ofInstant(time, zone).with(firstDay);
         long endMs = startMs(first.plus(length));
         // Clocks that are set back across midnight repeat a date whose window has ended.
-        return timestampMs < endMs ? new TimeWindow(Math.max(0, startMs(first)), endMs) : windowOf(endMs);
+        return timestampMs < endMs ? new TimeWindow(Math.max(0, startMs(first)), endMs) : calculate(endMs);
     }
 
     private long startMs(LocalDate day) {
