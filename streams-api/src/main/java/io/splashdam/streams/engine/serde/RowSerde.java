@@ -78,8 +78,17 @@ public record RowSerde<K, V>(
     /** A string with an unpaired surrogate would not come back from its bytes. */
     private static boolean canKeep(Codec<?> codec, @Nullable Object part) {
         return part instanceof String text && StandardCodecs.STRING.equals(codec)
-                ? text.chars().noneMatch(each -> Character.isSurrogate((char) each))
+                ? !hasSurrogates(text)
                 : part == null || codec.canKeep(part);
+    }
+
+    private static boolean hasSurrogates(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isSurrogate(text.charAt(i))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the serialized key of the first row. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.lang.reflect.Field;
+import java.time.Instant;
 import java.time.temporal.Temporal;
 import java.time.temporal.TemporalAmount;
 import java.util.Arrays;
@@ -65,7 +66,7 @@ public final class Fingerprint {
         if (value == null || value instanceof JsonNode) {
             return "";
         } else if (isScalar(value)) {
-            String text = value.toString();
+            String text = value instanceof Instant instant ? InstantText.format(instant) : value.toString();
             return text.length() + ":" + text;
         } else if (value instanceof Enum<?> constant) {
             hasClasses = true;
@@ -92,11 +93,16 @@ public final class Fingerprint {
         }
         hasClasses = true;
         // The equals of a record also compares the components that Jackson ignores.
-        String text = join(fields.stream()
-                .filter(field -> value instanceof Record || !field.isAnnotationPresent(JsonIgnore.class))
-                .map(field -> describe(ClassFields.read(field, value))));
+        StringBuilder text = new StringBuilder(names.apply(value.getClass())).append('(');
+        String separator = "";
+        for (Field field : fields) {
+            if (value instanceof Record || !field.isAnnotationPresent(JsonIgnore.class)) {
+                text.append(separator).append(describe(ClassFields.read(field, value)));
+                separator = ",";
+            }
+        }
         owners.remove(value);
-        return names.apply(value.getClass()) + text;
+        return text.append(')').toString();
     }
 
     private static String join(Stream<String> parts) {

@@ -6,6 +6,7 @@ import io.splashdam.state.index.SlotList;
 import io.splashdam.state.store.RawWindowStore;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
+import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.time.EventClock;
@@ -19,6 +20,7 @@ import java.util.function.ToIntFunction;
  */
 public final class Deduplicate implements Operator {
     private final OperatorContext context;
+    private final Output output;
     private final EventClock clock;
     private final RawWindowStore forwarded;
     private final Codec<?> keys;
@@ -32,6 +34,7 @@ public final class Deduplicate implements Operator {
     public Deduplicate(OperatorContext context, String store, long periodMs, ToIntFunction<byte[]> tagBytes) {
         this.tagBytes = tagBytes;
         this.context = context;
+        this.output = context.output();
         this.clock = context.clock();
         this.forwarded = new RawWindowStore(context.store(store));
         this.keys = context.storeKeyCodec(store);
@@ -45,7 +48,7 @@ public final class Deduplicate implements Operator {
     @Override
     public void process(Row in) {
         if (in.key().isNull() || isFirst(in.key().toArray(keys, buffer), in.timestampMs())) {
-            context.output().forward(in);
+            output.forward(in);
         } else {
             context.meter().count(StepReason.DUPLICATE);
         }
