@@ -287,9 +287,11 @@ public final class TaggedCodec implements CodecSerde<Object> {
         return null;
     }
 
+    /** The codecs of numbers keep nothing, because they are fast. With a tag, converting a number costs more than keeping it. */
     @Override
     public boolean canKeep(Object value) {
-        return types.contains(value.getClass()) && plain(value).canKeep(value);
+        boolean isNumber = value instanceof Long || value instanceof Integer || value instanceof Double;
+        return types.contains(value.getClass()) && (isNumber || plain(value).canKeep(value));
     }
 
     @Override

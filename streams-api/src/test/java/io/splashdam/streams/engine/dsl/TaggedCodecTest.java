@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
@@ -156,12 +157,18 @@ class TaggedCodecTest {
     }
 
     @Test
-    void onlyImmutableDeclaredRecordsStayObjects() {
+    void onlyNumbersAndImmutableDeclaredRecordsStayObjects() {
         Codec<Object> values = codec(false, Basket.class);
 
         assertThat(values.whyConverted()).isNull();
-        assertThat(List.of(ROUTE, new Opened(), new ArrayList<>(), new Basket(null, null, null, null)))
+        assertThat(List.of(
+                        ROUTE,
+                        1L,
+                        new AtomicLong(),
+                        new Opened(),
+                        new ArrayList<>(),
+                        new Basket(null, null, null, null)))
                 .filteredOn(values::canKeep)
-                .containsExactly(ROUTE);
+                .containsExactly(ROUTE, 1L);
     }
 }
