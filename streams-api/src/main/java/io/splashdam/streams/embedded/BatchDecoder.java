@@ -8,7 +8,6 @@ import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.operator.Column;
 import io.splashdam.streams.engine.operator.RecordBatch;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
@@ -139,10 +138,6 @@ final class BatchDecoder {
     }
 
     static List<Header> headers(RecordView record) {
-        List<Header> headers = new ArrayList<>(record.headerCount());
-        for (var header : record.headers()) {
-            headers.add(new RecordHeader(header.key(), header.value()));
-        }
-        return headers;
+        return record.headers(RecordHeader::new);
     }
 }

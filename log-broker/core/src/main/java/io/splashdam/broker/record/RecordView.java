@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,7 @@ public final class RecordView {
     private int valueAt;
     private int valueBytes = NULL;
     private int headerCount;
+    private String lastHeaderKey = "";
     private int headersAt;
     private int tailAt;
 
@@ -123,20 +125,53 @@ public final class RecordView {
 
     /** Returns the headers. Each call parses and copies them again. */
     public List<RecordHeader> headers() {
+        return headers(RecordHeader::new);
+    }
+
+    /** Returns the headers as objects of another class, which a function creates from each key and a copy of its value. */
+    public <H> List<H> headers(BiFunction<String, byte @Nullable [], H> create) {
         if (headerCount == 0) {
             return List.of();
         }
-        List<RecordHeader> headers = new ArrayList<>(headerCount);
         VarintReader reader = new VarintReader();
         reader.move(buffer, headersAt, end);
+        if (headerCount == 1) {
+            // Each row of a file has one header.
+            return List.of(readHeader(reader, create));
+        }
+        List<H> headers = new ArrayList<>(headerCount);
         for (int i = 0; i < headerCount; i++) {
-            int bytes = reader.readLength();
-            byte[] key = copyPresent(reader.skip(bytes), bytes);
-            int valueBytes = reader.readNullableLength();
-            byte @Nullable [] value = valueBytes == NULL ? null : copyPresent(reader.skip(valueBytes), valueBytes);
-            headers.add(new RecordHeader(new String(key, StandardCharsets.UTF_8), value));
+            headers.add(readHeader(reader, create));
         }
         return headers;
+    }
+
+    private <H> H readHeader(VarintReader reader, BiFunction<String, byte @Nullable [], H> create) {
+        int bytes = reader.readLength();
+        String key = headerKey(reader.skip(bytes), bytes);
+        int valueBytes = reader.readNullableLength();
+        return create.apply(key, valueBytes == NULL ? null : copyPresent(reader.skip(valueBytes), valueBytes));
+    }
+
+    /** Consecutive records usually have the same header, and then share the string of its key. */
+    private String headerKey(int at, int bytes) {
+        if (!isLastHeaderKey(at, bytes)) {
+            lastHeaderKey = new String(copyPresent(at, bytes), StandardCharsets.UTF_8);
+        }
+        return lastHeaderKey;
+    }
+
+    /** Only a key of ASCII characters can match, because other bytes are negative. */
+    private boolean isLastHeaderKey(int at, int bytes) {
+        if (bytes != lastHeaderKey.length()) {
+            return false;
+        }
+        for (int i = 0; i < bytes; i++) {
+            if (buffer.get(at + i) != lastHeaderKey.charAt(i)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Verifies that the headers can be read and end at the end of the record. */

@@ -86,6 +86,20 @@ class BatchBuilderTest {
     }
 
     @Test
+    void eachRecordHasItsOwnHeaderKey() {
+        // The UTF-8 of "é" has the bytes that the characters "Ã©" have as numbers.
+        List<String> keys = List.of("ab", "ab", "ac", "", "Ã©", "é", "é");
+        builder.begin(ByteBuffer.allocate(64));
+        keys.forEach(key -> builder.append(0, null, new byte[0], List.of(new RecordHeader(key, null))));
+
+        RecordCursor cursor = new RecordCursor().open(new BatchView().wrap(builder.build(), 0));
+        for (String key : keys) {
+            assertThat(cursor.next()).isTrue();
+            assertThat(cursor.record().headers()).map(RecordHeader::key).containsExactly(key);
+        }
+    }
+
+    @Test
     void anEmptyBatchIsNotBuilt() {
         builder.begin(ByteBuffer.allocate(64));
         assertThatThrownBy(builder::build)
