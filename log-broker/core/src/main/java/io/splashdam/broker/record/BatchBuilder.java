@@ -349,11 +349,12 @@ public final class BatchBuilder {
         into.clear();
         int plainBytes = at - BatchView.HEADER_BYTES;
         if (buffer.hasArray()) {
-            compression.compress(buffer.array(), buffer.arrayOffset() + BatchView.HEADER_BYTES, plainBytes, into);
+            compression.compressQuickly(
+                    buffer.array(), buffer.arrayOffset() + BatchView.HEADER_BYTES, plainBytes, into);
         } else {
             plain = plain.length < plainBytes ? new byte[plainBytes] : plain;
             buffer.get(BatchView.HEADER_BYTES, plain, 0, plainBytes);
-            compression.compress(plain, 0, plainBytes, into);
+            compression.compressQuickly(plain, 0, plainBytes, into);
         }
         at = BatchView.HEADER_BYTES;
         reserve(into.size());

@@ -6,6 +6,11 @@ import java.io.IOException;
 interface Codec {
     void compress(byte[] from, int start, int length, BoundedBytes into) throws IOException;
 
+    /** Compresses like {@link #compress}, with a faster level if that is about as good. */
+    default void compressQuickly(byte[] from, int start, int length, BoundedBytes into) throws IOException {
+        compress(from, start, length, into);
+    }
+
     /**
      * Decompresses all bytes.
      *

@@ -82,8 +82,21 @@ public enum Compression {
         try {
             codec().compress(from, start, length, into);
         } catch (IOException e) {
-            throw new IllegalStateException("Could not compress " + length + " bytes with " + settingName, e);
+            throw compressionFailure(length, e);
         }
+    }
+
+    /** Compresses like {@link #compress}, but may use a faster level than Kafka's default. */
+    void compressQuickly(byte[] from, int start, int length, BoundedBytes into) {
+        try {
+            codec().compressQuickly(from, start, length, into);
+        } catch (IOException e) {
+            throw compressionFailure(length, e);
+        }
+    }
+
+    private IllegalStateException compressionFailure(int length, IOException cause) {
+        return new IllegalStateException("Could not compress " + length + " bytes with " + settingName, cause);
     }
 
     /**

@@ -16,20 +16,33 @@ import java.io.IOException;
 final class ZstdCodec implements Codec {
     private static final int LEVEL = 3;
 
+    /** For batches of JSON and of changelogs, this level is faster and its results are no larger (ADR 205). */
+    private static final int QUICK_LEVEL = 1;
+
     /** The number of pooled contexts of each kind. A compression context holds about 1 MB of native memory. */
     private static final int KEPT_CONTEXTS = 4;
 
     private final ObjectPool<ZstdCompressCtx> packing =
-            new ObjectPool<>(KEPT_CONTEXTS, () -> new ZstdCompressCtx().setLevel(LEVEL), ZstdCompressCtx::close);
+            new ObjectPool<>(KEPT_CONTEXTS, ZstdCompressCtx::new, ZstdCompressCtx::close);
     private final ObjectPool<ZstdDecompressCtx> unpacking =
             new ObjectPool<>(KEPT_CONTEXTS, ZstdDecompressCtx::new, ZstdDecompressCtx::close);
 
     @Override
     public void compress(byte[] from, int start, int length, BoundedBytes into) {
+        compress(LEVEL, from, start, length, into);
+    }
+
+    @Override
+    public void compressQuickly(byte[] from, int start, int length, BoundedBytes into) {
+        compress(QUICK_LEVEL, from, start, length, into);
+    }
+
+    private void compress(int level, byte[] from, int start, int length, BoundedBytes into) {
         int most = (int) Zstd.compressBound(length);
         into.reserve(most);
         ZstdCompressCtx context = packing.acquire();
         try {
+            context.setLevel(level);
             into.advance(context.compressByteArray(into.array(), into.size(), most, from, start, length));
         } finally {
             packing.release(context);
