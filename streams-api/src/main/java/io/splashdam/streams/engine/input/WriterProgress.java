@@ -57,6 +57,9 @@ final class WriterProgress {
     /** The pause while the thread has other records to process. */
     private static final long BUSY_PAUSE_MS = 50;
 
+    /** Writers with so many unread records have a backlog. Frequent rounds would only take CPU time from them. */
+    private static final long BACKLOG_RECORDS = 100_000;
+
     /** If the ends take longer, a topic may have been deleted. */
     private static final int ENDS_TIMEOUT_MS = 1_000;
 
@@ -79,6 +82,7 @@ final class WriterProgress {
     private int lastCommitsHash;
     private int laneCount;
     private boolean isFailing;
+    private boolean haveWritersBacklog;
     private long finishedRound;
 
     private final Map<String, Integer> partitionCounts = new HashMap<>();
@@ -94,9 +98,16 @@ final class WriterProgress {
     /** A topic of the log, and the sub-topology that merges its writers. */
     private record Merged(String topic, Part reader, List<Part> writers) {}
 
-    /** @param promises by topic and writer */
+    /**
+     * @param unreadRecords the input that the writers have not committed
+     * @param promises by topic and writer
+     */
     private record Result(
-            long round, int commitsHash, Map<TopicPartition, Long> ends, Map<String, Map<Long, Promise>> promises) {}
+            long round,
+            int commitsHash,
+            long unreadRecords,
+            Map<TopicPartition, Long> ends,
+            Map<String, Map<Long, Promise>> promises) {}
 
     WriterProgress(TaskPlan plan, LogClient logClient, InputContext context) {
         this.plan = plan;
@@ -130,11 +141,17 @@ final class WriterProgress {
     long dueInMs(boolean isBusy, boolean isWaiting) {
         long nowMs = context.nowMs();
         long idleMs = isWaiting ? 0 : Math.min(MAX_IDLE_PAUSE_MS, Math.abs(nowMs - changedMs) / 4);
-        long pauseMs = isBusy || isFailing
-                ? BUSY_PAUSE_MS
-                : Math.max(MIN_PAUSE_MS, Math.min(MAX_PAUSE_MS, Math.abs(nowMs - activeMs) / 4));
-        pauseMs += laneCount / LANES_PER_PAUSE_MS;
+        long pauseMs = pauseMs(isBusy, nowMs) + laneCount / LANES_PER_PAUSE_MS;
         return running != null ? Long.MAX_VALUE : Math.max(0, Math.max(idleMs, pauseMs) - Math.abs(nowMs - endedMs));
+    }
+
+    private long pauseMs(boolean isBusy, long nowMs) {
+        if (isBusy || isFailing) {
+            return BUSY_PAUSE_MS;
+        }
+        return haveWritersBacklog
+                ? MAX_PAUSE_MS
+                : Math.max(MIN_PAUSE_MS, Math.min(MAX_PAUSE_MS, Math.abs(nowMs - activeMs) / 4));
     }
 
     /** Begins a round for those of the queues that need promises. */
@@ -181,6 +198,7 @@ final class WriterProgress {
             finishedRound = result.round;
             changedMs = result.commitsHash == lastCommitsHash ? changedMs : endedMs;
             lastCommitsHash = result.commitsHash;
+            haveWritersBacklog = result.unreadRecords >= BACKLOG_RECORDS;
             isFailing = false;
         } catch (CompletionException e) {
             if (!isFailing) {
@@ -193,7 +211,7 @@ final class WriterProgress {
     private Result read(long round, Set<TopicPartition> own, Set<Merged> merged, long nowMs) {
         if (!fills.areFinished(logClient)) {
             // The offsets of a writer do not show that it still has the rows of a table to send.
-            return new Result(round, 0, Map.of(), Map.of());
+            return new Result(round, 0, 0, Map.of(), Map.of());
         }
         Map<String, Set<String>> topics = upstream.topics(merged.stream().flatMap(each -> each.writers.stream()));
         Map<Input, Committed> commits = new HashMap<>();
@@ -240,7 +258,18 @@ final class WriterProgress {
         Map<TopicPartition, Long> ownEnds = new HashMap<>();
         own.forEach(partition -> ownEnds.put(partition, ends.getOrDefault(partition, 0L)));
 
-        return new Result(round, read.hashCode(), ownEnds, promises);
+        return new Result(round, read.hashCode(), unreadRecords(commits, ends), ownEnds, promises);
+    }
+
+    /** Leaves out stopped writers, because the records of the others do not wait for them. */
+    private long unreadRecords(Map<Input, Committed> commits, Map<TopicPartition, Long> ends) {
+        return commits.entrySet().stream()
+                .filter(each -> !stopped.contains(each.getKey().applicationId()))
+                .mapToLong(each -> Math.max(
+                        0,
+                        ends.getOrDefault(each.getKey().partition(), 0L)
+                                - each.getValue().offset()))
+                .sum();
     }
 
     /** Ignores the unread input of a found writer that does not advance, also for tasks that wait for it indirectly. */
