@@ -21,19 +21,36 @@ final class Alarm {
         TIMER.allowCoreThreadTimeOut(true);
     }
 
-    private volatile boolean isSet;
+    private volatile boolean isTimerRunning;
 
-    /** Makes the alarm expire within {@link TimeSlice#DURATION_MS}. If it is set already, it keeps its time. */
-    // The task cannot fail.
-    @SuppressWarnings("FutureReturnValueIgnored")
+    /** True from {@link #set} to the first test. An idle thread never tests the alarm, and so does not wake the timer up. */
+    private boolean needsTimer;
+
+    private long expiresNs;
+
+    /** Makes the alarm expire within {@link TimeSlice#DURATION_MS}. If its timer is running, it keeps its time. */
     void set() {
-        if (!isSet) {
-            isSet = true;
-            TIMER.schedule(() -> isSet = false, TimeSlice.DURATION_MS, TimeUnit.MILLISECONDS);
+        if (!isTimerRunning) {
+            needsTimer = true;
+            expiresNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TimeSlice.DURATION_MS);
         }
     }
 
     boolean hasExpired() {
-        return !isSet;
+        if (needsTimer) {
+            startTimer();
+        }
+        return !isTimerRunning;
+    }
+
+    // The task cannot fail.
+    @SuppressWarnings("FutureReturnValueIgnored")
+    private void startTimer() {
+        needsTimer = false;
+        long leftNs = expiresNs - System.nanoTime();
+        if (leftNs > 0) {
+            isTimerRunning = true;
+            TIMER.schedule(() -> isTimerRunning = false, leftNs, TimeUnit.NANOSECONDS);
+        }
     }
 }

@@ -17,7 +17,8 @@ public final class SimulatedInput {
             TimeSlice timeSlice, RecordDispatcher dispatcher, InstantSource clock, Runnable whileBlocked) {
         try {
             field(TimeSlice.class, "signal").set(timeSlice, new SimulatedSignal(clock, whileBlocked));
-            field(Alarm.class, "isSet").set(field(TimeSlice.class, "alarm").get(timeSlice), true);
+            field(Alarm.class, "isTimerRunning")
+                    .set(field(TimeSlice.class, "alarm").get(timeSlice), true);
             Object runner = field(RecordDispatcher.class, "runner").get(dispatcher);
             field(WorkLimit.class, "budgetNs")
                     .set(field(SliceRunner.class, "exchangeLimit").get(runner), Long.MAX_VALUE);
