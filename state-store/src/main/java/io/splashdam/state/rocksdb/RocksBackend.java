@@ -164,8 +164,9 @@ public final class RocksBackend implements StateBackend {
         }
     }
 
-    /** Checks the formats of the existing stores, and records those of new ones. */
+    /** Checks the formats of the existing stores, and makes those of new ones durable. */
     private void checkStoreFormats(List<StoreFormat> formats) throws RocksDBException {
+        boolean hasNewFormats = false;
         for (int i = 0; i < families.length; i++) {
             byte[] key = (FORMAT_PREFIX + specs.get(i).storedName()).getBytes(StandardCharsets.UTF_8);
             byte[] stored = database.get(meta, key);
@@ -175,7 +176,11 @@ public final class RocksBackend implements StateBackend {
             }
             if (!Arrays.equals(stored, expected)) {
                 database.put(meta, options.write, key, expected);
+                hasNewFormats = true;
             }
+        }
+        if (hasNewFormats) {
+            flush();
         }
     }
 
@@ -295,8 +300,6 @@ public final class RocksBackend implements StateBackend {
     @Override
     public void discard(int store) {
         if (positions[store] == NO_POSITION && isEmpty(store)) {
-            // Only the format of a new store has to become durable.
-            flush();
             return;
         }
         try {

@@ -13,6 +13,7 @@ import io.splashdam.streams.engine.restore.HeapStores;
 import io.splashdam.streams.engine.restore.StoreOpener;
 import io.splashdam.streams.engine.runtime.GlobalStores;
 import io.splashdam.streams.engine.settings.AppSettings;
+import io.splashdam.streams.engine.stores.ConfigSetters;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.processor.StandbyUpdateListener;
 import io.splashdam.streams.processor.StateRestoreListener;
@@ -62,6 +63,11 @@ public final class AppStores implements StoreOpener {
     @Override
     public StateBackend open(TaskId task, List<StoreSpec> specs) {
         return databases.open(task, specs);
+    }
+
+    @Override
+    public boolean allowsOtherThreads() {
+        return ConfigSetters.of(config.given()) == null;
     }
 
     @Override

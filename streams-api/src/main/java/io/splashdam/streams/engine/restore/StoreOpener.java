@@ -21,6 +21,11 @@ public interface StoreOpener {
     /** Opens the backend that contains the persistent built-in stores of a task. */
     StateBackend open(TaskId task, List<StoreSpec> stores);
 
+    /** Returns true if several other threads may call {@link #open} at the same time, because it calls no code of the application. */
+    default boolean allowsOtherThreads() {
+        return false;
+    }
+
     /** Returns the backends of the in-memory stores. By default, none outlives its task. */
     default HeapStores heap() {
         return new HeapStores();

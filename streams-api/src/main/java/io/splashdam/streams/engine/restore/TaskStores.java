@@ -107,6 +107,20 @@ public final class TaskStores {
 
     /** Opens the existing stores of a task. Returns null if the sub-topology has no stores. */
     public @Nullable StateStores open(SubTopology part, int partition, CacheSize cache) {
+        return open(part, partition, cache, databases(part, List.of(partition)));
+    }
+
+    /** Returns an object that opens the databases of several tasks in parallel. */
+    public ParallelDatabases databases(SubTopology part, List<Integer> partitions) {
+        return new ParallelDatabases(
+                opener,
+                partitions.stream()
+                        .map(partition -> new TaskId(part.id(), partition))
+                        .toList());
+    }
+
+    /** Opens the stores of one of several tasks, like {@link #open(SubTopology, int, CacheSize)}. */
+    public @Nullable StateStores open(SubTopology part, int partition, CacheSize cache, ParallelDatabases databases) {
         if (part.stores().isEmpty()) {
             return null;
         }
@@ -127,7 +141,7 @@ public final class TaskStores {
         StateStores stores = TaskBackends.open(
                 part.stores(),
                 environment,
-                specs -> opener.open(task, specs),
+                specs -> databases.open(task, specs),
                 specs -> opener.heap().open(task, specs),
                 cache);
         int tasks = taskPlan.partitions().values().stream()

@@ -4,6 +4,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.cache.CacheSize;
 import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.engine.plan.TaskPlan;
+import io.splashdam.streams.engine.restore.ParallelDatabases;
 import io.splashdam.streams.engine.restore.StateUpdater;
 import io.splashdam.streams.engine.restore.TaskStores;
 import io.splashdam.streams.engine.task.Task;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the tasks of a group of sub-topologies with restored stores, on the calling thread. Group members use a
@@ -37,7 +39,12 @@ record GroupRestore(
         for (int i = group.size() - 1; i >= 0; i--) {
             SubTopology part = group.get(i);
             taskStores.createChangelogs(part);
-            partitions(part, isAssigned).forEach(partition -> buildRestored(part, partition, cache, nowMs));
+            List<Integer> assigned = partitions(part, isAssigned).boxed().toList();
+            try (ParallelDatabases databases = taskStores.databases(part, assigned)) {
+                for (int partition : assigned) {
+                    buildRestored(part, partition, taskStores.open(part, partition, cache, databases), nowMs);
+                }
+            }
         }
         List<Task> upstreamFirst = new ArrayList<>();
         for (SubTopology part : group) {
@@ -52,8 +59,7 @@ record GroupRestore(
                 .filter(isAssigned);
     }
 
-    private void buildRestored(SubTopology part, int partition, CacheSize cache, long nowMs) {
-        StateStores opened = taskStores.open(part, partition, cache);
+    private void buildRestored(SubTopology part, int partition, @Nullable StateStores opened, long nowMs) {
         try {
             if (opened != null) {
                 storeFlush.onChanged(taskStores.restore(part, partition, opened, nowMs, committedOffsets, () -> false));
