@@ -163,6 +163,9 @@ public final class SinkTask extends ConnectorTask {
         }
         boolean isDone = isComplete;
         isCompletionRequested = !isDone;
+        if (!isDone) {
+            wakeUp();
+        }
         return isDone;
     }
 
