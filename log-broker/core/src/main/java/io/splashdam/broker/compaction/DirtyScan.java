@@ -15,6 +15,7 @@ public final class DirtyScan {
     private Transactions.@Nullable AbortedBatches transactions;
     private long limit;
     private long end;
+    private boolean isFull;
 
     /**
      * Creates a scan that collects offsets in {@code keys}.
@@ -47,7 +48,11 @@ public final class DirtyScan {
 
     /** Adds the next batch. Returns false if the batch was not added and the scan has ended. */
     public boolean add(BatchView batch) {
-        if (batch.nextOffset() > limit || batch.count() > keys.remainingCapacity()) {
+        if (batch.nextOffset() > limit) {
+            return false;
+        }
+        if (batch.count() > keys.remainingCapacity()) {
+            isFull = true;
             return false;
         }
         if (!batch.isControl() && (transactions == null || !transactions.isAborted(batch))) {
@@ -63,13 +68,13 @@ public final class DirtyScan {
         return true;
     }
 
+    /** Returns whether the scan has ended because the keys of the next batch might not fit into the map. */
+    public boolean isFull() {
+        return isFull;
+    }
+
     /** Returns the offset after the last batch that was added. The log can be cleaned up to here. */
     public long end() {
         return end;
-    }
-
-    /** Returns the first offset that must not be cleaned, even if more keys would fit. */
-    public long limit() {
-        return limit;
     }
 }

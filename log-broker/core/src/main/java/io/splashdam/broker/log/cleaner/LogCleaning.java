@@ -207,7 +207,8 @@ public final class LogCleaning {
             plan();
         } else {
             isDone = true;
-            if (dirty.limit() > part.from()) {
+            // A scan also finds nothing if the dirty segments have been deleted since the part was determined.
+            if (dirty.isFull()) {
                 logger.warn(
                         "{}: cannot be compacted, because the keys of one batch do not fit into memory: "
                                 + "set log.cleaner.dedupe.buffer.size to more than {}",
