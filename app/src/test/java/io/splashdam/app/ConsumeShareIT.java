@@ -37,6 +37,19 @@ class ConsumeShareIT {
     }
 
     @Test
+    void theLastLineShowsTheLagAndTheExhaustedRecords() {
+        broker.withInput("short\n12345678\n12345678\n", "produce -t sums");
+        broker.run("configs --alter --group strict --add-config share.delivery.count.limit=2");
+        broker.run("consume -t sums --share strict --from-beginning --value-format long -n 1");
+        broker.run("consume -t sums --share strict --value-format long -n 1");
+
+        CommandRun third = broker.run("consume -t sums --share strict -n 1");
+
+        assertThat(third.out()).isEqualTo("12345678\n");
+        assertThat(third.err()).contains("other members 0, lag 1, records that have used up their deliveries 1");
+    }
+
+    @Test
     void aNewGroupReadsCommittedRecordsAndKeepsItsLevel() {
         broker.withInput("a\n", "produce -t results");
         broker.run("consume -t results --share readers --from-beginning -n 1");

@@ -1,5 +1,6 @@
 package io.splashdam.app.groups;
 
+import io.splashdam.app.share.ExhaustedRecords;
 import io.splashdam.app.groups.GroupRows.Offset;
 import io.splashdam.broker.coordinator.share.ShareState;
 import io.splashdam.shell.BrokerRequests;
@@ -73,7 +74,7 @@ record ShareGroupsAdmin(Admin admin, TopicOffsets topics, ConnectOptions connect
         partitions.addAll(positions.keySet());
         partitions.addAll(members.keySet());
         Map<TopicPartition, Long> ends = topics.lookUp(partitions, OffsetSpec.latest());
-        Map<TopicPartition, Long> exhausted = exhausted(group, description.coordinator());
+        Map<TopicPartition, Long> exhausted = ExhaustedRecords.of(group, description.coordinator(), connect, timeoutMs);
         List<Offset> offsets = new ArrayList<>();
         for (TopicPartition partition : partitions) {
             SharePartitionOffsetInfo position = positions.get(partition);
@@ -114,37 +115,6 @@ record ShareGroupsAdmin(Admin admin, TopicOffsets topics, ConnectOptions connect
                         .partitionsToOffsetInfo(group),
                 "reading offsets of group '" + group + "'",
                 connect.bootstrap());
-    }
-
-    /** Sends the request itself, because Kafka's admin client drops the tagged field with these numbers. */
-    private Map<TopicPartition, Long> exhausted(String group, Node coordinator) {
-        var data = new DescribeShareGroupOffsetsRequestData()
-                .setGroups(List.of(new DescribeShareGroupOffsetsRequestGroup()
-                        .setGroupId(group)
-                        .setTopics(null)));
-        try (var brokers = new BrokerRequests(connect, timeoutMs)) {
-            var response = (DescribeShareGroupOffsetsResponseData)
-                    brokers.send(coordinator, new DescribeShareGroupOffsetsRequest(data, (short) 0))
-                            .data();
-            Map<TopicPartition, Long> counts = new HashMap<>();
-            for (var topic : response.groups().get(0).topics()) {
-                topic.partitions().stream()
-                        .filter(partition -> partition.errorCode() == 0)
-                        .forEach(partition -> counts.put(
-                                new TopicPartition(topic.topicName(), partition.partitionIndex()),
-                                exhaustedOf(partition)));
-            }
-            return counts;
-        } catch (IOException coordinatorIsGone) {
-            return Map.of();
-        }
-    }
-
-    private static long exhaustedOf(Message partition) {
-        return partition.unknownTaggedFields().stream()
-                .filter(field -> field.tag() == ShareState.EXHAUSTED_TAG)
-                .mapToLong(field -> ByteBuffer.wrap(field.data()).getLong())
-                .sum();
     }
 
     void reset(String group, Map<TopicPartition, Long> offsets) {

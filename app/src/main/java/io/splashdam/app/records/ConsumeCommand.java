@@ -174,13 +174,15 @@ public final class ConsumeCommand implements Callable<Integer> {
             List<TopicPartition> partitions = shared.partitionsOf(topic);
             shared.prepare(fromBeginning, isolationLevel, terminal.err());
             BooleanSupplier isAtEnd = exitAtEnd ? shared.reachesPresentEnd(partitions) : () -> false;
+            SharePrinter printer;
+            boolean hasEnded;
             try (ShareConsumer<byte[], byte[]> consumer = shareConsumer(groupId)) {
                 consumer.subscribe(List.of(topic));
-                var printer = new SharePrinter(consumer, printed, terminal.err(), maxRecords);
-                return printer.run(timeoutMs, isAtEnd, stop::isRequested) || maxRecords == Long.MAX_VALUE
-                        ? ExitCode.OK
-                        : tooFew(printer.printed());
+                printer = new SharePrinter(consumer, printed, terminal.err(), maxRecords);
+                hasEnded = printer.run(timeoutMs, isAtEnd, stop::isRequested);
             }
+            shared.printStatus(partitions, terminal.err());
+            return hasEnded || maxRecords == Long.MAX_VALUE ? ExitCode.OK : tooFew(printer.printed());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.splashdam.app.records;
 
+import io.splashdam.app.share.ExhaustedRecords;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.KafkaFailures;
@@ -7,6 +8,7 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import org.apache.kafka.clients.admin.ShareGroupDescription;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
@@ -137,14 +139,39 @@ final class ShareGroup implements AutoCloseable {
         var options = new ListOffsetsOptions(IsolationLevel.READ_COMMITTED);
         var ends = await(admin.listOffsets(latest, options).all(), "reading the end offsets for");
         return () -> {
-            var spec = new ListShareGroupOffsetsSpec().topicPartitions(partitions);
-            var starts = await(
-                    admin.listShareGroupOffsets(Map.of(id, spec)).partitionsToOffsetInfo(id), "reading the offsets of");
+            var starts = positions(partitions);
             return ends.entrySet().stream().allMatch(end -> {
                 SharePartitionOffsetInfo start = starts.get(end.getKey());
                 return start != null && start.startOffset() >= end.getValue().offset();
             });
         };
+    }
+
+    /** Prints the group's members, and its lag and exhausted records in these partitions. */
+    void printStatus(List<TopicPartition> partitions, PrintStream err) {
+        try {
+            err.println(status(partitions));
+        } catch (CommandFailure unknown) {
+            // The records have been printed, so the command has succeeded.
+            err.println("warning: " + unknown.getMessage());
+        }
+    }
+
+    private String status(List<TopicPartition> partitions) {
+        ShareGroupDescription group = await(admin.describeShareGroups(List.of(id)).all(), "describing").values().iterator().next();
+        long lag = positions(partitions).values().stream()
+                .mapToLong(position -> position == null ? 0 : position.lag().orElse(0L))
+                .sum();
+        Map<TopicPartition, Long> counts = ExhaustedRecords.of(id, group.coordinator(), connect, TIMEOUT_MS);
+        long exhausted = partitions.stream().mapToLong(partition -> counts.getOrDefault(partition, 0L)).sum();
+        return "share group " + id + ": other members " + group.members().size() + ", lag " + lag
+                + ", records that have used up their deliveries " + exhausted;
+    }
+
+    /** The value is null for a partition without a start offset. */
+    private Map<TopicPartition, SharePartitionOffsetInfo> positions(List<TopicPartition> partitions) {
+        var spec = new ListShareGroupOffsetsSpec().topicPartitions(partitions);
+        return await(admin.listShareGroupOffsets(Map.of(id, spec)).partitionsToOffsetInfo(id), "reading the offsets of");
     }
 
     private <T> T await(KafkaFuture<T> future, String operation) {

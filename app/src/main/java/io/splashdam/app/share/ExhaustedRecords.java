@@ -1,0 +1,72 @@
+package io.splashdam.app.share;
+
+import io.splashdam.broker.coordinator.share.ShareState;
+import io.splashdam.shell.BrokerRequests;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ConnectOptions;
+import io.splashdam.shell.KafkaFailures;
+import io.splashdam.shell.TopicOffsets;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.MemberAssignment;
+import org.apache.kafka.clients.admin.MemberDescription;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.ShareGroupDescription;
+import org.apache.kafka.clients.admin.ShareMemberDescription;
+import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData;
+import org.apache.kafka.common.protocol.Message;
+import org.apache.kafka.common.requests.DescribeShareGroupOffsetsRequest;
+
+/**
+ * Reads how many records have used up their deliveries to a share group. Sends the request itself, because Kafka's admin
+ * client drops the tagged field with these numbers.
+ */
+public final class ExhaustedRecords {
+    private ExhaustedRecords() {}
+
+    /** Returns the count for each partition, or no counts if the group's coordinator cannot be reached. */
+    public static Map<TopicPartition, Long> of(String group, Node coordinator, ConnectOptions connect, int timeoutMs) {
+        var data = new DescribeShareGroupOffsetsRequestData()
+                .setGroups(List.of(new DescribeShareGroupOffsetsRequestGroup()
+                        .setGroupId(group)
+                        .setTopics(null)));
+        try (var brokers = new BrokerRequests(connect, timeoutMs)) {
+            var response = (DescribeShareGroupOffsetsResponseData)
+                    brokers.send(coordinator, new DescribeShareGroupOffsetsRequest(data, (short) 0))
+                            .data();
+            Map<TopicPartition, Long> counts = new HashMap<>();
+            for (var topic : response.groups().get(0).topics()) {
+                topic.partitions().stream()
+                        .filter(partition -> partition.errorCode() == 0)
+                        .forEach(partition -> counts.put(
+                                new TopicPartition(topic.topicName(), partition.partitionIndex()),
+                                exhaustedOf(partition)));
+            }
+            return counts;
+        } catch (IOException coordinatorIsGone) {
+            return Map.of();
+        }
+    }
+
+    private static long exhaustedOf(Message partition) {
+        return partition.unknownTaggedFields().stream()
+                .filter(field -> field.tag() == ShareState.EXHAUSTED_TAG)
+                .mapToLong(field -> ByteBuffer.wrap(field.data()).getLong())
+                .sum();
+    }
+}
