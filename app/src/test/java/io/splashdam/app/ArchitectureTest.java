@@ -30,7 +30,8 @@ class ArchitectureTest {
     static final ArchRule commandsDoNotKnowEachOther = slices().matching("io.splashdam.app.(*)..")
             .that(describe(
                     "are not shared",
-                    slice -> !Set.of("layout", "registry", "share", "stopped", "worker").contains(slice.getNamePart(1))))
+                    slice -> !Set.of("layout", "registry", "share", "stopped", "worker")
+                            .contains(slice.getNamePart(1))))
             .should()
             .notDependOnEachOther();
 

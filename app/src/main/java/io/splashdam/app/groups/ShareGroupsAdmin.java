@@ -1,15 +1,11 @@
 package io.splashdam.app.groups;
 
-import io.splashdam.app.share.ExhaustedRecords;
 import io.splashdam.app.groups.GroupRows.Offset;
-import io.splashdam.broker.coordinator.share.ShareState;
-import io.splashdam.shell.BrokerRequests;
+import io.splashdam.app.share.ExhaustedRecords;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.KafkaFailures;
 import io.splashdam.shell.TopicOffsets;
-import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,13 +22,7 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.ShareGroupDescription;
 import org.apache.kafka.clients.admin.ShareMemberDescription;
 import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
-import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
-import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup;
-import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData;
-import org.apache.kafka.common.protocol.Message;
-import org.apache.kafka.common.requests.DescribeShareGroupOffsetsRequest;
 
 /**
  * Reads and changes share groups, for which Kafka has other requests than for all other types. Each method waits for the

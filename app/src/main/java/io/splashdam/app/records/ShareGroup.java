@@ -8,7 +8,6 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import org.apache.kafka.clients.admin.ShareGroupDescription;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
@@ -19,6 +18,7 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.ShareGroupDescription;
 import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.IsolationLevel;
@@ -158,12 +158,18 @@ final class ShareGroup implements AutoCloseable {
     }
 
     private String status(List<TopicPartition> partitions) {
-        ShareGroupDescription group = await(admin.describeShareGroups(List.of(id)).all(), "describing").values().iterator().next();
+        ShareGroupDescription group = await(
+                        admin.describeShareGroups(List.of(id)).all(), "describing")
+                .values()
+                .iterator()
+                .next();
         long lag = positions(partitions).values().stream()
                 .mapToLong(position -> position == null ? 0 : position.lag().orElse(0L))
                 .sum();
         Map<TopicPartition, Long> counts = ExhaustedRecords.of(id, group.coordinator(), connect, TIMEOUT_MS);
-        long exhausted = partitions.stream().mapToLong(partition -> counts.getOrDefault(partition, 0L)).sum();
+        long exhausted = partitions.stream()
+                .mapToLong(partition -> counts.getOrDefault(partition, 0L))
+                .sum();
         return "share group " + id + ": other members " + group.members().size() + ", lag " + lag
                 + ", records that have used up their deliveries " + exhausted;
     }
@@ -171,7 +177,8 @@ final class ShareGroup implements AutoCloseable {
     /** The value is null for a partition without a start offset. */
     private Map<TopicPartition, SharePartitionOffsetInfo> positions(List<TopicPartition> partitions) {
         var spec = new ListShareGroupOffsetsSpec().topicPartitions(partitions);
-        return await(admin.listShareGroupOffsets(Map.of(id, spec)).partitionsToOffsetInfo(id), "reading the offsets of");
+        return await(
+                admin.listShareGroupOffsets(Map.of(id, spec)).partitionsToOffsetInfo(id), "reading the offsets of");
     }
 
     private <T> T await(KafkaFuture<T> future, String operation) {

@@ -133,8 +133,9 @@ final class QueueWorkload implements ComparedWorkload {
 
         @Override
         public String settings() {
-            return crew.count() + (crew.count() == 1 ? " share consumer, " : " share consumers, ") + RECORD_BYTES + " B, " + crew.settings() + ", "
-                    + topic.settings() + (isFlushed ? ", flush.messages=1 for __share_group_state" : "");
+            return crew.count() + (crew.count() == 1 ? " share consumer, " : " share consumers, ") + RECORD_BYTES
+                    + " B, " + crew.settings() + ", " + topic.settings()
+                    + (isFlushed ? ", flush.messages=1 for __share_group_state" : "");
         }
 
         @Override
