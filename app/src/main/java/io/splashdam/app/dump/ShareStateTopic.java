@@ -7,10 +7,11 @@ import io.splashdam.broker.coordinator.share.ShareSnapshot;
 import io.splashdam.broker.coordinator.share.ShareState;
 import io.splashdam.broker.coordinator.share.ShareUpdate;
 import io.splashdam.broker.coordinator.share.StateBatch;
-import io.splashdam.broker.log.PartitionMetadata;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.UUID;
+import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes one record of {@code __share_group_state} into {@code fields}. {@link ShareRecords} describes the format. */
@@ -47,7 +48,7 @@ record ShareStateTopic(Map<String, Object> fields) implements ShareRecords.Visit
     private void addKey(String kind, SharePartitionKey key) {
         fields.put("kind", kind);
         fields.put("group", key.groupId());
-        fields.put("topic_id", PartitionMetadata.encode(key.topicId()));
+        fields.put("topic_id", topicId(key.topicId()));
         fields.put("partition", key.partition());
     }
 
@@ -67,5 +68,10 @@ record ShareStateTopic(Map<String, Object> fields) implements ShareRecords.Visit
         batchFields.put("state", batch.state().name().toLowerCase(Locale.ROOT));
         batchFields.put("delivery_count", batch.deliveryCount());
         return batchFields;
+    }
+
+    /** Returns an id in Kafka's notation. */
+    static String topicId(UUID id) {
+        return new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits()).toString();
     }
 }
