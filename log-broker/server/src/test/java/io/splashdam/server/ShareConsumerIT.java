@@ -146,6 +146,27 @@ class ShareConsumerIT {
     }
 
     @Test
+    void anAbortedTransactionIsSkippedInWholeBatchesHoweverFewRecordsTheWorkerWants() throws Exception {
+        set(ConfigResource.Type.GROUP, GROUP, "share.isolation.level", "read_committed");
+        int aborted = 50_000;
+        try (var producer =
+                producer(Map.of("transactional.id", "writer", "batch.size", 500_000, "linger.ms", 10_000))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            for (int i = 0; i < aborted; i++) {
+                var unused = producer.send(new ProducerRecord<>(TOPIC, "aborted"));
+            }
+            producer.flush();
+            producer.abortTransaction();
+        }
+        produce(1, "job");
+
+        assertThat(acceptUntil(aborted + 2, Map.of("max.poll.records", 1, "share.acquire.mode", "record_limit")))
+                .containsExactly("job");
+        assertThat(Broker.of(splashdam).shareCoordinator().writes()).isLessThan(20);
+    }
+
+    @Test
     void theStartOffsetPassesRecordsThatCompactionHasRemoved() throws Exception {
         try (var worker = worker(Map.of())) {
             produce(3_000, "old");

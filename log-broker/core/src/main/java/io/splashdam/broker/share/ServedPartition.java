@@ -76,7 +76,7 @@ final class ServedPartition {
     /** Returns whether a read of the log would find records that are available. It only compares offsets. */
     boolean hasRecords() {
         SharePartition state = storage.state();
-        if (state == null || leader.isClosed()) {
+        if (state == null || storage.isCheckingForReset() || leader.isClosed()) {
             return false;
         }
         followLogStart(state);
@@ -122,8 +122,8 @@ final class ServedPartition {
             return null;
         }
 
-        Selection selection = state.select(batches, demand, rules);
-        if (!context.memory().budget().admitGrowth(owner, selection.newBytes(), key.groupId())) {
+        Selection selection = select(state, batches, demand, rules);
+        if (selection == null) {
             return null;
         }
         LogSlice records = scan.readVerified(selection.lastOffset());
@@ -138,6 +138,28 @@ final class ServedPartition {
             }
             changed();
         });
+    }
+
+    /**
+     * Returns the records for a member, or null if there is no memory for the first one. If there is not enough for all,
+     * it selects only the first one. Released records need no further memory, and must not wait for the new records
+     * behind them, because only their completion frees memory.
+     */
+    private @Nullable Selection select(
+            SharePartition state, List<LogBatch> batches, Demand demand, DeliveryRules rules) {
+        if (batches.stream().noneMatch(LogBatch::isDeliverable)) {
+            return state.selectToSkip(batches, rules);
+        }
+        Selection wanted = state.select(batches, demand, rules);
+        if (hasMemoryFor(wanted)) {
+            return wanted;
+        }
+        Selection first = state.select(batches, Demand.ONE_RECORD, rules);
+        return hasMemoryFor(first) ? first : null;
+    }
+
+    private boolean hasMemoryFor(Selection selection) {
+        return context.memory().budget().admitGrowth(owner, selection.newBytes(), key.groupId());
     }
 
     /** Applies acknowledgements. The result is completed when they are durable or have failed. */

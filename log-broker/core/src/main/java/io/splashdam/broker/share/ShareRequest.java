@@ -6,6 +6,7 @@ import io.splashdam.broker.share.delivery.Acknowledgement;
 import io.splashdam.broker.share.delivery.Demand;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,7 @@ public record ShareRequest(
      * @param added the partitions that the session includes from now on
      * @param forgotten the partitions that it no longer includes
      * @param maxBytes may be exceeded by the first batch
+     * @param isListenerClosing returns whether the fetch must end at once, without records; must be thread-safe
      */
     public record Fetch(
             List<SharePartitionKey> added,
@@ -51,5 +53,11 @@ public record ShareRequest(
             Demand demand,
             int maxWaitMs,
             int minBytes,
-            int maxBytes) {}
+            int maxBytes,
+            BooleanSupplier isListenerClosing) {
+        /** Returns whether the fetch should wait for records and acquire them. */
+        boolean mayAcquire() {
+            return demand.maxRecords() > 0 && maxBytes > 0 && !isListenerClosing.getAsBoolean();
+        }
+    }
 }

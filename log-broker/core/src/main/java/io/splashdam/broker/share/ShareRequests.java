@@ -85,7 +85,7 @@ final class ShareRequests {
     private CompletionStage<List<ShareResponse.Delivery>> fetch(
             ShareSession session, ShareRequest request, long arrivalMs) {
         ShareRequest.Fetch fetch = request.fetch();
-        if (fetch == null || fetch.demand().maxRecords() <= 0 || fetch.maxBytes() <= 0 || session.isClosed()) {
+        if (fetch == null || session.isClosed() || !fetch.mayAcquire()) {
             return CompletableFuture.completedFuture(List.of());
         }
         var waiting = new WaitingFetch(context, request.memberId(), request.client(), fetch);

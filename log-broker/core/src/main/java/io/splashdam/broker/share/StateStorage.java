@@ -32,7 +32,7 @@ final class StateStorage {
     private @Nullable SharePartition state;
     private ErrorCode loadError = ErrorCode.NONE;
     private boolean isBusy;
-    private boolean isCheckDue;
+    private boolean isCheckingForReset;
     private boolean isClosed;
 
     /** Is completed when the write in flight, or the last one, has ended. */
@@ -122,7 +122,7 @@ final class StateStorage {
     private void activate(SharePartition loaded) {
         state = loaded;
         loadError = ErrorCode.NONE;
-        isCheckDue = false;
+        isCheckingForReset = false;
         lastWrite = CompletableFuture.completedFuture(ErrorCode.NONE);
         events.onLoaded(loaded.startOffset());
     }
@@ -139,8 +139,13 @@ final class StateStorage {
      * deleted while the session of a member that no longer responds kept this state in memory.
      */
     void checkForReset() {
-        isCheckDue = true;
+        isCheckingForReset = true;
         store();
+    }
+
+    /** Returns whether the result of {@link #checkForReset} is outstanding. No records may be delivered meanwhile. */
+    boolean isCheckingForReset() {
+        return isCheckingForReset;
     }
 
     /** Sends the next request to the coordinator, if one is due and none is in flight. */
@@ -149,8 +154,7 @@ final class StateStorage {
         if (current == null || isBusy) {
             return;
         }
-        if (isCheckDue) {
-            isCheckDue = false;
+        if (isCheckingForReset) {
             call(context.persister().readSummary(key), result -> onSummary(current, result));
         } else if (current.hasChange()) {
             lastWrite = nextWrite;
@@ -160,6 +164,7 @@ final class StateStorage {
     }
 
     private void onSummary(SharePartition current, SharePersister.Result result) {
+        isCheckingForReset = false;
         ShareState stored = result.state();
         boolean isReset = stored.stateEpoch() != current.stateEpoch() || stored.startOffset() == ShareState.UNKNOWN;
         if (result.error().isNone() && isReset) {

@@ -8,12 +8,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Represents a fetch that waits in the queues of its partitions. It is answered once: when it has acquired records,
  * when none of its partitions can be served here, or at its deadline. Owned by the share thread.
  */
 final class WaitingFetch {
+    /** The time until a fetch that has found too few bytes reads again. Each attempt reads all of its partitions. */
+    static final int PAUSE_MS = 50;
+
     private final ShareContext context;
     private final String memberId;
     private final ShareRequest.Client client;
@@ -23,6 +27,12 @@ final class WaitingFetch {
     private final List<PartitionQueue> queues = new ArrayList<>();
     private final List<SharePartitionKey> denied = new ArrayList<>();
     private Runnable cancelTimer = () -> {};
+
+    /** When the next attempt may begin. */
+    private long pausedUntilMs = Long.MIN_VALUE;
+
+    /** Cancels the attempt at the end of the pause. Null unless records have arrived during the pause. */
+    private @Nullable Runnable cancelRetry;
 
     WaitingFetch(ShareContext context, String memberId, ShareRequest.Client client, ShareRequest.Fetch request) {
         this.context = context;
@@ -60,7 +70,18 @@ final class WaitingFetch {
 
     /** Acquires records and answers, if there are enough. */
     void tryComplete() {
-        attempt(!isServedHere());
+        if (!isServedHere()) {
+            attempt(true);
+        } else if (context.nowMs() >= pausedUntilMs) {
+            attempt(false);
+        } else if (cancelRetry == null) {
+            cancelRetry = context.thread().schedule(this::retry, pausedUntilMs - context.nowMs());
+        }
+    }
+
+    private void retry() {
+        cancelRetry = null;
+        tryComplete();
     }
 
     private void attempt(boolean isLast) {
@@ -78,8 +99,9 @@ final class WaitingFetch {
         }
         if (isLast || isEnough(offers)) {
             complete(offers);
-        } else {
+        } else if (!offers.isEmpty()) {
             offers.forEach(Offer::decline);
+            pausedUntilMs = context.nowMs() + PAUSE_MS;
         }
     }
 
@@ -137,6 +159,9 @@ final class WaitingFetch {
 
     private void stopWaiting() {
         cancelTimer.run();
+        if (cancelRetry != null) {
+            cancelRetry.run();
+        }
         queues.forEach(queue -> queue.remove(this));
         queues.clear();
     }

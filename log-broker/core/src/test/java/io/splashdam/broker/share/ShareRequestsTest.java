@@ -51,6 +51,7 @@ class ShareRequestsTest {
     private Broker broker;
     private SharePartitionKey key;
     private ShareRequests requests;
+    private boolean isListenerClosing;
 
     @BeforeEach
     void start() throws IOException {
@@ -215,6 +216,20 @@ class ShareRequestsTest {
     }
 
     @Test
+    void aFetchNeitherWaitsNorAcquiresRecordsWhileItsListenerCloses() {
+        Member worker = new Member();
+        var waiting = worker.fetch(1);
+
+        isListenerClosing = true;
+        requests.completeWaitingFetches();
+        var repeated = worker.fetch(1);
+        append(1);
+
+        assertThat(received(waiting)).isEmpty();
+        assertThat(received(repeated)).isEmpty();
+    }
+
+    @Test
     void aResetIsNoticedAlthoughTheSessionOfAHungMemberRemains() {
         append(2);
         Member hung = new Member();
@@ -224,6 +239,17 @@ class ShareRequestsTest {
         var unused = persister.initialize(key, 2, 0);
 
         assertThat(received(new Member().fetch(5))).isEqualTo("0-1 x1");
+    }
+
+    @Test
+    void recordsThatAResetSkipsAreNotDeliveredFromTheStateOfAHungMember() {
+        append(5);
+        Member hung = new Member();
+        hung.fetch(1);
+
+        var unused = persister.initialize(key, 2, 4);
+
+        assertThat(received(new Member().fetch(5))).isEqualTo("4 x1");
     }
 
     @Test
@@ -301,6 +327,45 @@ class ShareRequestsTest {
     }
 
     @Test
+    void withoutMemoryReleasedRecordsAreDeliveredAlthoughNewOnesFollowThem() {
+        append(20);
+        Member worker = new Member();
+        worker.fetch(10);
+        Budget.Ledger others = memory.newLedger();
+        others.add(Owner.named("bob"), memory.limit() / 2);
+        others.add(Owner.named("carol"), memory.limit() / 2);
+
+        worker.acknowledge(0, 9, RELEASE);
+
+        assertThat(received(worker.fetch(500))).isEqualTo("0 x2");
+        others.close();
+    }
+
+    @Test
+    void aFetchThatFoundTooFewBytesDoesNotReadAgainForEachAppend() {
+        var fetch = new Member().fetch(5_000, 1_000);
+        append(1);
+        append(1_000);
+        assertThat(fetch).isNotDone();
+
+        thread.advance(WaitingFetch.PAUSE_MS);
+
+        assertThat(received(fetch)).isEqualTo("0-1000 x1");
+    }
+
+    @Test
+    void aFetchThatFoundTooFewBytesReceivesThemAtItsDeadline() {
+        append(1);
+        var fetch = new Member().fetch(5_000, 1_000);
+        thread.advance(WAIT_MS - 1);
+        assertThat(fetch).isNotDone();
+
+        thread.advance(1);
+
+        assertThat(received(fetch)).isEqualTo("0 x1");
+    }
+
+    @Test
     void requestsMustHaveTheNextEpochOfAnOpenSession() {
         Member worker = new Member();
         worker.epoch = 1;
@@ -359,8 +424,15 @@ class ShareRequestsTest {
         }
 
         CompletableFuture<ShareResponse> fetch(int maxRecords) {
+            return fetch(maxRecords, 1);
+        }
+
+        CompletableFuture<ShareResponse> fetch(int maxRecords, int minBytes) {
             var demand = new Demand(maxRecords, maxRecords, true);
-            return send(Map.of(), new ShareRequest.Fetch(List.of(key), List.of(), demand, WAIT_MS, 1, 1 << 20));
+            return send(
+                    Map.of(),
+                    new ShareRequest.Fetch(
+                            List.of(key), List.of(), demand, WAIT_MS, minBytes, 1 << 20, () -> isListenerClosing));
         }
 
         CompletableFuture<ShareResponse> acknowledge(long first, long last, AcknowledgeType type) {

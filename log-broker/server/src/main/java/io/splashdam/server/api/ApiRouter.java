@@ -81,6 +81,8 @@ public final class ApiRouter implements FrameHandler {
     private final SharedThreads sharedThreads;
     private final RemoteReports reports;
 
+    private volatile boolean isClosing;
+
     /**
      * Creates the classes that implement the APIs of one listener, and passes each the components that it needs.
      *
@@ -118,7 +120,7 @@ public final class ApiRouter implements FrameHandler {
         TopicApis.addTo(table, broker, listener);
         GroupApis.addTo(table, broker, listener, lookup);
         TransactionApis.addTo(table, broker);
-        ShareApis.addTo(table, broker, listener, lookup);
+        ShareApis.addTo(table, broker, listener, lookup, () -> isClosing);
         ConfigApis.addTo(table, broker, listener);
         SecurityApis.addTo(table, broker);
         ClusterApis.addTo(table, broker, listener, apis);
@@ -293,10 +295,11 @@ public final class ApiRouter implements FrameHandler {
     }
 
     /**
-     * Completes all waiting Fetch and ShareFetch requests with the records that are available. To be called before the listener
+     * Completes all waiting Fetch and ShareFetch requests. Later ones do not wait. To be called before the listener
      * closes.
      */
     public void completeWaitingFetches() {
+        isClosing = true;
         fetch.close();
         shares.completeWaitingFetches();
     }

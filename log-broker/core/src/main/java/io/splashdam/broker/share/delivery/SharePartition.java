@@ -93,6 +93,17 @@ public final class SharePartition {
         return new Selector(ranges, log, demand, rules).select(nextOffset(rules), freeLocks(rules));
     }
 
+    /**
+     * Returns a selection that skips whole batches. {@link #select} would skip only as many offsets as the member wants
+     * records, which can be one offset of a large aborted transaction.
+     *
+     * @param log as for {@link #select}, but no batch is deliverable
+     */
+    public Selection selectToSkip(List<LogBatch> log, DeliveryRules rules) {
+        long lastOffset = log.get(log.size() - 1).offsets().last();
+        return new Selection(List.of(), List.of(), List.of(new OffsetRange(nextOffset(rules), lastOffset)), lastOffset);
+    }
+
     /** Locks the selected records for a member until a monotonic time, and archives the skipped offsets. */
     public void acquire(Selection selection, String memberId, long deadlineMs) {
         selection.newBatches().forEach(ranges::cover);

@@ -5,6 +5,7 @@ import io.splashdam.broker.coordinator.share.ShareCoordinator;
 import io.splashdam.server.api.request.AdvertisedListener;
 import io.splashdam.server.api.request.PartitionLookup;
 import io.splashdam.server.api.request.Routes;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.message.DeleteShareGroupStateRequestData;
 import org.apache.kafka.common.message.InitializeShareGroupStateRequestData;
 import org.apache.kafka.common.message.ReadShareGroupStateRequestData;
@@ -17,8 +18,14 @@ import org.apache.kafka.common.message.WriteShareGroupStateRequestData;
 public final class ShareApis {
     private ShareApis() {}
 
-    public static void addTo(Routes routes, Broker broker, AdvertisedListener listener, PartitionLookup lookup) {
-        routes.add(78, ShareFetchRequestData.class, new ShareFetch(broker.shares(), lookup, listener));
+    public static void addTo(
+            Routes routes,
+            Broker broker,
+            AdvertisedListener listener,
+            PartitionLookup lookup,
+            BooleanSupplier isListenerClosing) {
+        routes.add(
+                78, ShareFetchRequestData.class, new ShareFetch(broker.shares(), lookup, listener, isListenerClosing));
         routes.add(79, ShareAcknowledgeRequestData.class, new ShareAcknowledge(broker.shares(), lookup, listener));
 
         ShareCoordinator coordinator = broker.shareCoordinator();

@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.message.ShareFetchResponseData;
@@ -49,11 +50,17 @@ final class ShareFetch implements RequestHandler<ShareFetchRequestData> {
     private final SharePartitions shares;
     private final PartitionLookup lookup;
     private final AdvertisedListener listener;
+    private final BooleanSupplier isListenerClosing;
 
-    ShareFetch(SharePartitions shares, PartitionLookup lookup, AdvertisedListener listener) {
+    ShareFetch(
+            SharePartitions shares,
+            PartitionLookup lookup,
+            AdvertisedListener listener,
+            BooleanSupplier isListenerClosing) {
         this.shares = shares;
         this.lookup = lookup;
         this.listener = listener;
+        this.isListenerClosing = isListenerClosing;
     }
 
     @Override
@@ -111,8 +118,9 @@ final class ShareFetch implements RequestHandler<ShareFetchRequestData> {
                 lookup.config().current().fetch().maxBytes(), context.throttle().maxFetchBytes());
         int maxBytes = Math.min(request.maxBytes(), Math.max(1, allowedBytes));
         var demand = new Demand(request.maxRecords(), request.batchSize(), request.shareAcquireMode() == RECORD_LIMIT);
+        int minBytes = Math.min(request.minBytes(), maxBytes);
         return new ShareRequest.Fetch(
-                added, forgotten, demand, request.maxWaitMs(), Math.min(request.minBytes(), maxBytes), maxBytes);
+                added, forgotten, demand, request.maxWaitMs(), minBytes, maxBytes, isListenerClosing);
     }
 
     private static ShareFetchResponseData failed(ErrorCode error) {
