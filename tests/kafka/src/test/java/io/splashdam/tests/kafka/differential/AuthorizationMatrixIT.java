@@ -40,6 +40,7 @@ class AuthorizationMatrixIT {
             "Fetch.*abortedTransactions(; absent; null|.count; 0; absent)",
             "Fetch as replica; .*(errorCode; 6; 0|currentLeader.*|(Watermark|Offset); -1; .*|records; ; .*)",
             "CreateTopics; .*(configs.count; 37; 38|durability.*|min.insync.replicas].configSource; 3; 5|topicId; <an id>; none)",
+            "AlterShareGroupOffsets; responses\\[secret].topicId; <an id>; none",
             "DescribeProducers; .*activeProducers.*",
             "DescribeQuorum; .*(listeners|logEndOffset|highWatermark).*",
             "ListConfigResources; .*resourceType; [48]; [48]");
@@ -147,6 +148,7 @@ class AuthorizationMatrixIT {
                 "super.users=User:root;User:ANONYMOUS",
                 "log.retention.ms=-1",
                 "offsets.topic.num.partitions=4",
+                "share.coordinator.state.topic.num.partitions=4",
                 "transaction.state.log.num.partitions=4");
     }
 
@@ -167,6 +169,7 @@ class AuthorizationMatrixIT {
             AccessCase.TOPICS.forEach(this::create);
             root.awaitCoordinator("open", "secret");
             root.awaitProducerIds();
+            ShareStateSteps.awaitCoordinators(root, root.idOf("open"));
             AccessCase.TOPICS.forEach(root::awaitTransactions);
         }
 
