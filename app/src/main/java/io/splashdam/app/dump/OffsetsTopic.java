@@ -1,7 +1,6 @@
 package io.splashdam.app.dump;
 
 import io.splashdam.broker.coordinator.SchemaReader;
-import io.splashdam.broker.log.PartitionMetadata;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -164,7 +163,7 @@ final class OffsetsTopic {
             case 13 ->
                 fields.put(
                         "partitions",
-                        in.structures(() -> PartitionMetadata.encode(in.uuid()) + ":" + in.array(in::int32)));
+                        in.structures(() -> ShareStateTopic.topicId(in.uuid()) + ":" + in.array(in::int32)));
             case 15 -> {
                 fields.put("initializing", in.structures(() -> topicName(in) + ":" + in.array(in::int32)));
                 fields.put("initialized", in.structures(() -> topicName(in) + ":" + in.array(in::int32)));
