@@ -12,6 +12,7 @@ import io.splashdam.broker.coordinator.share.SharePartitionKey;
 import io.splashdam.broker.coordinator.share.SharePersister;
 import io.splashdam.broker.coordinator.share.ShareState;
 import io.splashdam.broker.coordinator.share.StateBatch;
+import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.log.disk.MemoryDisk;
 import io.splashdam.broker.partition.Partition;
 import java.io.IOException;
@@ -50,7 +51,7 @@ class ShareStateIT {
         assertThat(stateTopic()).isNull();
         assertThat(broker.supervisor().threadNames()).doesNotContain(THREAD);
 
-        assertThat(join(persister.initialize(key("workers"), 1, 7))).isEqualTo(ErrorCode.NONE);
+        assertThat(join(persister.initialize(key("workers"), 1, 7, Owner.NONE))).isEqualTo(ErrorCode.NONE);
 
         assertThat(stateTopic().isInternal()).isTrue();
         assertThat(broker.supervisor().threadNames()).contains(THREAD);
@@ -59,7 +60,7 @@ class ShareStateIT {
     @Test
     void stateAndFencesSurviveARestart() throws IOException {
         start();
-        join(persister.initialize(key("workers"), 2, 0));
+        join(persister.initialize(key("workers"), 2, 0, Owner.NONE));
         join(persister.read(key("workers"), 5));
         ShareState change = new ShareState(2, 10, 3, 4, List.of(new StateBatch(12, 14, ACKNOWLEDGED, 1)));
         assertThat(join(persister.write(key("workers"), 5, change))).isEqualTo(ErrorCode.NONE);
@@ -78,9 +79,9 @@ class ShareStateIT {
         settings.put("share.coordinator.state.topic.prune.interval.ms", "1");
         settings.put("share.coordinator.cold.partition.snapshot.interval.ms", "1");
         start();
-        join(persister.initialize(key("idle"), 1, 7));
-        join(persister.initialize(key("deleted"), 1, 8));
-        join(persister.initialize(key("busy"), 1, 0));
+        join(persister.initialize(key("idle"), 1, 7, Owner.NONE));
+        join(persister.initialize(key("deleted"), 1, 8, Owner.NONE));
+        join(persister.initialize(key("busy"), 1, 0, Owner.NONE));
         join(persister.delete(key("deleted")));
 
         for (int offset = 1; offset <= 200; offset++) {
@@ -98,7 +99,7 @@ class ShareStateIT {
     @Test
     void aDeletedTopicLosesItsState() throws IOException {
         start();
-        join(persister.initialize(key("workers"), 1, 0));
+        join(persister.initialize(key("workers"), 1, 0, Owner.NONE));
         assertThat(broker.budgets().shareState().used()).isPositive();
 
         join(broker.topics().delete("jobs"));
@@ -111,16 +112,39 @@ class ShareStateIT {
     void aGroupAtItsLimitCanStillAdvanceAndLeavesRoomForOthers() throws IOException {
         settings.put("share.coordinator.state.max.bytes", "20000");
         start();
-        join(persister.initialize(key("greedy"), 1, 0));
+        join(persister.initialize(key("greedy"), 1, 0, Owner.NONE));
         assertThat(join(persister.write(key("greedy"), 0, everyOtherRecord(300))))
                 .isEqualTo(ErrorCode.NONE);
 
         assertThat(join(persister.write(key("greedy"), 0, everyOtherRecord(400))))
                 .isEqualTo(ErrorCode.POLICY_VIOLATION);
 
-        assertThat(join(persister.initialize(key("modest"), 1, 0))).isEqualTo(ErrorCode.NONE);
+        assertThat(join(persister.initialize(key("modest"), 1, 0, Owner.NONE))).isEqualTo(ErrorCode.NONE);
         assertThat(join(persister.write(key("greedy"), 0, startAt(1_000)))).isEqualTo(ErrorCode.NONE);
         assertThat(broker.budgets().shareState().used()).isLessThan(1_000);
+    }
+
+    @Test
+    void aUserGetsOneShareForAllGroupsAlsoAfterPruningAndARestart() throws IOException {
+        settings.put("share.coordinator.state.max.bytes", "20000");
+        settings.put("share.coordinator.state.topic.prune.interval.ms", "1");
+        settings.put("share.coordinator.cold.partition.snapshot.interval.ms", "1");
+        start();
+        Owner eve = Owner.named("User:eve");
+        int groups = 0;
+        while (join(persister.initialize(key("group-" + groups), 1, 0, eve)).isNone()) {
+            groups++;
+        }
+        for (int offset = 1; offset <= groups; offset++) {
+            join(persister.write(key("group-0"), 0, startAt(offset)));
+        }
+        await().until(() -> broker.partitions().leader(stateTopic().id(), 0).startOffset() > 0);
+
+        restart();
+
+        assertThat(join(persister.initialize(key("one more"), 1, 0, eve))).isEqualTo(ErrorCode.POLICY_VIOLATION);
+        assertThat(join(persister.initialize(key("of bob"), 1, 0, Owner.named("User:bob"))))
+                .isEqualTo(ErrorCode.NONE);
     }
 
     private static ShareState everyOtherRecord(int count) {

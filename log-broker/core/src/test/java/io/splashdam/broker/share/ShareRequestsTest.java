@@ -155,7 +155,7 @@ class ShareRequestsTest {
     @Test
     void theFirstStartOffsetIsStoredBeforeARecordIsDelivered() {
         append(3);
-        var unused = persister.initialize(key, 1, ShareState.UNKNOWN);
+        var unused = persister.initialize(key, 1, ShareState.UNKNOWN, Owner.NONE);
         persister.holdsWrites = true;
 
         var fetch = new Member().fetch(5);
@@ -221,7 +221,7 @@ class ShareRequestsTest {
         hung.fetch(2);
         hung.acknowledge(0, 1, ACCEPT);
 
-        var unused = persister.initialize(key, 2, 0);
+        var unused = persister.initialize(key, 2, 0, Owner.NONE);
 
         assertThat(received(new Member().fetch(5))).isEqualTo("0-1 x1");
     }

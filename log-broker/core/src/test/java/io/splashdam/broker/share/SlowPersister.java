@@ -5,6 +5,7 @@ import io.splashdam.broker.coordinator.share.SharePartitionKey;
 import io.splashdam.broker.coordinator.share.SharePersister;
 import io.splashdam.broker.coordinator.share.ShareState;
 import io.splashdam.broker.coordinator.share.StateBatch;
+import io.splashdam.broker.limit.Owner;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -24,7 +25,7 @@ final class SlowPersister implements SharePersister {
     private record Write(ShareState change, CompletableFuture<ErrorCode> result) {}
 
     @Override
-    public CompletionStage<ErrorCode> initialize(SharePartitionKey key, int stateEpoch, long startOffset) {
+    public CompletionStage<ErrorCode> initialize(SharePartitionKey key, int stateEpoch, long startOffset, Owner owner) {
         byOffset.clear();
         summary = new ShareState(stateEpoch, startOffset, 0, 0, List.of());
         return CompletableFuture.completedFuture(ErrorCode.NONE);

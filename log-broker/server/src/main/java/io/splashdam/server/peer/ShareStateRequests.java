@@ -4,6 +4,8 @@ import io.splashdam.broker.coordinator.share.ShareState;
 import io.splashdam.broker.coordinator.share.StateBatch;
 import io.splashdam.broker.coordinator.share.StateRequest;
 import io.splashdam.server.wire.ExhaustedField;
+import io.splashdam.server.wire.TaggedFields;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -103,16 +105,22 @@ final class ShareStateRequests {
         byTopic.forEach((id, requests) -> {
             var topic = new InitializeShareGroupStateRequestData.InitializeStateData().setTopicId(id);
             for (StateRequest each : requests) {
-                var initialize = (StateRequest.Initialize) each;
-                topic.partitions()
-                        .add(new InitializeShareGroupStateRequestData.PartitionData()
-                                .setPartition(each.key().partition())
-                                .setStateEpoch(initialize.stateEpoch())
-                                .setStartOffset(initialize.startOffset()));
+                topic.partitions().add(partitionOf((StateRequest.Initialize) each));
             }
             message.topics().add(topic);
         });
         return message;
+    }
+
+    private static InitializeShareGroupStateRequestData.PartitionData partitionOf(StateRequest.Initialize request) {
+        var partition = new InitializeShareGroupStateRequestData.PartitionData()
+                .setPartition(request.key().partition())
+                .setStateEpoch(request.stateEpoch())
+                .setStartOffset(request.startOffset());
+        byte[] ownerId =
+                ByteBuffer.allocate(Long.BYTES).putLong(request.owner().id()).array();
+        TaggedFields.add(partition, StateRequest.Initialize.OWNER_TAG, ownerId);
+        return partition;
     }
 
     private static ApiMessage deleteState(String groupId, Map<Uuid, List<StateRequest>> byTopic) {

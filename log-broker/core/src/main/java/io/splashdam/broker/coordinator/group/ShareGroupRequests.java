@@ -146,7 +146,7 @@ public final class ShareGroupRequests {
     private CompletionStage<ErrorCode> persist(StateChange change, SharePartitionKey key, long startOffset) {
         return change.isDeletion()
                 ? persister.delete(key)
-                : persister.initialize(key, change.stateEpoch(), startOffset);
+                : persister.initialize(key, change.stateEpoch(), startOffset, owner);
     }
 
     private CompletionStage<Changed> complete(

@@ -9,6 +9,7 @@ import io.splashdam.broker.coordinator.share.SharePartitionKey;
 import io.splashdam.broker.coordinator.share.SharePersister;
 import io.splashdam.broker.coordinator.share.ShareState;
 import io.splashdam.broker.coordinator.share.StateRequest;
+import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.supervision.RepeatLog;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -63,8 +64,9 @@ public final class ShareStateRouter implements SharePersister {
     }
 
     @Override
-    public CompletionStage<ErrorCode> initialize(SharePartitionKey key, int stateEpoch, long startOffset) {
-        return send(new StateRequest.Initialize(key, stateEpoch, startOffset)).thenApply(Result::error);
+    public CompletionStage<ErrorCode> initialize(SharePartitionKey key, int stateEpoch, long startOffset, Owner owner) {
+        return send(new StateRequest.Initialize(key, stateEpoch, startOffset, owner))
+                .thenApply(Result::error);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.splashdam.broker.coordinator.share;
 
 import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.limit.Owner;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -28,8 +29,13 @@ public interface SharePersister {
         }
     }
 
-    /** Creates or resets the state, for the group coordinator. The start offset may be {@link ShareState#UNKNOWN}. */
-    CompletionStage<ErrorCode> initialize(SharePartitionKey key, int stateEpoch, long startOffset);
+    /**
+     * Creates or resets the state, for the group coordinator.
+     *
+     * @param startOffset may be {@link ShareState#UNKNOWN}
+     * @param owner the user for whom a new state is counted
+     */
+    CompletionStage<ErrorCode> initialize(SharePartitionKey key, int stateEpoch, long startOffset, Owner owner);
 
     /**
      * Reads the state for the leader of the partition, and fences the leaders of earlier epochs. The result has no

@@ -3,6 +3,7 @@ package io.splashdam.broker.coordinator.share;
 import io.splashdam.broker.coordinator.CoordinatorRecord;
 import io.splashdam.broker.coordinator.SchemaReader;
 import io.splashdam.broker.coordinator.SchemaWriter;
+import io.splashdam.broker.limit.Owner;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -37,7 +38,7 @@ public final class ShareRecords {
 
     private ShareRecords() {}
 
-    static CoordinatorRecord of(SharePartitionKey key, ShareSnapshot snapshot) {
+    static CoordinatorRecord of(SharePartitionKey key, ShareSnapshot snapshot, Owner owner) {
         ShareState state = snapshot.state();
         SchemaWriter value = new SchemaWriter()
                 .int16(VERSION)
@@ -47,7 +48,7 @@ public final class ShareRecords {
                 .int64(state.startOffset())
                 .int64(snapshot.createWallMs())
                 .int64(snapshot.writeWallMs());
-        return new CoordinatorRecord(key(SNAPSHOT, key), finish(value, state));
+        return new CoordinatorRecord(key(SNAPSHOT, key), finish(value, state), owner);
     }
 
     static CoordinatorRecord of(SharePartitionKey key, ShareUpdate update) {

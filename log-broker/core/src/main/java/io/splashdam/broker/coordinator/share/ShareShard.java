@@ -13,6 +13,7 @@ import io.splashdam.broker.coordinator.PendingRequest;
 import io.splashdam.broker.coordinator.share.SharePersister.Result;
 import io.splashdam.broker.coordinator.share.ShareStore.Entry;
 import io.splashdam.broker.limit.Budget;
+import io.splashdam.broker.limit.Owner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -81,7 +82,7 @@ final class ShareShard implements CoordinatorShard {
             return Outcome.of(refusal);
         }
         ShareState next = entry.state().with(write.change());
-        if (!store.admitChange(write.key(), entry.state(), next)) {
+        if (!store.admitChange(write.key(), entry, next)) {
             return Outcome.of(ErrorCode.POLICY_VIOLATION);
         }
         int leaderEpoch = entry.current().leaderEpoch();
@@ -133,7 +134,7 @@ final class ShareShard implements CoordinatorShard {
     private static CoordinatorRecord snapshot(
             SharePartitionKey key, Entry entry, int leaderEpoch, ShareState next, long wallMs) {
         int epoch = entry.current().snapshotEpoch() + 1;
-        return ShareRecords.of(key, new ShareSnapshot(epoch, leaderEpoch, next, wallMs, wallMs));
+        return ShareRecords.of(key, new ShareSnapshot(epoch, leaderEpoch, next, wallMs, wallMs), entry.owner());
     }
 
     private static CoordinatorRecord update(
@@ -150,13 +151,15 @@ final class ShareShard implements CoordinatorShard {
         if (!exists(request.key())) {
             return Outcome.of(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         }
-        if (entry == null && !store.admitNew(request.key())) {
+        if (entry == null && !store.admitNew(request.key(), request.owner())) {
             return Outcome.of(ErrorCode.POLICY_VIOLATION);
         }
         int completeCount = request.startOffset() == ShareState.UNKNOWN ? ShareState.UNKNOWN : 0;
         ShareState state = new ShareState(request.stateEpoch(), request.startOffset(), completeCount, 0, List.of());
         int epoch = entry == null ? 0 : entry.current().snapshotEpoch() + 1;
-        return Outcome.written(ShareRecords.of(request.key(), new ShareSnapshot(epoch, 0, state, wallMs, wallMs)));
+        Owner owner = entry == null ? request.owner() : entry.owner();
+        return Outcome.written(
+                ShareRecords.of(request.key(), new ShareSnapshot(epoch, 0, state, wallMs, wallMs), owner));
     }
 
     private static Outcome summarize(Entry entry) {
@@ -185,7 +188,12 @@ final class ShareShard implements CoordinatorShard {
     @Override
     public void replay(CoordinatorRecord record, ClockReading now) {
         pruning.onRecord();
-        ShareRecords.decode(record, store);
+        store.replay(record);
+    }
+
+    @Override
+    public Owner ownerOf(CoordinatorRecord record) {
+        return record.owner();
     }
 
     @Override
@@ -206,7 +214,7 @@ final class ShareShard implements CoordinatorShard {
         List<CoordinatorRecord> snapshots = new ArrayList<>();
         store.all()
                 .forEach((key, entry) ->
-                        snapshots.add(ShareRecords.of(key, entry.current().repeatedAt(now.wallMs()))));
+                        snapshots.add(ShareRecords.of(key, entry.current().repeatedAt(now.wallMs()), entry.owner())));
         return new Decision(snapshots, List.of(), List.of(new DeleteEarlierRecords()), null);
     }
 

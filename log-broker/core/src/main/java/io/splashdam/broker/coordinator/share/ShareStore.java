@@ -1,5 +1,6 @@
 package io.splashdam.broker.coordinator.share;
 
+import io.splashdam.broker.coordinator.CoordinatorRecord;
 import io.splashdam.broker.coordinator.GroupMemory;
 import io.splashdam.broker.limit.Budget;
 import io.splashdam.broker.limit.Owner;
@@ -12,9 +13,10 @@ import org.jspecify.annotations.Nullable;
  * Holds the share partitions of one shard, and counts their memory. It changes only by replaying records. Owned by its
  * {@link ShareShard}.
  *
- * <p>The coordinator does not know the users of a group, so each group has its own share of the budget.
+ * <p>A share partition counts for the user who caused its initialization. Kafka's brokers do not name that user, so the
+ * group then has a share of its own.
  */
-final class ShareStore implements ShareRecords.Visitor {
+final class ShareStore {
     /** The estimated size of the objects of a share partition, without its group id and its batches. */
     private static final int PARTITION_BYTES = 320;
 
@@ -30,12 +32,18 @@ final class ShareStore implements ShareRecords.Visitor {
      *
      * @param highestLeaderEpoch fences earlier leaders. Unlike the epoch in the snapshot, it survives a reset
      * @param updates the number of updates since a snapshot was last due
+     * @param owner is stored with each snapshot
      */
-    record Entry(ShareSnapshot current, int highestLeaderEpoch, int updates) {
-        private static final Entry NONE = new Entry(ShareSnapshot.NONE, 0, 0);
+    record Entry(ShareSnapshot current, int highestLeaderEpoch, int updates, Owner owner) {
+        private static final Entry NONE = new Entry(ShareSnapshot.NONE, 0, 0, Owner.NONE);
 
         ShareState state() {
             return current.state();
+        }
+
+        private Entry next(ShareSnapshot snapshot, int newUpdates, Owner newOwner) {
+            int leaderEpoch = Math.max(highestLeaderEpoch, snapshot.leaderEpoch());
+            return new Entry(snapshot, leaderEpoch, newUpdates, newOwner);
         }
     }
 
@@ -58,59 +66,68 @@ final class ShareStore implements ShareRecords.Visitor {
     }
 
     /** Returns whether there is room for another share partition. */
-    boolean admitNew(SharePartitionKey key) {
-        return ledger.budget().admit(ownerOf(key), sizeBytes(key, Entry.NONE), key.groupId());
+    boolean admitNew(SharePartitionKey key, Owner owner) {
+        return ledger.budget().admit(accountOf(key, owner), sizeBytes(key, Entry.NONE), key.groupId());
     }
 
     /** Returns whether there is room for the next state of a share partition. */
-    boolean admitChange(SharePartitionKey key, ShareState current, ShareState next) {
-        long added = next.batches().size() - current.batches().size();
+    boolean admitChange(SharePartitionKey key, Entry entry, ShareState next) {
+        long added = next.batches().size() - entry.state().batches().size();
         if (added <= 0) {
             return true;
         }
         return next.batches().size() <= MAX_BATCHES
-                && ledger.budget().admitGrowth(ownerOf(key), added * StateBatch.HEAP_BYTES, key.groupId());
+                && ledger.budget()
+                        .admitGrowth(accountOf(key, entry.owner()), added * StateBatch.HEAP_BYTES, key.groupId());
     }
 
-    @Override
-    public void onSnapshot(SharePartitionKey key, @Nullable ShareSnapshot snapshot) {
-        if (snapshot == null) {
-            count(key, entries.remove(key), null);
-            return;
-        }
+    void replay(CoordinatorRecord record) {
+        ShareRecords.decode(record, new ShareRecords.Visitor() {
+            @Override
+            public void onSnapshot(SharePartitionKey key, @Nullable ShareSnapshot snapshot) {
+                if (snapshot == null) {
+                    count(key, entries.remove(key), -1);
+                } else {
+                    applySnapshot(key, snapshot, record.owner());
+                }
+            }
+
+            @Override
+            public void onUpdate(SharePartitionKey key, ShareUpdate update) {
+                applyUpdate(key, update);
+            }
+        });
+    }
+
+    private void applySnapshot(SharePartitionKey key, ShareSnapshot snapshot, Owner owner) {
         Entry before = entries.getOrDefault(key, Entry.NONE);
-        put(key, before, snapshot, isSnapshotDue(before) ? 0 : before.updates());
+        put(key, before.next(snapshot, isSnapshotDue(before) ? 0 : before.updates(), owner));
     }
 
     /** A pruned log can begin with updates. The snapshot or tombstone of their key follows. */
-    @Override
-    public void onUpdate(SharePartitionKey key, ShareUpdate update) {
+    private void applyUpdate(SharePartitionKey key, ShareUpdate update) {
         Entry before = entries.getOrDefault(key, Entry.NONE);
-        put(key, before, before.current().with(update), before.updates() + 1);
+        put(key, before.next(before.current().with(update), before.updates() + 1, before.owner()));
     }
 
-    private void put(SharePartitionKey key, Entry before, ShareSnapshot current, int updates) {
-        Entry next = new Entry(current, Math.max(before.highestLeaderEpoch(), current.leaderEpoch()), updates);
-        count(key, entries.put(key, next), next);
+    private void put(SharePartitionKey key, Entry next) {
+        count(key, entries.put(key, next), -1);
+        count(key, next, 1);
     }
 
-    private void count(SharePartitionKey key, @Nullable Entry before, @Nullable Entry after) {
-        long added = sizeBytes(key, after) - sizeBytes(key, before);
-        if (added != 0) {
-            ledger.add(ownerOf(key), added);
+    private void count(SharePartitionKey key, @Nullable Entry entry, int sign) {
+        if (entry != null) {
+            ledger.add(accountOf(key, entry.owner()), sign * sizeBytes(key, entry));
         }
     }
 
-    private static long sizeBytes(SharePartitionKey key, @Nullable Entry entry) {
-        if (entry == null) {
-            return 0;
-        }
+    private static long sizeBytes(SharePartitionKey key, Entry entry) {
         long batchBytes = (long) StateBatch.HEAP_BYTES * entry.state().batches().size();
         return PARTITION_BYTES + GroupMemory.bytesOf(key.groupId()) + batchBytes;
     }
 
-    private static Owner ownerOf(SharePartitionKey key) {
-        return Owner.named("Group:" + key.groupId());
+    private static Owner accountOf(SharePartitionKey key, Owner owner) {
+        return owner.isNone() ? Owner.named("Group:" + key.groupId()) : owner;
     }
 
     /** Releases the memory in the budget. */

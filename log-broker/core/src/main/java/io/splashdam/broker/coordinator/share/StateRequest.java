@@ -1,5 +1,7 @@
 package io.splashdam.broker.coordinator.share;
 
+import io.splashdam.broker.limit.Owner;
+
 /** Represents a request to the share coordinator for one share partition. {@link SharePersister} describes them. */
 public sealed interface StateRequest {
     /** The estimated size of the objects of a request, without its group id and its batches. */
@@ -19,7 +21,10 @@ public sealed interface StateRequest {
     }
 
     /** Creates or resets a state. */
-    record Initialize(SharePartitionKey key, int stateEpoch, long startOffset) implements StateRequest {
+    record Initialize(SharePartitionKey key, int stateEpoch, long startOffset, Owner owner) implements StateRequest {
+        /** The tag of the field with the id of the owner, which has eight bytes. Kafka ignores it. */
+        public static final int OWNER_TAG = 21_331;
+
         @Override
         public boolean isValid() {
             return stateEpoch >= 0;

@@ -4,6 +4,7 @@ import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.coordinator.share.SharePartitionKey;
 import io.splashdam.broker.coordinator.share.SharePersister;
 import io.splashdam.broker.coordinator.share.ShareState;
+import io.splashdam.broker.limit.Owner;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +23,7 @@ public final class ManualPersister implements SharePersister {
     record Call(SharePartitionKey key, @Nullable ShareState state, CompletableFuture<ErrorCode> result) {}
 
     @Override
-    public CompletionStage<ErrorCode> initialize(SharePartitionKey key, int stateEpoch, long startOffset) {
+    public CompletionStage<ErrorCode> initialize(SharePartitionKey key, int stateEpoch, long startOffset, Owner owner) {
         return queue(key, new ShareState(stateEpoch, startOffset, 0, 0, List.of()));
     }
 

@@ -16,6 +16,7 @@ import io.splashdam.broker.coordinator.share.SharePersister.Result;
 import io.splashdam.broker.coordinator.share.ShareState;
 import io.splashdam.broker.coordinator.share.StateBatch;
 import io.splashdam.broker.coordinator.share.StateRequest;
+import io.splashdam.broker.limit.Owner;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -174,7 +175,7 @@ class ShareStateInAClusterTest {
 
     private void initializeHere() {
         node.elect(STATE, 1);
-        assertThat(node.answer(persister.initialize(key, 1, 0))).isEqualTo(ErrorCode.NONE);
+        assertThat(node.answer(persister.initialize(key, 1, 0, Owner.NONE))).isEqualTo(ErrorCode.NONE);
     }
 
     private static ShareState accepted(long offset) {

@@ -13,6 +13,7 @@ import io.splashdam.broker.coordinator.Decision;
 import io.splashdam.broker.coordinator.PendingRequest;
 import io.splashdam.broker.coordinator.share.SharePersister.Result;
 import io.splashdam.broker.limit.Budget;
+import io.splashdam.broker.limit.Owner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -117,7 +118,7 @@ class ShareShardAgainstKafkaTest {
     void kafkaIgnoresTheExhaustedCount() {
         SharePartitionKey key = new SharePartitionKey("workers", TOPIC.id(), 0);
         OurShard ours = new OurShard();
-        ours.handle(new StateRequest.Initialize(key, 1, 0));
+        ours.handle(new StateRequest.Initialize(key, 1, 0, Owner.NONE));
         ours.handle(new StateRequest.Write(key, 0, new ShareState(1, 9, 0, 3, List.of())));
         KafkaShareShard kafka = new KafkaShareShard(SETTINGS, IMAGE);
 
@@ -153,7 +154,8 @@ class ShareShardAgainstKafkaTest {
         int stateEpoch = step / 30 + random.nextInt(2);
         int kind = random.nextInt(40);
         if (kind < 3) {
-            return new StateRequest.Initialize(key, stateEpoch, random.nextBoolean() ? ShareState.UNKNOWN : step);
+            return new StateRequest.Initialize(
+                    key, stateEpoch, random.nextBoolean() ? ShareState.UNKNOWN : step, Owner.NONE);
         }
         if (kind < 4) {
             return new StateRequest.Delete(key);

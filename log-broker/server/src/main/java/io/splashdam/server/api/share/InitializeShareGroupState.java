@@ -2,8 +2,11 @@ package io.splashdam.server.api.share;
 
 import io.splashdam.broker.coordinator.share.ShareCoordinator;
 import io.splashdam.broker.coordinator.share.StateRequest;
+import io.splashdam.broker.limit.Owner;
 import io.splashdam.server.api.request.RequestContext;
 import io.splashdam.server.api.request.RequestHandler;
+import io.splashdam.server.wire.TaggedFields;
+import java.nio.ByteBuffer;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.InitializeShareGroupStateRequestData;
 import org.apache.kafka.common.message.InitializeShareGroupStateRequestData.InitializeStateData;
@@ -30,7 +33,7 @@ record InitializeShareGroupState(ShareCoordinator coordinator)
                 calls.add(
                         topic.topicId(),
                         each.partition(),
-                        key -> new StateRequest.Initialize(key, each.stateEpoch(), each.startOffset()));
+                        key -> new StateRequest.Initialize(key, each.stateEpoch(), each.startOffset(), ownerOf(each)));
             }
         }
         return calls.results(
@@ -38,6 +41,13 @@ record InitializeShareGroupState(ShareCoordinator coordinator)
                         (id, partitions) ->
                                 new InitializeStateResult().setTopicId(id).setPartitions(partitions))
                 .thenApply(new InitializeShareGroupStateResponseData()::setResults);
+    }
+
+    private static Owner ownerOf(PartitionData partition) {
+        return TaggedFields.find(partition, StateRequest.Initialize.OWNER_TAG)
+                .filter(field -> field.length == Long.BYTES)
+                .map(field -> Owner.stored(ByteBuffer.wrap(field).getLong(), 0))
+                .orElse(Owner.NONE);
     }
 
     private static PartitionResult encode(StateCalls.PartitionResult from) {
