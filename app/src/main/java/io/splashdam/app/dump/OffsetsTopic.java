@@ -1,11 +1,10 @@
 package io.splashdam.app.dump;
 
 import io.splashdam.broker.coordinator.SchemaReader;
+import io.splashdam.broker.log.PartitionMetadata;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
-import io.splashdam.broker.log.PartitionMetadata;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -162,7 +161,10 @@ final class OffsetsTopic {
                 fields.put("host", in.string());
                 fields.put("topics", in.strings());
             }
-            case 13 -> fields.put("partitions", in.structures(() -> PartitionMetadata.encode(in.uuid()) + ":" + in.array(in::int32)));
+            case 13 ->
+                fields.put(
+                        "partitions",
+                        in.structures(() -> PartitionMetadata.encode(in.uuid()) + ":" + in.array(in::int32)));
             case 15 -> {
                 fields.put("initializing", in.structures(() -> topicName(in) + ":" + in.array(in::int32)));
                 fields.put("initialized", in.structures(() -> topicName(in) + ":" + in.array(in::int32)));

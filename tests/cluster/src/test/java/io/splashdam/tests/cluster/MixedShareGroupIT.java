@@ -1,10 +1,15 @@
 package io.splashdam.tests.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.splashdam.broker.cluster.ClusterImage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -19,6 +24,7 @@ class MixedShareGroupIT extends ClusterFixture {
     private static final String GROUPS = ClusterImage.OFFSETS_TOPIC;
     private static final String STATE = ClusterImage.SHARE_STATE_TOPIC;
     private static final String JOBS = ShareJobs.TOPIC;
+    private static final TopicPartition FIRST = new TopicPartition(JOBS, 0);
 
     /** Each move changes the broker of one topic. Together they pass through all eight placements, and return. */
     private static final List<String> MOVES = List.of(STATE, JOBS, STATE, GROUPS, STATE, JOBS, STATE, GROUPS);
@@ -47,6 +53,34 @@ class MixedShareGroupIT extends ClusterFixture {
             }
             jobs.verify();
         }
+        MixedCoordinatorsIT.moveLeaders(cluster, STATE, firstBroker == KAFKA ? SPLASHDAM : KAFKA);
+        assertThatTheOtherBrokerResetsAndDeletesTheState();
+    }
+
+    private void assertThatTheOtherBrokerResetsAndDeletesTheState() {
+        Eventually.get(
+                "the workers have left, and the offset is reset",
+                () -> cluster.admin()
+                        .alterShareGroupOffsets(ShareJobs.GROUP, Map.of(FIRST, 7L))
+                        .all());
+        assertThat(firstOffset().startOffset()).isEqualTo(7);
+
+        Eventually.get(
+                "the group is deleted",
+                () -> cluster.admin()
+                        .deleteShareGroups(List.of(ShareJobs.GROUP))
+                        .all());
+        assertThat(firstOffset()).isNull();
+    }
+
+    private SharePartitionOffsetInfo firstOffset() {
+        var spec = new ListShareGroupOffsetsSpec().topicPartitions(List.of(FIRST));
+        return Eventually.get(
+                        "the offset is known",
+                        () -> cluster.admin()
+                                .listShareGroupOffsets(Map.of(ShareJobs.GROUP, spec))
+                                .partitionsToOffsetInfo(ShareJobs.GROUP))
+                .get(FIRST);
     }
 
     private void start() throws Exception {
