@@ -11,8 +11,7 @@ import org.apache.kafka.common.record.internal.RecordsSend;
  *
  * @param release is run when the batches have been sent or dropped
  */
-public record FileRegionRecords(FileChannel file, long position, int sizeInBytes, Runnable release)
-        implements BaseRecords {
+record FileRegionRecords(FileChannel file, long position, int sizeInBytes, Runnable release) implements BaseRecords {
 
     /** Returns how many bytes of a response are sent from files. */
     static int bytesIn(ApiMessage response) {

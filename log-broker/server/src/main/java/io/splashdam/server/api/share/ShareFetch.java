@@ -2,7 +2,6 @@ package io.splashdam.server.api.share;
 
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.coordinator.share.SharePartitionKey;
-import io.splashdam.broker.log.segment.LogSlice;
 import io.splashdam.broker.share.SharePartitions;
 import io.splashdam.broker.share.ShareRequest;
 import io.splashdam.broker.share.ShareResponse;
@@ -13,10 +12,9 @@ import io.splashdam.server.api.request.PartitionLookup;
 import io.splashdam.server.api.request.RequestContext;
 import io.splashdam.server.api.request.RequestHandler;
 import io.splashdam.server.api.request.TopicIds;
-import io.splashdam.server.wire.FileRegionRecords;
 import io.splashdam.server.wire.NodeEndpoint;
+import io.splashdam.server.wire.ShareFetchRecords;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,8 +26,6 @@ import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.message.ShareFetchResponseData.PartitionData;
 import org.apache.kafka.common.message.ShareFetchResponseData.ShareFetchableTopicResponse;
-import org.apache.kafka.common.record.internal.BaseRecords;
-import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /**
  * ShareFetch (key 78), versions 1 and 2: acknowledges records of a share group, and acquires further ones (KIP-932).
@@ -157,12 +153,13 @@ final class ShareFetch implements RequestHandler<ShareFetchRequestData> {
     }
 
     private static PartitionData newPartition(SharePartitionKey key) {
-        return new PartitionData().setPartitionIndex(key.partition()).setRecords(MemoryRecords.EMPTY);
+        return ShareFetchRecords.emptyPartition(key.partition());
     }
 
     private void addRecords(PartitionData partition, ShareResponse.Delivery delivery, long bytesOfResponse) {
+        boolean mayCopy = bytesOfResponse < lookup.config().current().fetch().sendfileMinBytes();
         try {
-            partition.setErrorCode(delivery.error().code()).setRecords(recordsOf(delivery.records(), bytesOfResponse));
+            ShareFetchRecords.set(partition.setErrorCode(delivery.error().code()), delivery.records(), mayCopy);
         } catch (IOException e) {
             // The locks expire, and the next read of these records reports the cause.
             partition.setErrorCode(ErrorCode.KAFKA_STORAGE_ERROR.code());
@@ -175,19 +172,6 @@ final class ShareFetch implements RequestHandler<ShareFetchRequestData> {
                             .setFirstOffset(each.offsets().first())
                             .setLastOffset(each.offsets().last())
                             .setDeliveryCount((short) each.deliveryCount()));
-        }
-    }
-
-    /** Copies the records of a small response and those of a log in memory. The kernel sends all others. */
-    private BaseRecords recordsOf(LogSlice slice, long bytesOfResponse) throws IOException {
-        FileChannel file = slice.isEmpty() ? null : slice.file().channel();
-        if (file != null && bytesOfResponse >= lookup.config().current().fetch().sendfileMinBytes()) {
-            return new FileRegionRecords(file, slice.position(), slice.bytes(), slice::release);
-        }
-        try {
-            return MemoryRecords.readableRecords(slice.read());
-        } finally {
-            slice.release();
         }
     }
 

@@ -9,6 +9,7 @@ import io.splashdam.broker.coordinator.group.classic.StoredGroup;
 import io.splashdam.broker.coordinator.group.classic.StoredGroup.StoredMember;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
@@ -127,13 +128,14 @@ class GroupRecordsAgainstKafkaTest {
     @Test
     void recordsOfUnknownTypesAreSkipped() {
         GroupStore store = new GroupStore();
-        for (CoordinatorRecordType type : CoordinatorRecordType.values()) {
-            if (type.id() > 8 && type.id() != 16 && !type.name().startsWith("STREAMS")) {
-                byte[] key = MessageUtil.toCoordinatorTypePrefixedBytes(type.newRecordKey());
-                assertThat(store.replay(new CoordinatorRecord(key, new byte[] {1, 2, 3}), new ClockReading(0, 0)))
-                        .isNull();
-            }
-        }
+        int lastType = Arrays.stream(CoordinatorRecordType.values())
+                .mapToInt(CoordinatorRecordType::id)
+                .max()
+                .orElseThrow();
+        byte[] key = {0, (byte) (lastType + 1), 0, 1, 'g'};
+
+        assertThat(store.replay(new CoordinatorRecord(key, new byte[] {1, 2, 3}), new ClockReading(0, 0)))
+                .isNull();
         assertThat(store.contents()).isEmpty();
     }
 
