@@ -66,9 +66,9 @@ public final class SlowFrames {
     private void takeStack(Call call, long nowNs) {
         StackTraceElement[] stack = call.task().thread().getStackTrace();
         Call after = call.task().call();
-        // The stack may be from the time between two calls.
-        boolean isInCall = call.equals(after) || Stream.of(stack).anyMatch(ApplicationFrame::isOfApplication);
-        if (isInCall && after != null && after.operator().equals(call.operator())) {
+        // The stack may be from the engine's own part of the operator, or from the time between two calls.
+        boolean isInFunction = Stream.of(stack).anyMatch(ApplicationFrame::isOfApplication);
+        if (isInFunction && after != null && after.operator().equals(call.operator())) {
             samples.add(new Sample(call.operator(), ApplicationFrame.withoutPackage(stack), nowNs));
         }
         if (samples.size() > MAX_SAMPLES) {
