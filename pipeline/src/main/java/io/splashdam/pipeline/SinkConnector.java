@@ -2,6 +2,7 @@ package io.splashdam.pipeline;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +53,17 @@ public interface SinkConnector {
 
     /** Lets the sink continue without its earlier records, so that {@link #isTargetRemoved} returns false. */
     default void acceptRemovedTarget(String id) throws IOException {}
+
+    /**
+     * Returns a target of the same kind for the generated records of {@code perf --include-sink}, and changes nothing. If there
+     * is none, these records are written to the real target.
+     *
+     * @param id the {@linkplain Context#id id} of the sink, which is the same in each load
+     * @param directory a temporary directory for all sinks of the load, which is deleted afterwards
+     */
+    default Optional<ScratchTarget> scratchTarget(String id, Path directory) {
+        return Optional.empty();
+    }
 
     /** Returns what the user has to do before the target receives the results of a reset, without a full stop. */
     default String resetAdvice() {

@@ -2,6 +2,7 @@ package io.splashdam.connect.file;
 
 import io.splashdam.pipeline.FieldType;
 import io.splashdam.pipeline.Replacement;
+import io.splashdam.pipeline.ScratchTarget;
 import io.splashdam.pipeline.Sink;
 import io.splashdam.pipeline.SinkConnector;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Writes the values of topics into files that are never changed, exactly once:
@@ -184,6 +186,13 @@ public record FileSink(
     @Override
     public Replacement replacement(Replacement.Request request) throws IOException {
         return FileReplacement.check(directory, request);
+    }
+
+    @Override
+    public Optional<ScratchTarget> scratchTarget(String id, Path temporary) {
+        var copy = new FileSink(
+                temporary.resolve(id), extension, rollBytes, rollMs, format, types, folders, zone, skipsNullValues);
+        return Optional.of(() -> copy);
     }
 
     /** Other programs may take the finished files away, but not the hidden ones. */

@@ -1,9 +1,11 @@
 package io.splashdam.connect.jdbc;
 
 import io.splashdam.pipeline.Replacement;
+import io.splashdam.pipeline.ScratchTarget;
 import io.splashdam.pipeline.Sink;
 import io.splashdam.pipeline.SinkConnector;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -109,8 +111,20 @@ public record JdbcSink(
     }
 
     JdbcSink withTable(String other) {
+        return withTarget(database, other, offsetTable);
+    }
+
+    JdbcSink withTarget(Database otherDatabase, String otherTable, String otherOffsetTable) {
         return new JdbcSink(
-                database, other, columns, keyColumns, usesRecordKey, offsetTable, createsTable, addsColumns, ownsTable);
+                otherDatabase,
+                otherTable,
+                columns,
+                keyColumns,
+                usesRecordKey,
+                otherOffsetTable,
+                createsTable,
+                addsColumns,
+                ownsTable);
     }
 
     @Override
@@ -122,6 +136,14 @@ public record JdbcSink(
     @Override
     public Replacement replacement(Replacement.Request request) throws IOException {
         return TableOwnership.check(this, request);
+    }
+
+    @Override
+    public Optional<ScratchTarget> scratchTarget(String id, Path directory) {
+        return Optional.of(
+                database.url().startsWith(SqliteFile.PREFIX)
+                        ? new ScratchFile(this, directory)
+                        : new ScratchTable(this, id));
     }
 
     @Override

@@ -24,8 +24,12 @@ final class SinkSession implements AutoCloseable {
     }
 
     SinkSession(Database database) throws IOException {
+        this(database, database.connect());
+    }
+
+    SinkSession(Database database, Connection connection) {
         this.database = database;
-        this.connection = database.connect();
+        this.connection = connection;
         this.writeLock = database.writeLock();
     }
 

@@ -1,7 +1,5 @@
 package io.splashdam.connect.jdbc;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.RejectedRecords;
 import io.splashdam.pipeline.RetriableFailure;
@@ -16,9 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,9 +31,6 @@ import org.slf4j.LoggerFactory;
 final class StagedReplacement implements Sink {
     private static final Logger log = LoggerFactory.getLogger(StagedReplacement.class);
 
-    /** Splits a name in SQL into the schema with its dot, which may be empty, and the name within the schema. */
-    private static final Pattern NAME = Pattern.compile("((?:\"[^\"]*\"|`[^`]*`|[^.\"`]+)\\.|)(.*)", Pattern.DOTALL);
-
     private final TableReplacement replacement;
     private final JdbcSink sink;
     private final SinkSession session;
@@ -55,15 +47,10 @@ final class StagedReplacement implements Sink {
         this.replacement = replacement;
         this.sink = replacement.sink;
         this.session = replacement.session;
-        Matcher name = NAME.matcher(tableSql);
-        if (!name.matches()) {
-            throw new IllegalStateException("Expected the name of a table, but got " + tableSql);
-        }
-        this.nameInSchema = name.group(2);
-        String hash = UUID.nameUUIDFromBytes(replacement.request.id().getBytes(UTF_8))
-                .toString()
-                .substring(0, 8);
-        this.staging = name.group(1) + TableDefinition.identifier("splashdam_new_" + hash, session.connection());
+        TableName name = TableName.parse(tableSql);
+        this.nameInSchema = name.nameInSchema();
+        String hash = TableName.hash(replacement.request.id());
+        this.staging = name.schema() + TableDefinition.identifier("splashdam_new_" + hash, session.connection());
         // An earlier attempt may have left the staging table.
         session.transact(this::dropStaging);
         this.rows = new BatchWriter(sink.withTable(staging), session, new StagingListener());
@@ -177,7 +164,8 @@ final class StagedReplacement implements Sink {
             session.execute("PRAGMA legacy_alter_table = ON");
         }
         // MySQL would move a table to the default schema if its new name had none.
-        String schema = fresh.dialect() == Dialect.MYSQL ? NAME.matcher(staging).replaceFirst("$1") : "";
+        String schema =
+                fresh.dialect() == Dialect.MYSQL ? TableName.parse(staging).schema() : "";
         execute("ALTER TABLE " + staging + " RENAME TO " + schema + nameInSchema);
         for (String grant : grants) {
             execute(grant);

@@ -61,6 +61,14 @@ final class TableCatalog {
         return found.find() ? found.group().toLowerCase(Locale.ROOT) : NO_MARKER;
     }
 
+    /** Returns the statement that has created a table of SQLite, and then those of its indexes. */
+    List<String> definitionInSqlite() throws SQLException {
+        return session.texts(
+                "SELECT sql FROM sqlite_master WHERE type IN ('table', 'index') AND tbl_name = ? COLLATE NOCASE"
+                        + " AND sql IS NOT NULL ORDER BY type DESC",
+                name);
+    }
+
     boolean hasRows() throws SQLException {
         return session.hasRow("SELECT 1 FROM " + table.sql());
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.sun.net.httpserver.HttpServer;
 import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.jdbc.Database;
@@ -17,11 +18,13 @@ import io.splashdam.streams.kstream.Consumed;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.DriverManager;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
@@ -70,8 +73,9 @@ class LoadGeneratorIT {
                 .filteredOn(step -> step.get("name").asText().equals("join"))
                 .singleElement()
                 .satisfies(join -> {
-                    assertThat(join.get("in").asLong()).isEqualTo(200);
-                    assertThat(join.get("out").asLong()).isEqualTo(100);
+                    // The warm-up has as many records as one second.
+                    assertThat(join.get("in").asLong()).isEqualTo(400);
+                    assertThat(join.get("out").asLong()).isEqualTo(200);
                 });
     }
 
@@ -84,37 +88,83 @@ class LoadGeneratorIT {
     }
 
     @Test
-    void anIncludedSinkGetsRowsWithNewIdsAndTheReportHasAPlot() throws Exception {
+    void theVerdictNamesARemedyForAFunctionThatWaits() {
+        String sample = "--sample=orders=" + directory.resolve("inbox/a.csv");
+
+        assertThat(execute("perf", sample, "--dir=" + directory, "--rate=1500", "--seconds=1"))
+                .isZero();
+
+        assertThat(out.toString(UTF_8)).contains("The limit is app.join", "num.stream.threads", "mapAsync");
+    }
+
+    @Test
+    void anIncludedSinkCreatesNoRealDatabaseAndTheReportHasAPlot() throws IOException {
         Path report = directory.resolve("load.html");
 
-        perf("--rate", "40", "--seconds", "1", "--include-sink", "sales-sink", "--report", report.toString());
+        JsonNode result =
+                perf("--rate", "40", "--seconds", "1", "--include-sink", "sales-sink", "--report", report.toString());
 
-        try (var connection = DriverManager.getConnection(url());
-                var rows = connection.createStatement().executeQuery("SELECT COUNT(DISTINCT id) FROM sales")) {
-            assertThat(rows.next()).isTrue();
-            assertThat(rows.getInt(1)).isEqualTo(20);
-        }
+        assertThat(recordsOf("sales-sink", result)).isEqualTo(40);
+        assertThat(directory.resolve("shop.db")).doesNotExist();
         assertThat(report).content(UTF_8).contains("<svg", "Latency against rate");
     }
 
     @Test
-    void anIncludedSinkLeavesTheOpenFilesOfTheRealOneAlone() throws IOException {
+    void anIncludedSinkOfFilesLeavesTheRealDirectoryAlone() throws IOException {
         Path lake = Files.createDirectory(directory.resolve("lake"));
         Files.createFile(lake.resolve(".lock-shop-lake"));
         Path open = Files.writeString(lake.resolve("sales-0-00000000000000000000.tmp"), "real\n");
-        String options = "--rate 40 --seconds 1 --include-sink lake"
-                + " --set sink.lake.type=file --set sink.lake.topics=sales --set";
-        Stream<String> paths = Stream.of(
-                "sink.lake.directory=" + lake,
-                "--dir=" + directory,
-                "--sample=orders=" + directory.resolve("inbox/a.csv"));
+        List<Path> before = files();
 
-        int code = execute(
-                Stream.concat(Stream.of(("perf " + options).split(" ")), paths).toArray(String[]::new));
+        JsonNode result = perf(
+                "--rate=40",
+                "--seconds=1",
+                "--include-sink=lake",
+                "--set=sink.lake.type=file",
+                "--set=sink.lake.topics=sales",
+                "--set=sink.lake.directory=" + lake);
 
+        assertThat(recordsOf("lake", result)).isEqualTo(40);
+        assertThat(files()).isEqualTo(before);
         assertThat(open).hasContent("real");
-        assertThat(code).isEqualTo(2);
-        assertThat(err.toString(UTF_8)).contains("another directory");
+    }
+
+    @Test
+    void aSinkWithoutAScratchTargetIsAnnouncedBeforeItGetsRecords() throws IOException {
+        List<String> shownAtRequests = new CopyOnWriteArrayList<>();
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            shownAtRequests.add(err.toString(UTF_8));
+            exchange.sendResponseHeaders(200, -1);
+            exchange.close();
+        });
+        server.start();
+        try {
+            perf(
+                    "--rate=10",
+                    "--seconds=1",
+                    "--include-sink=hook",
+                    "--set=sink.hook.type=http",
+                    "--set=sink.hook.topics=sales",
+                    "--set=sink.hook.url=http://localhost:"
+                            + server.getAddress().getPort());
+        } finally {
+            server.stop(0);
+        }
+
+        assertThat(shownAtRequests)
+                .first()
+                .asString()
+                .contains("warning: sink.hook", "its real target, http localhost");
+    }
+
+    private static long recordsOf(String connector, JsonNode result) {
+        for (JsonNode each : result.at("/totals/connectors")) {
+            if (each.get("name").asText().equals(connector)) {
+                return each.get("records").asLong();
+            }
+        }
+        throw new AssertionError("Expected " + connector + " in " + result);
     }
 
     @Test

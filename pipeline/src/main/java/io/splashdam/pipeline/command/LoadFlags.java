@@ -12,7 +12,6 @@ import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.OutputOptions;
 import io.splashdam.shell.Terminal;
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -25,7 +24,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,7 +36,7 @@ public final class LoadFlags {
     /** The rest of their descriptions. */
     public static final String DESCRIPTION =
             "Repeats the samples with advancing event times, and finds the highest rate at which the lag"
-                    + " does not grow. Uses a temporary log, moves no input, and writes to no target. Your functions do run.";
+                    + " does not grow. Uses a temporary log, moves no input, and discards the results. Your functions do run.";
 
     private static final int SEARCH_SECONDS = 6;
     private static final int RATE_SECONDS = 30;
@@ -86,14 +84,15 @@ public final class LoadFlags {
     @Option(
             names = "--include-sink",
             paramLabel = "NAME",
-            description = "Let this sink write the generated results to its target. Repeatable.")
+            description =
+                    "Measure this sink too. A sink for a database or for files writes to a temporary copy of its target."
+                            + " Any other sink writes the generated results to its real target. Repeatable.")
     private List<String> includedSinks = new ArrayList<>();
 
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
-            description =
-                    "A key of the pipeline, such as num.stream.threads or the target of an included sink. Repeatable.")
+            description = "A key of the pipeline, such as num.stream.threads. Repeatable.")
     private List<String> settings = new ArrayList<>();
 
     @Option(
@@ -117,10 +116,7 @@ public final class LoadFlags {
     public void run(PipelineDefinition real, Terminal terminal) {
         checkFiles();
         try {
-            var sandbox = new Sandbox(real, request());
-            sandbox.notes().forEach(terminal.err()::println);
-            terminal.err().println("warning: your functions do run, including their calls to other systems");
-            var report = new LoadReport(measure(sandbox, terminal.err()));
+            var report = new LoadReport(measure(real, request(), terminal.err()));
             report.print(terminal.out(), output.isJson());
             if (html != null) {
                 Files.writeString(html, report.html());
@@ -136,16 +132,21 @@ public final class LoadFlags {
         }
     }
 
-    private LoadResult measure(Sandbox sandbox, PrintStream progress) throws IOException, InterruptedException {
-        Path directory = Files.createTempDirectory(parent.toAbsolutePath(), "splashdam-perf-");
-        Closeable deletion = () -> Utils.delete(directory.toFile());
-        try (deletion) {
-            PipelineDefinition definition = sandbox.definition(directory);
+    private LoadResult measure(PipelineDefinition real, LoadRequest request, PrintStream progress)
+            throws IOException, InterruptedException {
+        try (var directory = new LoadDirectory(parent.toAbsolutePath())) {
+            var sandbox = new Sandbox(real, request, directory.path());
+            sandbox.notes().forEach(progress::println);
+            progress.println("warning: your functions do run, including their calls to other systems");
+            PipelineDefinition definition = sandbox.definition();
+            // A signal waits for the stop request to be closed, so the targets are removed before it.
             try (var stop = new StopRequest(definition);
+                    var sinks = sandbox.sinks();
                     var log = OpenedLog.of(definition.settings(), false);
                     var run = new PipelineRun(definition, log.connection(), until(stop))) {
+                sinks.createTargets();
                 run.leaveFailureToCaller();
-                return new LoadDriver(sandbox, run, directory, progress::println).measure();
+                return new LoadDriver(sandbox, run, directory.path(), progress::println).measure();
             }
         }
     }

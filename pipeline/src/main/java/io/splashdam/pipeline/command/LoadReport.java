@@ -23,6 +23,11 @@ import java.util.stream.Stream;
 record LoadReport(LoadResult result) {
     private static final int MAX_BUSY_STEPS = 5;
     private static final double SATURATED_SHARE = 0.85;
+    /** Applies if an application is the limit, and CPU time is left. */
+    private static final String REMEDY =
+            "For a higher rate, raise num.stream.threads, and give the input at least as many partitions."
+                    + " If the step waits for another system, use mapAsync, or allow it more calls at a time.";
+
     private static final List<String> METHOD = List.of(
             "A latency lasts from when a record was due until all applications and sinks have committed what follows from it."
                     + " It omits the polling of real sources, and the wait for open windows.",
@@ -93,6 +98,8 @@ record LoadReport(LoadResult result) {
         if (result.highest().cpuCores() > SATURATED_SHARE * cores) {
             sentences.add(
                     "The process has used " + number(result.highest().cpuCores()) + " of " + cores + " CPU cores.");
+        } else if (!result.limit().isEmpty() && step != null) {
+            sentences.add(REMEDY);
         }
         sinks().filter(sink -> sink.records() == 0)
                 .forEach(sink -> sentences.add(

@@ -26,6 +26,7 @@ public final class LoadDriver implements StartSteps {
     private static final long MAX_STALL_S = 120;
     private static final long MIN_FREE_BYTES = 1L << 30;
     private static final long FIRST_BURST = 16;
+    private static final long MAX_WARM_UP_RECORDS = 1000;
     private static final int MAX_BURST_GROWTH = 8;
     private static final double MAX_WARM_GAIN = 1.2;
 
@@ -54,7 +55,7 @@ public final class LoadDriver implements StartSteps {
     public LoadResult measure() throws InterruptedException {
         start();
         double rate = sandbox.request().ratePerSecond();
-        List<Trial> trials = rate > 0 ? List.of(trial(rate)) : search();
+        List<Trial> trials = rate > 0 ? List.of(warmTrial(rate)) : search();
         return LoadResult.of(run.definition().id(), trials, sandbox.notes(), run.summary());
     }
 
@@ -79,6 +80,14 @@ public final class LoadDriver implements StartSteps {
     public void beforeRecords() {
         // No user can resume a part of this copy, so a failure has to end the load.
         run.instance().paused().setService(false);
+    }
+
+    /** Lets the records of one second pass first, because the first ones load classes, and open stores and targets. */
+    private Trial warmTrial(double rate) throws InterruptedException {
+        progress.accept("warming up");
+        begin(Math.min(MAX_WARM_UP_RECORDS, (long) Math.ceil(rate)), 0);
+        drain();
+        return trial(rate);
     }
 
     private List<Trial> search() throws InterruptedException {

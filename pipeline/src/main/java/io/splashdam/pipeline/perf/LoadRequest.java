@@ -12,7 +12,7 @@ import java.util.Set;
  * @param keyFields the field that becomes the key, if the source does not name it
  * @param uniqueFields the fields that get new values in each pass over the sample
  * @param timeFields the field with the event time, if it is not the first field with a date and a time
- * @param includedSinks the names of the sinks that write to their targets
+ * @param includedSinks the names of the sinks that are measured, instead of discarding their records
  * @param ratePerSecond the records of all sources together, or 0 to find the highest rate
  * @param duration how long each rate runs
  */

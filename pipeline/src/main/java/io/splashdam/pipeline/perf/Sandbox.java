@@ -1,6 +1,5 @@
 package io.splashdam.pipeline.perf;
 
-import io.splashdam.pipeline.SinkConnector;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.definition.PipelineDefinition;
@@ -13,19 +12,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * Derives a pipeline that shares nothing with the real one. Its log, state and schemas are in a temporary directory, it has no
- * plugins, and only the included sinks are opened. Immutable.
+ * plugins, and only the included sinks are opened. Owned by the thread of the command.
  */
 public final class Sandbox {
-    /** An included sink has its own name, so that it does not replace the positions of the real sink in the target. */
-    private static final String INCLUDED = "-perf";
-
     /** These settings of the broker affect the speed or the topics, and name no path, address or other node. */
     private static final Pattern KEPT_BROKER_SETTING =
             Pattern.compile("durability|num\\.partitions|message\\.max\\.bytes"
@@ -35,59 +30,44 @@ public final class Sandbox {
 
     private final PipelineDefinition real;
     private final LoadRequest request;
+    private final Path directory;
+    private final LoadSinks sinks;
     private final Inputs inputs;
 
-    /** Reads the samples, or throws an {@link IllegalArgumentException} if the request does not fit the pipeline. */
-    public Sandbox(PipelineDefinition real, LoadRequest request) {
+    /**
+     * Reads the samples, or throws an {@link IllegalArgumentException} if the request does not fit the pipeline.
+     *
+     * @param directory the temporary directory of the load
+     */
+    public Sandbox(PipelineDefinition real, LoadRequest request, Path directory) {
         this.real = real;
         this.request = request;
-        List<String> names = realSinks().map(ConnectorDefinition::name).toList();
-        if (!names.containsAll(request.includedSinks())) {
-            throw new IllegalArgumentException("expected --include-sink NAME, where NAME is one of " + names);
-        }
-        realSinks().filter(this::isIncluded).forEach(this::expectOtherFiles);
+        this.directory = directory;
+        this.sinks = new LoadSinks(real, request.includedSinks(), directory.resolve("targets"));
         this.inputs = new Inputs(real.parts(), request);
-    }
-
-    /** A sink of files treats all files of its topics as its own, and would delete the open ones of the real sink. */
-    private void expectOtherFiles(ConnectorDefinition sink) {
-        SinkConnector target = Objects.requireNonNull(sink.sink());
-        if (target.isRewindable() && !target.isTargetRemoved(real.id() + "-" + sink.name())) {
-            throw new IllegalArgumentException("--include-sink " + sink.name() + ": the real pipeline writes to "
-                    + sink.system() + "; give the sink another directory for the load");
-        }
-    }
-
-    private Stream<ConnectorDefinition> realSinks() {
-        return real.parts().connectors().stream().filter(each -> !each.isSource());
     }
 
     /** Returns sentences about what takes the place of each connector. */
     public List<String> notes() {
         List<String> notes = new ArrayList<>(inputs.notes());
-        realSinks()
-                .forEach(sink -> notes.add(sink
-                        + (isIncluded(sink)
-                                ? " writes the generated results to " + sink.system() + "."
-                                : " discards its records.")));
+        notes.addAll(sinks.notes());
         real.parts().plugins().forEach(plugin -> notes.add(plugin + " is a plugin, and does not run."));
         return notes;
     }
 
-    private boolean isIncluded(ConnectorDefinition sink) {
-        return request.includedSinks().contains(sink.name());
+    public LoadSinks sinks() {
+        return sinks;
     }
 
-    /** Returns the pipeline that runs in an empty directory. */
-    public PipelineDefinition definition(Path directory) {
+    /** Returns the pipeline that runs in the temporary directory. */
+    public PipelineDefinition definition() {
         List<PipelineApplication> applications = real.parts().applications().stream()
                 .map(each -> new PipelineApplication(each.name(), config(each.config(), directory), each.definition()))
                 .toList();
-        List<ConnectorDefinition> connectors = Stream.concat(
-                        inputs.sources().stream(), realSinks().map(this::sink))
+        List<ConnectorDefinition> connectors = Stream.concat(inputs.sources().stream(), sinks.definitions().stream())
                 .toList();
         var parts = new PipelineParts(real.id(), applications, connectors, List.of());
-        return new PipelineDefinition(settings(directory), parts.withTopics(topics(parts)));
+        return new PipelineDefinition(settings(), parts.withTopics(topics(parts)));
     }
 
     /** Declares the inputs that nothing writes, which the real pipeline expects to exist. */
@@ -96,16 +76,6 @@ public final class Sandbox {
         Inputs.unwrittenTopics(parts).forEach(topic -> topics.put(topic, new TopicDefinition(topic, -1, Map.of())));
         real.parts().topics().forEach(topic -> topics.put(topic.name(), topic));
         return List.copyOf(topics.values());
-    }
-
-    private ConnectorDefinition sink(ConnectorDefinition sink) {
-        SinkConnector target = Objects.requireNonNull(sink.sink());
-        return new ConnectorDefinition(
-                isIncluded(sink) ? sink.name() + INCLUDED : sink.name(),
-                sink.topics(),
-                null,
-                isIncluded(sink) ? target : new DiscardingSink(target.decoding(), target.hasColumns()),
-                sink.settings());
     }
 
     /** The application itself may have set these keys, so it is not enough to remove them from those of the pipeline. */
@@ -118,9 +88,14 @@ public final class Sandbox {
         return new StreamsConfig(all);
     }
 
-    private PipelineSettings settings(Path directory) {
-        Map<String, String> keys =
-                new TreeMap<>(Map.of("application.id", real.id(), "embedded", directory.toString(), "console", "off"));
+    private PipelineSettings settings() {
+        Map<String, String> keys = new TreeMap<>(Map.of(
+                "application.id",
+                real.id(),
+                "embedded",
+                directory.resolve("log").toString(),
+                "console",
+                "off"));
         real.settings().broker().forEach((key, value) -> {
             if (KEPT_BROKER_SETTING.matcher(key).matches()) {
                 keys.put("broker." + key, value);

@@ -2,7 +2,7 @@
  * Measures how much load a user's pipeline can take, without touching its data or its targets (ADR 194).
  *
  * <pre>
- *   Sample ─► Multiplier ─► Generator ─► the applications ─► DiscardingSink      together the Sandbox
+ *   Sample ─► Multiplier ─► Generator ─► the applications ─► LoadSinks           together the Sandbox
  *                              ▲                │ committed offsets
  *                            Phase              ▼
  *           RateSearch ◄─► LoadDriver ◄─── Frontier ─► Observation, Usage ─► Trial ─► LoadResult
