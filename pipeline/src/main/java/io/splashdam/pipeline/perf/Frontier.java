@@ -1,9 +1,14 @@
 package io.splashdam.pipeline.perf;
 
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.runtime.TopicReader;
 import io.splashdam.streams.engine.commit.EndOffsetCheck;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.LogClient.Commit;
+import io.splashdam.streams.engine.time.CommitMetadata;
+import io.splashdam.streams.engine.time.MergeState;
 import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -14,6 +19,9 @@ import java.util.Queue;
  *
  * <p>When the writers of a reader have passed record 500, the ends of its topics are noted. The reader has passed record 500 when
  * it has committed these ends.
+ *
+ * <p>These ends also cover later records, for which an ordered reader may have to wait. Each further stage would add that wait
+ * again. So if no record up to 500 is later than 12:00:07, a reader has also passed record 500 when it has merged beyond that time.
  */
 final class Frontier {
     /** The name of the part that writes the load to the log. */
@@ -25,7 +33,15 @@ final class Frontier {
     private final LogClient log;
     private final List<Follower> followers;
 
-    private record Mark(long index, EndOffsetCheck ends) {}
+    /** @param timeMs no record before the index has a later logical time; negative if that is unknown */
+    private record Mark(long index, long timeMs, EndOffsetCheck ends) {
+        /** @param mergedMs for merged partitions, a time that their unread records do not precede */
+        boolean isPassed(Map<TopicPartition, Long> offsets, Map<TopicPartition, Long> mergedMs) {
+            return ends.partitions().stream()
+                    .allMatch(partition -> ends.isReached(partition, offsets)
+                            || (timeMs >= 0 && mergedMs.getOrDefault(partition, -1L) > timeMs));
+        }
+    }
 
     Frontier(List<Generator> generators, List<TopicReader> readers, LogClient log) {
         this.generators = generators;
@@ -59,6 +75,9 @@ final class Frontier {
         private long marked;
         private long passed;
 
+        /** No record before {@link #passed} has a later logical time. */
+        private long passedMs = -1;
+
         Follower(TopicReader reader) {
             this.reader = reader;
             this.sources = generators.stream()
@@ -72,12 +91,41 @@ final class Frontier {
                     .reduce(written(sources, due), Math::min);
             if (arrived > marked && marks.size() < MAX_MARKS) {
                 marked = arrived;
-                marks.add(new Mark(arrived, new EndOffsetCheck(reader.group(), reader.topics(), log)));
+                long timeMs = reader.writers().stream()
+                        .mapToLong(index -> followers.get(index).passedMs)
+                        .reduce(-1, Math::max);
+                marks.add(new Mark(arrived, timeMs, new EndOffsetCheck(reader.group(), reader.topics(), log)));
             }
-            while (!marks.isEmpty() && marks.element().ends().isCommitted()) {
-                passed = marks.remove().index();
+            if (!marks.isEmpty()) {
+                removePassed(log.latestCommits(reader.group()));
             }
             backlogs.merge(reader.part(), arrived - passed, Long::sum);
+        }
+
+        private void removePassed(Map<TopicPartition, Commit> commits) {
+            Map<TopicPartition, Long> offsets = new HashMap<>();
+            Map<TopicPartition, Long> mergedMs = new HashMap<>();
+            long inputMs = -1;
+            for (Map.Entry<TopicPartition, Commit> commit : commits.entrySet()) {
+                TopicPartition partition = commit.getKey();
+                if (!reader.topics().contains(partition.topic())) {
+                    continue;
+                }
+                offsets.put(partition, commit.getValue().offset());
+                CommitMetadata metadata =
+                        CommitMetadata.decode(commit.getValue().metadata());
+                long reachedMs = MergeState.reachedBy(metadata).timeMs();
+                if (reader.merged().contains(partition.topic())) {
+                    mergedMs.put(partition, reachedMs);
+                } else {
+                    inputMs = Math.max(inputMs, Math.max(reachedMs, metadata.partitionTimeMs()));
+                }
+            }
+            while (!marks.isEmpty() && marks.element().isPassed(offsets, mergedMs)) {
+                Mark mark = marks.remove();
+                passed = mark.index();
+                passedMs = Math.max(mark.timeMs(), inputMs);
+            }
         }
     }
 }

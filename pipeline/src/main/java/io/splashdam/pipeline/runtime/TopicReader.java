@@ -5,9 +5,12 @@ import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -15,9 +18,10 @@ import java.util.stream.IntStream;
  *
  * @param part {@code app.NAME} or {@code sink.NAME}
  * @param topics the names of its inputs in the log. A repartitioning in memory has no such topic
+ * @param merged the repartition topics among them whose records it takes in the order of their logical times
  * @param writers the indexes of the earlier readers that may write these inputs
  */
-public record TopicReader(String part, String group, List<String> topics, List<Integer> writers) {
+public record TopicReader(String part, String group, List<String> topics, Set<String> merged, List<Integer> writers) {
     /** Returns the readers of a started pipeline. Writers come first, except within a cycle. */
     public static List<TopicReader> allOf(PipelineRun run) {
         PipelineParts parts = run.definition().parts();
@@ -44,16 +48,24 @@ public record TopicReader(String part, String group, List<String> topics, List<I
 
     private static TopicReader ofSink(PipelineParts parts, Stage stage, List<Integer> writers) {
         List<String> topics = parts.namedTopics().stream().filter(stage.reads()).toList();
-        return new TopicReader("sink." + stage.sink(), parts.id() + "-" + stage.sink(), topics, writers);
+        return new TopicReader("sink." + stage.sink(), parts.id() + "-" + stage.sink(), topics, Set.of(), writers);
     }
 
     private static TopicReader ofApplication(
             PipelineApplication application, Lifecycle app, Stage stage, List<Integer> writers) {
         String id = application.config().applicationId();
-        List<String> topics = Objects.requireNonNull(stage.part()).sources().stream()
-                .flatMap(source -> source.topics().stream())
-                .map(topic -> app.started().topology().isRepartition(topic) ? ExchangeMode.physical(id, topic) : topic)
-                .toList();
-        return new TopicReader(application.toString(), id, topics, writers);
+        SubTopology part = Objects.requireNonNull(stage.part());
+        boolean isOrdered = app.started().planned().order().isOrdered(part.id());
+        List<String> topics = new ArrayList<>();
+        Set<String> merged = new HashSet<>();
+        part.sources().stream().flatMap(source -> source.topics().stream()).forEach(topic -> {
+            boolean isRepartition = app.started().topology().isRepartition(topic);
+            String name = isRepartition ? ExchangeMode.physical(id, topic) : topic;
+            topics.add(name);
+            if (isRepartition && isOrdered) {
+                merged.add(name);
+            }
+        });
+        return new TopicReader(application.toString(), id, topics, merged, writers);
     }
 }
