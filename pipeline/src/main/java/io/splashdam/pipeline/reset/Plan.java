@@ -4,17 +4,20 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.ResetReport;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Describes a reset.
  *
  * @param offsets the new offsets of each application
+ * @param rescaled the applications that keep their {@link RescaleEntries}
  * @param steps the same for the user
  * @param notes what the user has to do or know
  */
 record Plan(
         Journal journal,
         Map<String, Map<TopicPartition, Long>> offsets,
+        Set<String> rescaled,
         List<ResetReport.Step> steps,
         List<String> notes) {
     boolean changesAnything() {

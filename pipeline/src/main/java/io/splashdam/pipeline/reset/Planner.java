@@ -9,8 +9,6 @@ import io.splashdam.pipeline.definition.TopicDefinition;
 import io.splashdam.pipeline.plugin.PluginDefinition;
 import io.splashdam.pipeline.runtime.TableTopics;
 import io.splashdam.state.remedy.Remedy;
-import io.splashdam.streams.engine.changes.StoreDefinitions;
-import io.splashdam.streams.engine.plan.Layout;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -33,7 +31,8 @@ final class Planner {
     private final Set<String> groups;
     private final ResetOperation operation;
     private final TopicOwners owners;
-    private final Plan plan = new Plan(Journal.empty(), new TreeMap<>(), new ArrayList<>(), new ArrayList<>());
+    private final Plan plan =
+            new Plan(Journal.empty(), new TreeMap<>(), new TreeSet<>(), new ArrayList<>(), new ArrayList<>());
 
     /** @param interrupted the changes of earlier resets that have not finished */
     Planner(Request request, ResetOperation operation, Scope scope, Journal interrupted) {
@@ -90,8 +89,11 @@ final class Planner {
     private void deleteInternalTopics(ResetStage stage) {
         boolean hasTopology = owners.namesOfTopology(stage.id()).isPresent();
         InternalTopics found = owners.internalTopics(stage);
-        if (cluster.definitions(stage.id()).keySet().stream()
-                .anyMatch(key -> key.startsWith(StoreDefinitions.LAYOUT + Layout.PARTITIONS))) {
+        boolean isRescaled = cluster.definitions(stage.id()).keySet().stream().anyMatch(RescaleEntries::addsTasks);
+        if (isRescaled && operation.isRecalculation()) {
+            found.own().remove(stage.id() + InternalTopics.DEFINITIONS);
+            plan.rescaled().add(stage.id());
+        } else if (isRescaled) {
             plan.notes().add(stage + " loses the tasks that a rescale has added; start it once, and rescale it again");
         }
         for (String topic : found.doubtful()) {

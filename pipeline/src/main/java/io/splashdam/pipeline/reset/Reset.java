@@ -146,6 +146,8 @@ final class Reset {
         Set<String> deleted = new TreeSet<>(plan.journal().emptied().keySet());
         plan.journal().deleted().values().forEach(deleted::addAll);
         cluster.delete(deleted);
+        plan.rescaled()
+                .forEach(id -> cluster.deleteKeys(id + InternalTopics.DEFINITIONS, key -> !RescaleEntries.isKept(key)));
         plan.journal().emptied().forEach(cluster::create);
         plan.offsets().forEach((group, offsets) -> {
             Map<TopicPartition, Commit> commits = new HashMap<>();

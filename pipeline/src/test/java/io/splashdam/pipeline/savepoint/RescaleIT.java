@@ -8,6 +8,7 @@ import io.splashdam.broker.process.Soak;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.RecalculateOptions;
 import io.splashdam.pipeline.RescaleOptions;
 import io.splashdam.pipeline.reset.Kill;
 import io.splashdam.pipeline.reset.SavedStateFixture;
@@ -30,6 +31,7 @@ import io.splashdam.streams.serde.JsonSerde;
 import io.splashdam.streams.state.KeyValueStore;
 import io.splashdam.streams.state.Stores;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -97,6 +99,31 @@ class RescaleIT extends SavedStateFixture {
                 .noneMatch(topic -> topic.contains("STATE-STORE"));
         run(withUnnamedStore(3), "f", 6);
         expect("out", "abcdef");
+    }
+
+    @Test
+    void aRecalculationKeepsTheTasksAndTheExchange() throws Exception {
+        PipelineBuilder definition = pipeline(builder -> twoStages(in(builder)));
+        run(definition, "a", 1);
+        rescale(definition, 4);
+        run(definition, "b", 2);
+        List<?> rescaled = tasks(definition);
+
+        try (Pipeline pipeline = definition.build(Embedded.on(broker))) {
+            pipeline.recalculate(new RecalculateOptions().all());
+        }
+        run(definition, "c", 3);
+
+        assertThat(tasks(definition)).isEqualTo(rescaled);
+        assertThat(rescale(definition, 4)).contains("4 tasks already").doesNotContain("move");
+        expect("out", "abc");
+        expect("regrouped", "abc");
+    }
+
+    private List<?> tasks(PipelineBuilder definition) {
+        try (Pipeline pipeline = definition.build(Embedded.on(broker))) {
+            return pipeline.plan().applications();
+        }
     }
 
     @Test

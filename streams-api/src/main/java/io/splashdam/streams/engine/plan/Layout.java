@@ -23,7 +23,7 @@ public record Layout(Map<String, String> entries) {
     static final String PLANNED = "planned";
 
     /** Begins the entry for a store of a processor that uses the keys of its records, as the user has declared. */
-    static final String KEYED = "keyed.";
+    public static final String KEYED = "keyed.";
 
     /** Begins the entry with the partitions that a rescale has given a repartition topic. They outlast its stores. */
     public static final String PARTITIONS = "partitions.";
