@@ -111,7 +111,7 @@ public final class ProgramCommands {
 
     private void noteOpenWindows(PipelineDefinition definition, Goal goal) {
         if (goal == Goal.END_KEEPING_WINDOWS
-                && definition.parts().applications().stream().anyMatch(PipelineApplication::hasWindows)) {
+                && definition.parts().applications().stream().anyMatch(PipelineApplication::canLeaveWindowsOpen)) {
             terminal.err()
                     .println("The last windows stay open for the next run; --close-windows closes them permanently.");
         }

@@ -12,6 +12,7 @@ import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.CallSite;
 import io.splashdam.streams.engine.topology.CallStore;
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
@@ -57,6 +58,14 @@ public record PipelineApplication(String name, StreamsConfig config, Topology de
     public boolean hasWindows() {
         return topology().subTopologies().stream()
                 .flatMap(part -> part.nodes().stream())
+                .anyMatch(new Upstream(topology())::hasWindows);
+    }
+
+    /** Returns true if windows or buffers can stay open at the end of a run. The period of a deduplication holds no results. */
+    public boolean canLeaveWindowsOpen() {
+        return topology().subTopologies().stream()
+                .flatMap(part -> part.nodes().stream())
+                .filter(node -> !OperatorKind.DEDUPLICATE.is(node))
                 .anyMatch(new Upstream(topology())::hasWindows);
     }
 

@@ -76,6 +76,40 @@ class RemediesIT extends SavedStateFixture {
     }
 
     @Test
+    void idleThreadsWorkAfterTheRescaleThatThePlanNames() throws Exception {
+        PipelineBuilder definition = pipeline(builder -> concat(in(builder))).set("num.stream.threads", 4);
+        run(definition, "a", 1);
+        assertThat(threads(definition)).contains("1 of 4 threads", "`pipeline.rescale(4)`");
+
+        call(definition, pipeline -> pipeline.rescale(4));
+
+        assertThat(threads(definition)).contains("4 of 4 threads");
+        run(definition, "b", 2);
+        expect("out", "ab");
+    }
+
+    @Test
+    void idleThreadsWorkWithThePartitionsThatThePlanNames() {
+        PipelineBuilder definition = pipeline(builder -> concat(builder.stream("new")))
+                .set("topic.new.partitions", 3)
+                .set("num.stream.threads", 4);
+        assertThat(threads(definition)).contains("3 of 4 threads", ".set(\"topic.new.partitions\", \"6\")");
+
+        assertThat(threads(definition.set("topic.new.partitions", "6"))).contains("4 of 4 threads");
+    }
+
+    @Test
+    void onlyAProgramWithWindowsIsToldHowToCloseThem() {
+        write("a", 1);
+        PipelineBuilder unique =
+                pipeline(builder -> in(builder).deduplicate(Duration.ofDays(1)).to("out"));
+
+        assertThat(execute(unique, "run", 0)).doesNotContain("--close-windows");
+        execute(unique, "reset --execute", 0);
+        assertThat(execute(windows(1), "run", 0)).contains("--close-windows");
+    }
+
+    @Test
     void aProgramWithoutDataIsToldHowToFindIt() {
         assertThat(execute(
                         windows(1),
@@ -96,6 +130,12 @@ class RemediesIT extends SavedStateFixture {
             })
     void flagsWithoutEffectAreRefused(String flags) {
         assertThat(execute(windows(1), "reset " + flags, 2)).contains("has no effect for");
+    }
+
+    private String threads(PipelineBuilder definition) {
+        try (Pipeline pipeline = definition.build(Embedded.on(broker))) {
+            return pipeline.plan().toString();
+        }
     }
 
     private PipelineBuilder windows(int hours) {

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.plan;
 
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
@@ -11,6 +12,7 @@ import io.splashdam.streams.engine.topology.TopologyNode;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Says how many threads of an instance can work (ADR 198). Immutable. */
 public record ThreadPlan(Setting setting, ProcessorTopology topology, TaskPlan tasks, ExchangeMode exchange) {
@@ -113,6 +115,25 @@ public record ThreadPlan(Setting setting, ProcessorTopology topology, TaskPlan t
             return count + " With exchange=local, connected stages share one thread"
                     + (tasksOfWorkers() > 0 ? ", except for their stateless first stage." : ".");
         }
-        return hasIdleThreads() ? count + " More threads need more partitions." : count;
+        return hasIdleThreads() ? count + " More threads need more partitions. " + remedy() : count;
+    }
+
+    /** Stores keep their number of tasks when an input grows, and a rescale requires a multiple of that number. */
+    private String remedy() {
+        int present = Math.max(1, widestStage());
+        int wanted = (setting.count + present - 1) / present * present;
+        String settings = topology.subTopologies().stream()
+                .flatMap(part -> part.sources().stream())
+                .flatMap(source -> source.topics().stream())
+                .filter(topic -> !topology.isRepartition(topic))
+                .sorted()
+                .map(topic -> Remedy.setting("topic." + topic + ".partitions", String.valueOf(wanted))
+                        .toString())
+                .collect(Collectors.joining(" and "));
+        return topology.subTopologies().stream()
+                        .allMatch(part -> part.storesByKey().isEmpty())
+                ? "In a pipeline, use " + settings + "."
+                : "Before the first run of a pipeline, use " + settings + ". Once the application has run, use "
+                        + Remedy.rescale(wanted) + ".";
     }
 }
