@@ -8,6 +8,7 @@ import io.splashdam.broker.console.Site;
 import io.splashdam.console.connectors.ConnectorCheck;
 import io.splashdam.console.connectors.ConnectorsApi;
 import io.splashdam.console.errors.ErrorsApi;
+import io.splashdam.console.groups.ExhaustionCheck;
 import io.splashdam.console.groups.GroupsApi;
 import io.splashdam.console.groups.LagCheck;
 import io.splashdam.console.http.Assets;
@@ -88,6 +89,7 @@ final class Screens implements AutoCloseable {
         GroupsApi groups = new GroupsApi(broker, monitor, calls);
         groups.addTo(routes);
         monitor.add(new LagCheck(groups::assignedTopics));
+        monitor.add(new ExhaustionCheck());
         Readers readers = new Readers(broker);
         new MessagesApi(readers, monitor, schemas).addTo(routes);
         new ProduceApi(broker, readers, schemas).addTo(routes);

@@ -34,6 +34,7 @@ import picocli.CommandLine.Spec;
             "  splashdam backup --data /var/lib/splashdam /mnt/backup/monday",
             "  splashdam backup --verify /mnt/backup/monday",
             "",
+            "SPLASHDAM_BOOTSTRAP alone does not select a cluster; without --bootstrap, the command copies a directory.",
             "--bootstrap requires ALTER on the cluster. With --data, run the command as the broker's user."
         })
 public final class BackupCommand implements Callable<Integer> {

@@ -177,7 +177,9 @@ final class GroupsAdmin {
     void requireEmpty(String group) {
         if (listed(group) != null && !description(group).members().isEmpty()) {
             throw new CommandFailure(
-                    ExitCode.CONFLICT, "group '" + group + "' has members at " + bootstrap, "stop its consumers first");
+                    ExitCode.CONFLICT,
+                    "group '" + group + "' has members at " + bootstrap,
+                    "stop its consumers first; one that was killed counts until its session ends, by default after 45 s");
         }
     }
 

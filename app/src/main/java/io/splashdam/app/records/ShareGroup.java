@@ -57,6 +57,10 @@ final class ShareGroup implements AutoCloseable {
             if (isolationLevel != null) {
                 requireLevel(isolationLevel);
             }
+            if (isFromBeginning) {
+                err.println(
+                        "note: the group exists, so --from-beginning has no effect; `splashdam groups --reset-offsets` moves the group");
+            }
             return;
         }
         try {
@@ -171,7 +175,7 @@ final class ShareGroup implements AutoCloseable {
                 .mapToLong(partition -> counts.getOrDefault(partition, 0L))
                 .sum();
         return "share group " + id + ": other members " + group.members().size() + ", lag " + lag
-                + ", records that have used up their deliveries " + exhausted;
+                + (counts.isEmpty() ? "" : ", records that have used up their deliveries " + exhausted);
     }
 
     /** The value is null for a partition without a start offset. */

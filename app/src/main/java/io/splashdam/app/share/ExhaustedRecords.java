@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
@@ -23,7 +24,7 @@ import org.apache.kafka.common.requests.DescribeShareGroupOffsetsRequest;
 public final class ExhaustedRecords {
     private ExhaustedRecords() {}
 
-    /** Returns the count for each partition, or no counts if the group's coordinator cannot be reached. */
+    /** Returns the count for each partition, or no counts if the group's coordinator is Kafka's or cannot be reached. */
     public static Map<TopicPartition, Long> of(String group, Node coordinator, ConnectOptions connect, int timeoutMs) {
         var data = new DescribeShareGroupOffsetsRequestData()
                 .setGroups(List.of(new DescribeShareGroupOffsetsRequestGroup()
@@ -37,9 +38,9 @@ public final class ExhaustedRecords {
             for (var topic : response.groups().get(0).topics()) {
                 topic.partitions().stream()
                         .filter(partition -> partition.errorCode() == 0)
-                        .forEach(partition -> counts.put(
-                                new TopicPartition(topic.topicName(), partition.partitionIndex()),
-                                exhaustedOf(partition)));
+                        .forEach(partition -> exhaustedOf(partition)
+                                .ifPresent(count -> counts.put(
+                                        new TopicPartition(topic.topicName(), partition.partitionIndex()), count)));
             }
             return counts;
         } catch (IOException coordinatorIsGone) {
@@ -47,10 +48,10 @@ public final class ExhaustedRecords {
         }
     }
 
-    private static long exhaustedOf(Message partition) {
+    private static OptionalLong exhaustedOf(Message partition) {
         return partition.unknownTaggedFields().stream()
                 .filter(field -> field.tag() == ShareState.EXHAUSTED_TAG)
                 .mapToLong(field -> ByteBuffer.wrap(field.data()).getLong())
-                .sum();
+                .findFirst();
     }
 }

@@ -150,7 +150,7 @@ class ResetIT {
         Files.writeString(temp.resolve("lines"), "a d\n", StandardOpenOption.APPEND);
         run();
         String embedded = place;
-        String note = "share group workers also reads [sums], and may skip the new results";
+        String note = "share group workers also reads [sums], and gets all new results as jobs";
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
             place = "--bootstrap " + splashdam.listen(0);
             ok("groups --reset-offsets --type share --group workers --topic sums --to-latest --execute");
@@ -163,6 +163,19 @@ class ResetIT {
         assertThat(ok("reset FILE").out()).contains(note).doesNotContain("of-input");
         assertThat(ok("reset FILE --to-savepoint " + temp.resolve("saved")).out())
                 .contains("share group workers also reads the outputs");
+
+        ok("reset FILE --execute");
+        run();
+        try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
+            String bootstrap = splashdam.listen(0);
+            String all = CommandRun.of("consume", "-t", "sums", "--from-beginning", "-e", "--bootstrap", bootstrap)
+                    .out();
+
+            assertThat(CommandRun.of("consume", "-t", "sums", "--share", "workers", "-e", "--bootstrap", bootstrap)
+                            .out())
+                    .isNotEmpty()
+                    .hasLineCount((int) all.lines().count());
+        }
     }
 
     /** The sink cannot delete, because the keys of the records are not known to name its rows. */

@@ -316,7 +316,10 @@ class RecalculationIT {
                 .get();
 
         assertThat(failure(program(SPLIT.withFactor(2)).recalculateOnChange()))
-                .hasMessageContainingAll("topic.revenue", "share group workers", "may skip");
+                .hasMessageContainingAll("topic.revenue", "share group workers", "all new results");
+        run(program(SPLIT.withFactor(2)).recalculateOnChange("topic.revenue"));
+
+        assertThat(broker.image().groupConfigs("workers")).containsEntry("share.auto.offset.reset", "earliest");
     }
 
     @Test

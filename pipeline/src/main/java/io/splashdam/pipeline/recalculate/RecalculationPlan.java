@@ -291,12 +291,8 @@ final class RecalculationPlan {
                             addObstacle("topic." + topic, "the results of application " + group + " would be lost"));
         }
         cluster.shareGroupsReading(emptied)
-                .forEach(
-                        (group, read) -> read.forEach(
-                                topic -> addObstacle(
-                                        "topic." + topic,
-                                        "share group " + group
-                                                + " would read its records again with share.auto.offset.reset=earliest, and may skip them otherwise")));
+                .forEach((group, read) -> read.forEach(topic -> addObstacle(
+                        "topic." + topic, "share group " + group + " would receive all new results as jobs")));
     }
 
     private void addObstacle(String name, String reason) {

@@ -255,10 +255,11 @@ final class Planner {
             }
         }
         cluster.shareGroupsReading(plan.journal().emptied().keySet())
-                .forEach((group, read) -> plan.notes()
-                        .add("share group " + group + " also reads " + read
-                                + ", and may skip the new results; to give it all of them,"
-                                + " first set share.auto.offset.reset=earliest for the group"));
+                .forEach(
+                        (group, read) -> plan.notes()
+                                .add(
+                                        "share group " + group + " also reads " + read
+                                                + ", and gets all new results as jobs; for that, it gets share.auto.offset.reset=earliest"));
     }
 
     private void step(String action, Object name, String detail) {

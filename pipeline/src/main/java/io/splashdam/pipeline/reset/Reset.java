@@ -127,9 +127,22 @@ final class Reset {
                 ? Set.of(request.pipelineId())
                 : plan.offsets().keySet();
         if (plan.changesAnything()) {
+            keepShareGroupsComplete(plan);
             stopped.change(marked, new ResetState.PendingReset(plan.journal().toJson()), () -> change(plan));
         }
         return plan;
+    }
+
+    /** An emptied topic is a new one for a share group. At {@code latest}, the group would skip the first results. */
+    private void keepShareGroupsComplete(Plan plan) {
+        for (String group :
+                cluster.shareGroupsReading(plan.journal().emptied().keySet()).keySet()) {
+            if (!cluster.admin().startShareGroupAtEarliest(group)) {
+                plan.notes()
+                        .add("the settings of share group " + group + " could not be changed, so it may skip the new"
+                                + " results; set its share.auto.offset.reset=earliest before its workers start");
+            }
+        }
     }
 
     private void change(Plan plan) {

@@ -2,6 +2,7 @@ package io.splashdam.streams.embedded;
 
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.config.ConfigChange;
 import io.splashdam.broker.coordinator.group.ListedGroup;
 import io.splashdam.broker.local.GroupOffsets.Committed;
 import io.splashdam.streams.engine.log.LogAdmin;
@@ -47,6 +48,15 @@ record EmbeddedLogAdmin(Broker broker) implements LogAdmin {
             }
         }
         return groups;
+    }
+
+    @Override
+    public boolean startShareGroupAtEarliest(String group) {
+        var change = new ConfigChange(ConfigChange.Op.SET, "share.auto.offset.reset", "earliest");
+        return broker.groupSettings()
+                .alterConfigs(group, List.of(change), false)
+                .join()
+                .isDone();
     }
 
     private Set<String> topicsOfShareGroup(String group) {

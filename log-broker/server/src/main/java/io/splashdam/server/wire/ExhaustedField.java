@@ -18,12 +18,15 @@ public final class ExhaustedField {
 
     /** Adds the count to a structure unless it is 0, and returns the structure. */
     public static <M extends Message> M add(M partition, long count) {
-        if (count != 0) {
-            TaggedFields.add(
-                    partition,
-                    ShareState.EXHAUSTED_TAG,
-                    ByteBuffer.allocate(Long.BYTES).putLong(count).array());
-        }
+        return count == 0 ? partition : set(partition, count);
+    }
+
+    /** Adds the count to a structure, and returns the structure. */
+    public static <M extends Message> M set(M partition, long count) {
+        TaggedFields.add(
+                partition,
+                ShareState.EXHAUSTED_TAG,
+                ByteBuffer.allocate(Long.BYTES).putLong(count).array());
         return partition;
     }
 }

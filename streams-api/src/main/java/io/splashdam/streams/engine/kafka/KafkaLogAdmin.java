@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
@@ -18,6 +19,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 
@@ -46,6 +48,20 @@ record KafkaLogAdmin(KafkaCluster cluster, SharedAdminClient admin) implements L
             }
         }
         return groups;
+    }
+
+    @Override
+    public boolean startShareGroupAtEarliest(String group) {
+        var change =
+                new AlterConfigOp(new ConfigEntry("share.auto.offset.reset", "earliest"), AlterConfigOp.OpType.SET);
+        var resource = new ConfigResource(ConfigResource.Type.GROUP, group);
+        Boolean isChanged = admin.callOrNull(
+                "setting share.auto.offset.reset of " + group,
+                client -> client.incrementalAlterConfigs(Map.of(resource, List.of(change)))
+                        .all()
+                        .thenApply(done -> true),
+                AuthorizationException.class);
+        return isChanged != null;
     }
 
     private Set<String> topicsOfShareGroup(String group) {

@@ -13,6 +13,9 @@ public interface LogAdmin {
     /** Returns the share groups that the user may describe, and for each of them the topics that it has state for. */
     Map<String, Set<String>> shareGroups();
 
+    /** Lets a share group read new partitions from their beginning. Returns false if the user may not change the group. */
+    boolean startShareGroupAtEarliest(String group);
+
     /** Returns true if a consumer group has members. Unlike {@link #groups}, this includes embedded ones. */
     boolean hasMembers(String group);
 

@@ -133,7 +133,8 @@ record DescribeShareGroupOffsets(Supplier<ClusterImage> images, ShareGroupReques
                 .setStartOffset(position.startOffset())
                 .setLeaderEpoch(position.leaderEpoch())
                 .setLag(position.lag());
-        ExhaustedField.add(partition, position.exhaustedCount());
+        // The field is also sent for 0, so that our tools can tell that from a broker that does not count.
+        ExhaustedField.set(partition, position.exhaustedCount());
         return partition;
     }
 }
