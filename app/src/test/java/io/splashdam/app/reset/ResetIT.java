@@ -164,17 +164,26 @@ class ResetIT {
         assertThat(ok("reset FILE --to-savepoint " + temp.resolve("saved")).out())
                 .contains("share group workers also reads the outputs");
 
+        List<String> before = consumeSums("--from-beginning");
+        ok("reset FILE --execute --to-savepoint " + temp.resolve("saved"));
+        run();
+        List<String> appended = new ArrayList<>(consumeSums("--from-beginning"));
+        before.forEach(appended::remove);
+        assertThat(consumeSums("--share", "workers")).isNotEmpty().containsExactlyInAnyOrderElementsOf(appended);
+
         ok("reset FILE --execute");
         run();
-        try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
-            String bootstrap = splashdam.listen(0);
-            String all = CommandRun.of("consume", "-t", "sums", "--from-beginning", "-e", "--bootstrap", bootstrap)
-                    .out();
+        assertThat(consumeSums("--share", "workers"))
+                .isNotEmpty()
+                .containsExactlyInAnyOrderElementsOf(consumeSums("--from-beginning"));
+    }
 
-            assertThat(CommandRun.of("consume", "-t", "sums", "--share", "workers", "-e", "--bootstrap", bootstrap)
-                            .out())
-                    .isNotEmpty()
-                    .hasLineCount((int) all.lines().count());
+    private List<String> consumeSums(String... options) {
+        try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
+            List<String> words =
+                    new ArrayList<>(List.of("consume", "-t", "sums", "-e", "--bootstrap", splashdam.listen(0)));
+            words.addAll(List.of(options));
+            return CommandRun.of(words.toArray(String[]::new)).out().lines().toList();
         }
     }
 
