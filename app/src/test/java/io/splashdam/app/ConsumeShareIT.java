@@ -3,6 +3,12 @@ package io.splashdam.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.shell.ExitCode;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -47,6 +53,30 @@ class ConsumeShareIT {
 
         assertThat(third.out()).isEqualTo("12345678\n");
         assertThat(third.err()).contains("other members 0, lag 1, records that have used up their deliveries 1");
+    }
+
+    @Test
+    void exitAtEndDoesNotWaitUntilNewRecordsStopArriving() throws Exception {
+        broker.withInput("old\n", "produce -t busy");
+        var hasEnded = new AtomicBoolean();
+        var writer = CompletableFuture.runAsync(() -> {
+            Map<String, Object> settings = Map.of("bootstrap.servers", broker.bootstrap(), "linger.ms", 0);
+            try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+                while (!hasEnded.get()) {
+                    var unused = producer.send(new ProducerRecord<>("busy", "new"));
+                    producer.flush();
+                }
+            }
+        });
+
+        try {
+            assertThat(broker.run("consume -t busy --share tireless --from-beginning -e")
+                            .out())
+                    .startsWith("old\n");
+        } finally {
+            hasEnded.set(true);
+        }
+        writer.get();
     }
 
     @Test

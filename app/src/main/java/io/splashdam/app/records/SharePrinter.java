@@ -34,7 +34,7 @@ final class SharePrinter {
     /**
      * Prints records until there are enough, the command is stopped, or standard output is closed.
      *
-     * @param isAtEnd is asked whenever there are no records
+     * @param isAtEnd is asked after each poll, because a busy topic may never run out of records
      * @return false if no record has arrived for {@code idleTimeoutMs}
      */
     boolean run(long idleTimeoutMs, BooleanSupplier isAtEnd, BooleanSupplier isStopped) throws IOException {
@@ -47,9 +47,11 @@ final class SharePrinter {
             if (!records.isEmpty()) {
                 print(records);
                 lastRecordNs = System.nanoTime();
-            } else if (isAtEnd.getAsBoolean()) {
+            }
+            if (isAtEnd.getAsBoolean()) {
                 return true;
-            } else if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastRecordNs) >= idleTimeoutMs) {
+            }
+            if (records.isEmpty() && TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastRecordNs) >= idleTimeoutMs) {
                 return false;
             }
         }

@@ -65,7 +65,13 @@ final class ShareEvents implements DeliveryListener {
 
     void onStorageFailed(ErrorCode error) {
         metrics.onStorageFailed();
-        log.warn("{}", line("share.state.failed").with("error", error));
+        log.warn(
+                "{}",
+                line("share.state.failed")
+                        .with("error", error)
+                        .with(
+                                "remedy",
+                                "if this repeats, check the leaders of __share_group_state and share.coordinator.state.max.bytes"));
     }
 
     private EventLine line(String event) {

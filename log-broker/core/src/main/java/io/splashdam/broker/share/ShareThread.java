@@ -2,7 +2,7 @@ package io.splashdam.broker.share;
 
 import io.splashdam.broker.coordinator.ClockReading;
 
-/** Represents the thread that owns the share partitions, with its clock. A simulation has its own implementation. */
+/** Represents the thread that owns the share partitions, with its clock. Tests run it by hand. */
 interface ShareThread {
     /** Returns the current time. */
     ClockReading now();

@@ -10,7 +10,7 @@ import java.util.List;
  * <p>Where batches overlap, the higher delivery count wins, and then the later state. All brokers of a cluster replay
  * the same updates, so this rule must be that of Kafka's {@code PersisterStateBatchCombiner}.
  */
-final class StateBatches {
+public final class StateBatches {
     private static final Comparator<StateBatch> PRIORITY =
             Comparator.comparingInt(StateBatch::deliveryCount).thenComparing(StateBatch::state);
 
@@ -24,7 +24,7 @@ final class StateBatches {
      *
      * @param changes may be in any order, and may overlap, like {@code stored}
      */
-    static List<StateBatch> combine(List<StateBatch> stored, List<StateBatch> changes, long startOffset) {
+    public static List<StateBatch> combine(List<StateBatch> stored, List<StateBatch> changes, long startOffset) {
         return overlay(sorted(stored), sorted(changes), startOffset);
     }
 

@@ -4,6 +4,7 @@ import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.coordinator.share.DeliveryState;
 import io.splashdam.broker.coordinator.share.ShareState;
 import io.splashdam.broker.coordinator.share.StateBatch;
+import io.splashdam.broker.coordinator.share.StateBatches;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -269,23 +270,9 @@ public final class SharePartition {
         for (InFlightRange range : ranges.within(offsets)) {
             StateBatch next = range.stored();
             if (next.state() != DeliveryState.AVAILABLE || next.deliveryCount() > 0) {
-                append(batches, next);
+                batches.add(next);
             }
         }
-        return batches;
-    }
-
-    private static void append(List<StateBatch> batches, StateBatch next) {
-        StateBatch previous = batches.isEmpty() ? null : batches.get(batches.size() - 1);
-        if (previous != null
-                && previous.lastOffset() + 1 == next.firstOffset()
-                && previous.state() == next.state()
-                && previous.deliveryCount() == next.deliveryCount()) {
-            batches.set(
-                    batches.size() - 1,
-                    new StateBatch(previous.firstOffset(), next.lastOffset(), next.state(), next.deliveryCount()));
-        } else {
-            batches.add(next);
-        }
+        return StateBatches.combine(List.of(), batches, startOffset);
     }
 }
