@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>{@code
  * try (Pipeline pipeline = Pipeline.builder("quakes")
- *         .source("raw", DataFiles.of("quakes.csv"))
+ *         .source("raw", DataFiles.feed("quakes.csv"))
  *         .application("clean", Clean.topology())
  *         .application("daily", Daily.topology())
  *         .sink("daily", FileSink.into(Path.of("out")))

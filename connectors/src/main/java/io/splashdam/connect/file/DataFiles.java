@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * Reads data files exactly once, in the order of their paths, and leaves them where they are.
  *
  * <pre>{@code
- * DataFiles.of("shops.csv").as(CsvLines.of("id"))
- * DataFiles.of("orders/*.parquet").as(ParquetRows.of("id"))
+ * DataFiles.feed("shops.csv").as(CsvLines.of("id"))
+ * DataFiles.feed("orders/*.parquet").as(ParquetRows.of("id"))
  * }</pre>
  *
  * <p>The source continues with appended lines and new files, and notices each edit of what it has read. An edited file of
@@ -58,7 +58,7 @@ public record DataFiles(
     }
 
     /** Reads the lines of a file, or of the files directly in a directory. */
-    public static DataFiles of(Path path) {
+    public static DataFiles feed(Path path) {
         return of(path, null);
     }
 
@@ -66,11 +66,21 @@ public record DataFiles(
      * Reads the lines of a file, of the files directly in a directory, or of the files that match a glob such as {@code
      * orders/*.csv}. A {@code *} matches within a name, and {@code **} matches any number of directories.
      */
-    public static DataFiles of(String pathOrGlob) {
+    public static DataFiles feed(String pathOrGlob) {
         int start = FileSelection.globStart(pathOrGlob);
         return start < 0
-                ? of(Path.of(pathOrGlob))
+                ? feed(Path.of(pathOrGlob))
                 : of(Path.of(pathOrGlob.substring(0, start)), pathOrGlob.substring(start));
+    }
+
+    /** TEMPORARY */
+    public static DataFiles mirror(Path path) {
+        return feed(path);
+    }
+
+    /** TEMPORARY */
+    public static DataFiles mirror(String pathOrGlob) {
+        return feed(pathOrGlob);
     }
 
     private static DataFiles of(Path path, @Nullable String glob) {

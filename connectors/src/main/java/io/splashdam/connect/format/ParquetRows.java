@@ -3,7 +3,7 @@ package io.splashdam.connect.format;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads each row of a Parquet file as a JSON object: {@code DataFiles.of(directory).as(ParquetRows.of("id"))}. Requires
+ * Reads each row of a Parquet file as a JSON object: {@code DataFiles.feed(directory).as(ParquetRows.of("id"))}. Requires
  * {@code io.splashdam:splashdam-parquet}.
  *
  * @param key the column whose text becomes the key; null for no key

@@ -31,7 +31,7 @@ final class ReadOnlySources {
     }
 
     static SourceConnector ofSample(@Nullable SourceConnector original, Path file, @Nullable String keyField) {
-        DataFiles files = like(original, DataFiles.of(file)).once();
+        DataFiles files = like(original, DataFiles.feed(file)).once();
         return keyField == null ? files : files.as(withKey(files.format(), keyField));
     }
 

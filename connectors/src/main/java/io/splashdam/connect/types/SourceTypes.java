@@ -57,7 +57,7 @@ final class SourceTypes {
     }
 
     private static SourceConnector files(ConnectorProperties connectorProperties) {
-        DataFiles byDefault = DataFiles.of(connectorProperties.required("path"));
+        DataFiles byDefault = DataFiles.feed(connectorProperties.required("path"));
         FileFormat format = format(connectorProperties, "text");
         if (format == null) {
             throw new IllegalArgumentException(

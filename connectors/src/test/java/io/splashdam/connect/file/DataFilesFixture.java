@@ -34,7 +34,7 @@ abstract class DataFilesFixture {
     final InstantSource clock = () -> start.plusMillis(skippedMs);
 
     DataFiles files(String glob) {
-        return DataFiles.of(directory + "/" + glob).withClock(clock);
+        return DataFiles.feed(directory + "/" + glob).withClock(clock);
     }
 
     Path path(String name) {

@@ -46,7 +46,7 @@ class EventFilesTest extends DataFilesFixture {
                 files("**/*.txt"), List.of("a.txt", "b.txt", "x/g.txt", "x/y/f.txt"),
                 files("*/*.txt"), List.of("x/g.txt"),
                 files(".d.txt"), List.of(".d.txt"),
-                DataFiles.of(directory), List.of("a.txt", "b.txt", "c.csv"));
+                DataFiles.feed(directory), List.of("a.txt", "b.txt", "c.csv"));
 
         for (var selection : expected.entrySet()) {
             out.offsets.clear();
@@ -346,7 +346,7 @@ class EventFilesTest extends DataFilesFixture {
             write(i + ".csv", "id\n" + i + "\n");
         }
         List<Path> opened = new ArrayList<>();
-        DataFiles events = DataFiles.of(InterceptedFileSystem.intercept(directory, (call, path) -> {
+        DataFiles events = DataFiles.feed(InterceptedFileSystem.intercept(directory, (call, path) -> {
                     if (call == Call.OPEN) {
                         opened.add(path);
                     }

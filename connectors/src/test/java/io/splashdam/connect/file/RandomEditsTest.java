@@ -80,7 +80,7 @@ class RandomEditsTest {
         }
 
         DataFiles files() {
-            return DataFiles.of(directory).as(new JsonLines("k")).once();
+            return DataFiles.feed(directory).as(new JsonLines("k")).once();
         }
 
         abstract void step() throws IOException;

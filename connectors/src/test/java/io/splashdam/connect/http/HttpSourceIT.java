@@ -76,7 +76,7 @@ class HttpSourceIT {
     }
 
     private DataFiles shops() throws IOException {
-        return DataFiles.of(Files.writeString(directory.resolve("shops.csv"), "id,city\ns1,Oslo\n")
+        return DataFiles.feed(Files.writeString(directory.resolve("shops.csv"), "id,city\ns1,Oslo\n")
                         .toString())
                 .as(CsvLines.of("id"))
                 .withSettleMs(0);

@@ -231,7 +231,7 @@ class LoadGeneratorIT {
                 .set("source.orders.directory", directory.resolve("inbox").toString())
                 .set("source.orders.format", "csv")
                 .set("source.orders.key", "shop")
-                .source("shops", DataFiles.of(directory.resolve("shops.csv")).as(CsvLines.of("id")))
+                .source("shops", DataFiles.feed(directory.resolve("shops.csv")).as(CsvLines.of("id")))
                 .application("join", LoadGeneratorIT::join)
                 .sink(
                         "sales",

@@ -379,8 +379,8 @@ class PausedPartsIT {
         Path prices = Files.writeString(temp.resolve("prices.csv"), "id,cents\ntea,5\nmilk,1,2\nrum,9\n");
         Path clicks = Files.writeString(temp.resolve("clicks.csv"), "id,cents\nrum,1\n");
         var lookups = Pipeline.builder("shop")
-                .source("prices", DataFiles.of(prices.toString()).as(CsvLines.of("id")))
-                .source("clicks", DataFiles.of(clicks.toString()).as(CsvLines.of("id")))
+                .source("prices", DataFiles.feed(prices.toString()).as(CsvLines.of("id")))
+                .source("clicks", DataFiles.feed(clicks.toString()).as(CsvLines.of("id")))
                 .application(
                         "join",
                         builder -> builder.withTypes(PausedPartsIT.class).stream("clicks", Consumed.of(Order.class))

@@ -226,7 +226,7 @@ class UnsortedFilesIT {
     void serviceCountsAnAdditionThatArrivesInPieces() throws Exception {
         Path file = Files.writeString(directory.resolve("orders.csv"), HEADER);
         var definition = revenue(directory, 1, Results.UPDATES)
-                .source("orders", DataFiles.of(file).as(CsvLines.of("shop")));
+                .source("orders", DataFiles.feed(file).as(CsvLines.of("shop")));
         try (var log = Splashdam.open(directory.resolve("data"));
                 var pipeline = definition.build(Embedded.on(log))) {
             pipeline.start();
@@ -250,7 +250,7 @@ class UnsortedFilesIT {
         var seen = new AtomicLong();
         var isSecondWritten = new CompletableFuture<Void>();
         var definition = Pipeline.builder("count")
-                .source("orders", DataFiles.of(file).as(CsvLines.of("shop")))
+                .source("orders", DataFiles.feed(file).as(CsvLines.of("shop")))
                 .set("late.records.wait.ms", 1_000)
                 .application(
                         "days",

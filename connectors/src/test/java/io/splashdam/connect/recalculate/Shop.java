@@ -66,10 +66,10 @@ record Shop(int factor, int largeCents, int windowHours, boolean isSplit, String
         Database database = Database.at("jdbc:sqlite:" + directory.resolve("shop.db"));
         PipelineBuilder pipeline = Pipeline.builder("shop")
                 .set("state.dir", directory.resolve("state").toString())
-                .source("shops", DataFiles.of(directory.resolve("shops.csv")).as(CsvLines.of("id")))
+                .source("shops", DataFiles.feed(directory.resolve("shops.csv")).as(CsvLines.of("id")))
                 .source(
                         "orders",
-                        DataFiles.of(directory.resolve("orders") + "/*.csv").as(CsvLines.of("shop")))
+                        DataFiles.feed(directory.resolve("orders") + "/*.csv").as(CsvLines.of("shop")))
                 .topic("orders", partitions)
                 .sink(
                         "revenue",

@@ -195,7 +195,7 @@ class TargetsAndEffectsIT {
                 .set("state.dir", input.directory.resolve("state").toString())
                 .source(
                         "orders",
-                        DataFiles.of(input.directory.resolve("orders")).as(CsvLines.of("shop")));
+                        DataFiles.feed(input.directory.resolve("orders")).as(CsvLines.of("shop")));
     }
 
     private Database database() {

@@ -44,7 +44,7 @@ class SourceFingerprintsTest {
 
     @Test
     void theModeOfDataFilesIsNoPartOfTheirFingerprint() {
-        DataFiles files = DataFiles.of("in/*.csv").as(CsvLines.of("id"));
+        DataFiles files = DataFiles.feed("in/*.csv").as(CsvLines.of("id"));
 
         assertThat(files.asTable().fingerprint()).isEqualTo(files.fingerprint());
     }

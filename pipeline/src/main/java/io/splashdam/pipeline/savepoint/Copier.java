@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.savepoint;
 
+import io.splashdam.pipeline.task.TopicScan;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
@@ -31,60 +32,9 @@ import java.util.stream.IntStream;
 record Copier(Cluster cluster, Archive archive, Consumer<String> progress) {
     private static final long REPORTED_RECORDS = 1_000_000;
 
-    /** How long a topic may return nothing, or have an open transaction of another producer. */
-    private static final long TIMEOUT_MS = 90_000;
-
     /** Reads the committed records of each partition, from an offset or else the beginning, up to an end. */
     void read(String topic, IntToLongFunction from, List<Long> ends, RowReceiver receiver) {
-        Set<TopicPartition> open = new HashSet<>();
-        RowReceiver counted = counting("reading " + topic, receiver);
-        Row row = Row.reusable();
-        try (RecordSource source = cluster.logClient().source(ProcessingGuarantee.EXACTLY_ONCE)) {
-            for (int number = 0; number < ends.size(); number++) {
-                TopicPartition partition = new TopicPartition(topic, number);
-                long first =
-                        Math.max(from.applyAsLong(number), cluster.logClient().beginningOffset(partition));
-                if (first < ends.get(number)) {
-                    source.assign(partition, first);
-                    open.add(partition);
-                }
-            }
-            while (!open.isEmpty()) {
-                SourceBatch batch = poll(source, open);
-                RecordBatch records = batch.records();
-                long end = ends.get(batch.partition().partition());
-                for (int i = 0; i < records.count() && batch.offset(i) < end; i++) {
-                    row.key()
-                            .wrapBytes(
-                                    records.keys().bytes(),
-                                    records.keys().at(i),
-                                    records.keys().length(i));
-                    row.value()
-                            .wrapBytes(
-                                    records.values().bytes(),
-                                    records.values().at(i),
-                                    records.values().length(i));
-                    counted.accept(
-                            batch.partition().partition(),
-                            batch.offset(i),
-                            row.reuse(records.timestampMs(i), records.headers(i), null));
-                }
-                if (batch.nextOffset() >= end) {
-                    open.remove(batch.partition());
-                }
-            }
-        }
-    }
-
-    private static SourceBatch poll(RecordSource source, Set<TopicPartition> open) {
-        for (long startNs = System.nanoTime(); System.nanoTime() - startNs < TIMEOUT_MS * 1_000_000; ) {
-            SourceBatch batch = source.poll(20);
-            if (batch != null) {
-                return batch;
-            }
-        }
-        throw LogAccessFailure.timeout(
-                open + " cannot be read to the end within " + TIMEOUT_MS + " ms; a transaction may be open", null);
+        new TopicScan(cluster.logClient(), topic).read(from, ends, counting("reading " + topic, receiver));
     }
 
     private RowReceiver counting(String action, RowReceiver next) {

@@ -201,7 +201,7 @@ class FirstPipelineIT {
                 .source("slow", new io.splashdam.pipeline.SourceConnector() {
                     public io.splashdam.pipeline.SourceConnector once() { return this; }
                     public io.splashdam.pipeline.Source open(java.util.Map<String, String> offsets) throws java.io.IOException {
-                        return DataFiles.of("shops.csv").open(offsets);
+                        return DataFiles.feed("shops.csv").open(offsets);
                     }
                 }).main("""));
         Process run = program.start("--listen", "0");

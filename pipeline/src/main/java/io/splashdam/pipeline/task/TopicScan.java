@@ -1,0 +1,73 @@
+package io.splashdam.pipeline.task;
+
+import java.util.HashSet;
+import java.util.function.IntToLongFunction;
+import java.util.List;
+import io.splashdam.streams.engine.log.LogAccessFailure;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
+import io.splashdam.streams.engine.operator.RecordBatch;
+import io.splashdam.streams.engine.log.RecordSource;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.log.RowReceiver;
+import java.util.Set;
+import io.splashdam.streams.engine.log.SourceBatch;
+import io.splashdam.broker.cluster.TopicPartition;
+/** Reads the committed records of a topic between two offsets. It keeps no state. */
+public record TopicScan(LogClient logClient, String topic) {
+
+    /** How long a topic may return nothing, or have an open transaction of another producer. */
+    private static final long TIMEOUT_MS = 90_000;
+
+    /** Reads each partition from an offset, or else from its beginning, up to an end. The receiver must not keep the row. */
+    public void read(IntToLongFunction from, List<Long> ends, RowReceiver receiver) {
+        Set<TopicPartition> open = new HashSet<>();
+        Row row = Row.reusable();
+        try (RecordSource source = logClient.source(ProcessingGuarantee.EXACTLY_ONCE)) {
+            for (int number = 0; number < ends.size(); number++) {
+                TopicPartition partition = new TopicPartition(topic, number);
+                long first =
+                        Math.max(from.applyAsLong(number), logClient.beginningOffset(partition));
+                if (first < ends.get(number)) {
+                    source.assign(partition, first);
+                    open.add(partition);
+                }
+            }
+            while (!open.isEmpty()) {
+                SourceBatch batch = poll(source, open);
+                RecordBatch records = batch.records();
+                long end = ends.get(batch.partition().partition());
+                for (int i = 0; i < records.count() && batch.offset(i) < end; i++) {
+                    row.key()
+                            .wrapBytes(
+                                    records.keys().bytes(),
+                                    records.keys().at(i),
+                                    records.keys().length(i));
+                    row.value()
+                            .wrapBytes(
+                                    records.values().bytes(),
+                                    records.values().at(i),
+                                    records.values().length(i));
+                    receiver.accept(
+                            batch.partition().partition(),
+                            batch.offset(i),
+                            row.reuse(records.timestampMs(i), records.headers(i), null));
+                }
+                if (batch.nextOffset() >= end) {
+                    open.remove(batch.partition());
+                }
+            }
+        }
+    }
+
+    private static SourceBatch poll(RecordSource source, Set<TopicPartition> open) {
+        for (long startNs = System.nanoTime(); System.nanoTime() - startNs < TIMEOUT_MS * 1_000_000; ) {
+            SourceBatch batch = source.poll(20);
+            if (batch != null) {
+                return batch;
+            }
+        }
+        throw LogAccessFailure.timeout(
+                open + " cannot be read to the end within " + TIMEOUT_MS + " ms; a transaction may be open", null);
+    }
+}
