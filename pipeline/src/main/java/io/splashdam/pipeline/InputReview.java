@@ -45,11 +45,6 @@ public record InputReview(
     }
 
     /** TEMPORARY */
-    public InputReview(List<String> edits, List<String> revisions, List<String> losses, String input) {
-        this(Kind.MIRROR, edits, revisions, losses, input, any -> true, Map.of());
-    }
-
-    /** TEMPORARY */
     public List<String> losses() {
         return obstacles;
     }

@@ -61,6 +61,11 @@ public interface SourceConnector {
         return this;
     }
 
+    /** Returns a copy that can read its topic. The pipeline calls this before {@link #open}, {@link #review} and {@link #accept}. */
+    default SourceConnector withHistory(SourceHistory history) {
+        return this;
+    }
+
     /**
      * Compares the input with what has been read, and changes nothing. Called at each start, so it has to be fast if
      * nothing has changed. The result is empty if the source cannot read all its input again, as for a log that rotates. A
@@ -81,8 +86,8 @@ public interface SourceConnector {
     }
 
     /**
-     * Returns the offsets with which {@link #review} finds no edits and no revisions. An edited file then continues at its
-     * present end.
+     * Returns the offsets with which {@link #review} finds no edits and no revisions. An edited file of a mirror then continues
+     * at its present end. A feed ignores its corrected lines, and passes on its new ones.
      *
      * @param committed as for {@link #open}
      * @return all offsets, including those that stay the same

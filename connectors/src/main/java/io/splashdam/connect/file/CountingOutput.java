@@ -10,29 +10,12 @@ final class CountingOutput implements SourceOutput {
     /** The approximate size of a record or an offset, without its key and value. */
     private static final int OVERHEAD_BYTES = 50;
 
-    /** Null if everything is discarded. */
-    private final @Nullable SourceOutput target;
-
-    private final boolean passesRecords;
+    private final SourceOutput target;
     private long records;
     private long bytes;
 
-    private CountingOutput(@Nullable SourceOutput target, boolean passesRecords) {
+    CountingOutput(SourceOutput target) {
         this.target = target;
-        this.passesRecords = passesRecords;
-    }
-
-    static CountingOutput to(SourceOutput target) {
-        return new CountingOutput(target, true);
-    }
-
-    /** Returns an output for records that the topic already has. */
-    static CountingOutput onlyOffsetsTo(SourceOutput target) {
-        return new CountingOutput(target, false);
-    }
-
-    static CountingOutput discarding() {
-        return new CountingOutput(null, false);
     }
 
     long records() {
@@ -53,7 +36,7 @@ final class CountingOutput implements SourceOutput {
     public boolean offer(String sourcePartition, SourceRecord record, Supplier<String> place) {
         records++;
         bytes += OVERHEAD_BYTES + length(record.key()) + length(record.value());
-        return target == null || !passesRecords || target.offer(sourcePartition, record, place);
+        return target.offer(sourcePartition, record, place);
     }
 
     private static long length(byte @Nullable [] data) {
@@ -63,16 +46,12 @@ final class CountingOutput implements SourceOutput {
     @Override
     public void reject(String sourcePartition, String place, byte[] data, String reason) {
         bytes += OVERHEAD_BYTES + length(data);
-        if (target != null && passesRecords) {
-            target.reject(sourcePartition, place, data, reason);
-        }
+        target.reject(sourcePartition, place, data, reason);
     }
 
     @Override
     public void setOffset(String sourcePartition, @Nullable String offset) {
-        bytes += OVERHEAD_BYTES + (long) sourcePartition.length();
-        if (target != null) {
-            target.setOffset(sourcePartition, offset);
-        }
+        bytes += OVERHEAD_BYTES + (long) sourcePartition.length() + (offset == null ? 0 : offset.length());
+        target.setOffset(sourcePartition, offset);
     }
 }

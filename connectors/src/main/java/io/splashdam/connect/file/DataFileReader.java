@@ -5,6 +5,7 @@ import io.splashdam.connect.format.RecordFormat;
 import io.splashdam.pipeline.RetriableFailure;
 import io.splashdam.pipeline.SourceOutput;
 import java.io.IOException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the records of one data file from a position on. Owned by one thread. */
@@ -24,20 +25,21 @@ interface DataFileReader extends AutoCloseable {
      * Opens a file. Returns null if it is gone, or if it cannot be continued at the position.
      *
      * @param readsLastLine whether a last line without a line end is a record
+     * @param marks returns the mark for the header of the next record, or an empty string
      */
-    static @Nullable DataFileReader open(DataFiles files, DataFile file, FilePosition from, boolean readsLastLine)
+    static @Nullable DataFileReader open(DataFiles files, DataFile file, FilePosition from, boolean readsLastLine, Supplier<String> marks)
             throws IOException {
-        return open(files, file, from, readsLastLine, new GrowingFiles(files));
+        return open(files, file, from, readsLastLine, marks, new GrowingFiles(files));
     }
 
     /** Opens a file whose checksum may be remembered. */
     static @Nullable DataFileReader open(
-            DataFiles files, DataFile file, FilePosition from, boolean readsLastLine, GrowingFiles growing)
+            DataFiles files, DataFile file, FilePosition from, boolean readsLastLine, Supplier<String> marks, GrowingFiles growing)
             throws IOException {
         try {
             return files.format() instanceof RecordFormat format
-                    ? TextFileReader.open(files, format, file, from, readsLastLine, growing)
-                    : ParquetFileReader.open(files, (ParquetRows) files.format(), file, from);
+                    ? TextFileReader.open(files, format, file, from, readsLastLine, marks, growing)
+                    : ParquetFileReader.open(files, (ParquetRows) files.format(), file, from, marks);
         } catch (RetriableFailure e) {
             return null;
         }

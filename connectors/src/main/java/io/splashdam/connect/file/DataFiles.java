@@ -6,6 +6,7 @@ import io.splashdam.connect.format.TextLines;
 import io.splashdam.pipeline.InputReview;
 import io.splashdam.pipeline.Source;
 import io.splashdam.pipeline.SourceConnector;
+import io.splashdam.pipeline.SourceHistory;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
@@ -15,36 +16,40 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads data files exactly once, in the order of their paths, and leaves them where they are.
+ * Reads data files exactly once, in the order of their paths. Appended lines and new files arrive in both of its forms.
  *
  * <pre>{@code
- * DataFiles.feed("shops.csv").as(CsvLines.of("id"))
+ * DataFiles.mirror("shops.csv").as(CsvLines.of("id"))
  * DataFiles.feed("orders/*.parquet").as(ParquetRows.of("id"))
  * }</pre>
  *
- * <p>The source continues with appended lines and new files, and notices each edit of what it has read. An edited file of
- * events stops the source until the pipeline is recalculated. If the pipeline reads the topic only as a table, the source
- * passes on the new, changed and deleted rows instead. Use {@link FileTail} for a log that rotates.
+ * <p>The files of a {@linkplain #mirror(String) mirror} are the whole truth, so the results follow each edit and each deletion.
+ * The files of a {@linkplain #feed(String) feed} deliver records and may forget them, so the results keep all that was delivered.
+ * Use {@link FileTail} for a log that rotates.
  *
  * @param path a file, or a directory
  * @param glob selects files below the directory; null selects the file, or the files directly in the directory. Hidden
  *     files and those with the usual names of unfinished uploads ({@code *.tmp}, {@code *.part}, …) are ignored
+ * @param isMirror true for a mirror, and false for a feed
  * @param charset the charset of files without a byte order mark; if it is null, UTF-8 is assumed and text is not validated
  * @param maxRecordBytes the size above which a record is rejected
  * @param settleMs how long a new or rewritten file must be unchanged before a service reads it
  * @param isOnce whether the source ends when it has read the present files. It then does not wait for them to settle
  * @param isTable whether the files are the rows of a table. The pipeline sets this
+ * @param history the topic, with which a feed compares an overwritten file. The pipeline sets this
  */
 public record DataFiles(
         Path path,
         @Nullable String glob,
+        boolean isMirror,
         FileFormat format,
         @Nullable Charset charset,
         int maxRecordBytes,
         long settleMs,
         boolean isOnce,
         boolean isTable,
-        InstantSource clock)
+        InstantSource clock,
+        SourceHistory history)
         implements SourceConnector {
     /** Validates the settings. */
     public DataFiles {
@@ -57,78 +62,99 @@ public record DataFiles(
         }
     }
 
-    /** Reads the lines of a file, or of the files directly in a directory. */
-    public static DataFiles feed(Path path) {
-        return of(path, null);
+    /** Mirrors the lines of a file, or of the files directly in a directory. See {@link #mirror(String)}. */
+    public static DataFiles mirror(Path path) {
+        return of(path, null, true);
     }
 
     /**
-     * Reads the lines of a file, of the files directly in a directory, or of the files that match a glob such as {@code
-     * orders/*.csv}. A {@code *} matches within a name, and {@code **} matches any number of directories.
+     * Reads files that are the whole truth. After a file of events has been edited or deleted, a run to the end calculates the
+     * results from the present files, and a service pauses the source. If the pipeline reads the topic only as a table, the source
+     * passes on the new, changed and deleted rows.
+     *
+     * @param pathOrGlob a file, a directory, or a glob such as {@code orders/*.csv}. A {@code *} matches within a name, and
+     *     {@code **} matches any number of directories
+     */
+    public static DataFiles mirror(String pathOrGlob) {
+        return of(pathOrGlob, true);
+    }
+
+    /** Reads the lines of a file, or of the files directly in a directory, as a feed. See {@link #feed(String)}. */
+    public static DataFiles feed(Path path) {
+        return of(path, null, false);
+    }
+
+    /**
+     * Reads files that deliver records and may forget them. The records of a deleted file stay. An overwritten file delivers the
+     * records that it did not have before, as a rolling export needs it. A corrected line stops the source. If the pipeline reads
+     * the topic only as a table, new and changed rows apply from now on, and vanished rows stay.
+     *
+     * @param pathOrGlob as for {@link #mirror(String)}
      */
     public static DataFiles feed(String pathOrGlob) {
+        return of(pathOrGlob, false);
+    }
+
+    private static DataFiles of(String pathOrGlob, boolean isMirror) {
         int start = FileSelection.globStart(pathOrGlob);
         return start < 0
-                ? feed(Path.of(pathOrGlob))
-                : of(Path.of(pathOrGlob.substring(0, start)), pathOrGlob.substring(start));
+                ? of(Path.of(pathOrGlob), null, isMirror)
+                : of(Path.of(pathOrGlob.substring(0, start)), pathOrGlob.substring(start), isMirror);
     }
 
-    /** TEMPORARY */
-    public static DataFiles mirror(Path path) {
-        return feed(path);
-    }
-
-    /** TEMPORARY */
-    public static DataFiles mirror(String pathOrGlob) {
-        return feed(pathOrGlob);
-    }
-
-    private static DataFiles of(Path path, @Nullable String glob) {
+    private static DataFiles of(Path path, @Nullable String glob, boolean isMirror) {
         return new DataFiles(
                 path,
                 glob,
+                isMirror,
                 new TextLines(false),
                 null,
                 RecordSettings.DEFAULT_MAX_RECORD_BYTES,
                 1000,
                 false,
                 false,
-                InstantSource.system());
+                InstantSource.system(),
+                SourceHistory.NONE);
     }
 
     /** Returns a copy that splits each file into records of this format. */
     public DataFiles as(FileFormat form) {
-        return new DataFiles(path, glob, form, charset, maxRecordBytes, settleMs, isOnce, isTable, clock);
+        return new DataFiles(path, glob, isMirror, form, charset, maxRecordBytes, settleMs, isOnce, isTable, clock, history);
     }
 
     /** Returns a copy with another {@link #charset}. */
     public DataFiles withCharset(@Nullable Charset encoding) {
-        return new DataFiles(path, glob, format, encoding, maxRecordBytes, settleMs, isOnce, isTable, clock);
+        return new DataFiles(path, glob, isMirror, format, encoding, maxRecordBytes, settleMs, isOnce, isTable, clock, history);
     }
 
     /** Returns a copy that rejects records of more than this many bytes. */
     public DataFiles withMaxRecordBytes(int bytes) {
-        return new DataFiles(path, glob, format, charset, bytes, settleMs, isOnce, isTable, clock);
+        return new DataFiles(path, glob, isMirror, format, charset, bytes, settleMs, isOnce, isTable, clock, history);
     }
 
     /** Returns a copy with another {@link #settleMs}. */
     public DataFiles withSettleMs(long ms) {
-        return new DataFiles(path, glob, format, charset, maxRecordBytes, ms, isOnce, isTable, clock);
+        return new DataFiles(path, glob, isMirror, format, charset, maxRecordBytes, ms, isOnce, isTable, clock, history);
     }
 
     /** Returns a copy that measures waiting times and the age of files with another clock. */
     public DataFiles withClock(InstantSource source) {
-        return new DataFiles(path, glob, format, charset, maxRecordBytes, settleMs, isOnce, isTable, source);
+        return new DataFiles(path, glob, isMirror, format, charset, maxRecordBytes, settleMs, isOnce, isTable, source, history);
     }
 
     @Override
     public DataFiles once() {
-        return new DataFiles(path, glob, format, charset, maxRecordBytes, settleMs, true, isTable, clock);
+        return new DataFiles(path, glob, isMirror, format, charset, maxRecordBytes, settleMs, true, isTable, clock, history);
     }
 
     @Override
     public DataFiles asTable() {
-        return new DataFiles(path, glob, format, charset, maxRecordBytes, settleMs, isOnce, true, clock);
+        return new DataFiles(path, glob, isMirror, format, charset, maxRecordBytes, settleMs, isOnce, true, clock, history);
+    }
+
+    @Override
+    public DataFiles withHistory(SourceHistory topic) {
+        return new DataFiles(path, glob, isMirror, format, charset, maxRecordBytes, settleMs, isOnce, isTable, clock, topic);
     }
 
     @Override
@@ -145,11 +171,10 @@ public record DataFiles(
 
     @Override
     public Optional<InputReview> review(Map<String, String> committed) throws IOException {
-        FileListing listing = new FileWatch(this).list();
         return Optional.of(
                 isTable
-                        ? new TableOffsets(this, committed).review(listing)
-                        : new EventOffsets(this, committed).review(listing));
+                        ? new TableOffsets(this, committed).review(new FileWatch(this).list())
+                        : new EventReview(this, committed).review());
     }
 
     @Override
@@ -159,10 +184,9 @@ public record DataFiles(
 
     @Override
     public Map<String, String> accept(Map<String, String> committed) throws IOException {
-        FileListing listing = new FileWatch(this).list();
         return isTable
-                ? new TableOffsets(this, committed).accept(listing, committed)
-                : new EventOffsets(this, committed).accept(listing);
+                ? new TableOffsets(this, committed).accept(new FileWatch(this).list())
+                : new EventReview(this, committed).accept();
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.splashdam.connect.file;
 
 import io.splashdam.connect.file.DataFileReader.Result;
 import io.splashdam.connect.file.FilePosition.State;
+import io.splashdam.connect.file.ReadingOutput.Overlap;
 import io.splashdam.pipeline.RetriableFailure;
 import io.splashdam.pipeline.Source;
 import io.splashdam.pipeline.SourceOutput;
@@ -10,9 +11,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,8 +24,9 @@ import org.slf4j.LoggerFactory;
  * Reads data files with events. Owned by the thread of the connector's task.
  *
  * <pre>
- *   list ─► compare ─ no edits ─► read the rest of each file ─► list …
- *              └ edits ─► fail; a service first waits until the files have stopped changing
+ *   list ─► compare ─► read the rest of each file ─► list …
+ *              ├ a mirror has edits ─► fail; a service first waits until the files have stopped changing
+ *              └ a file of a feed was overwritten ─► {@link Export} ─► read it again, and pass on what is new; or fail
  * </pre>
  *
  * A run to the end reads the files of one listing. It then compares them again, to notice an edit during the run.
@@ -46,12 +50,23 @@ final class EventFileSource implements Source {
     private final Map<String, Long> editedSinceMs = new HashMap<>();
     private final Set<String> warnings = new HashSet<>();
 
+    /** The overwritten files that are an edit, unless their writer continues. */
+    private final Map<String, FileStamp> doubtful = new HashMap<>();
+
     /** Reads the first of the pending files. */
     private @Nullable DataFileReader reader;
+
+    private @Nullable Overlap overlap;
+
+    /** The earlier records of the file that was compared last. A service needs them again for each appended line. */
+    private @Nullable KnownRecords known;
+
+    private boolean hasUncommittedOutput;
 
     /** True until the files that existed at the start have been read. */
     private boolean isStarting = true;
 
+    private boolean isOpen;
     private boolean isLoading;
     private boolean hasEnded;
 
@@ -61,7 +76,11 @@ final class EventFileSource implements Source {
         this.offsets = new EventOffsets(files, committed);
         this.growing = new GrowingFiles(files);
         this.writes = new WriteEvents(files.path());
+        if (!offsets.conflicts().isEmpty()) {
+            throw ForeignOffsets.failure(files, offsets.conflicts());
+        }
         scan();
+        isOpen = true;
     }
 
     @Override
@@ -79,31 +98,49 @@ final class EventFileSource implements Source {
         if (hasBacklog()) {
             output.beginLoad();
         }
-        CountingOutput counted = CountingOutput.to(output);
+        CountingOutput counted = new CountingOutput(output);
         long limit = Math.max(1, maxBytes);
         while (!pending.isEmpty() && counted.bytes() < limit) {
+            if (needsHistory() && (hasUncommittedOutput || counted.bytes() > 0)) {
+                // The topic cannot be read during the source's own transaction. A poll without output makes the task commit.
+                hasUncommittedOutput = counted.bytes() > 0;
+                return;
+            }
             readNext(counted, limit - counted.bytes());
             if (pending.isEmpty() && files.isOnce() && !isStarting) {
                 scan();
             }
+            offsets.store(counted);
         }
-        offsets.store(output);
+        offsets.store(counted);
+        hasUncommittedOutput |= counted.bytes() > 0;
+    }
+
+    @Override
+    public void onCommitted() {
+        hasUncommittedOutput = false;
     }
 
     private void scan() throws IOException {
         FileListing listing = watch.list();
         writes.watch(listing.files().stream().map(DataFile::path).toList());
         growing.retain(listing);
+        if (files.isOnce()) {
+            listing.expectNoUnfinishedJob();
+        }
         try {
-            offsets.adoptForeign(listing);
             FileComparison comparison = offsets.compare(listing, growing);
             watch.onChecked(comparison.checkedBytes());
-            if (comparison.edits().isEmpty()) {
-                editedSinceMs.clear();
+            Set<String> absent = comparison.absent();
+            editedSinceMs.keySet().removeIf(name -> !comparison.edited().contains(name) && !absent.contains(name) && !doubtful.containsKey(name));
+            if (!files.isMirror() || comparison.edits().isEmpty()) {
                 offsets.update(comparison);
-                select(listing);
+                select(listing, comparison.edited());
+                offsets.deleteUnusedReadings();
+            } else if (!listing.unfinishedJobs().isEmpty()) {
+                warnOnce(listing.unfinishedJobs().get(0) + ". The source reads no file until the job has ended");
             } else if (files.isOnce() || !mayBeRewritten(listing, comparison)) {
-                throw ForeignOffsets.failure(comparison.edits());
+                throw ForeignOffsets.failure(files, comparison.edits());
             }
         } catch (RetriableFailure e) {
             log.debug("{}; the next poll lists the files again", e.getMessage());
@@ -113,20 +150,17 @@ final class EventFileSource implements Source {
     /** Returns true if a program may still be writing the lines that were read, as a repeated export does. */
     private boolean mayBeRewritten(FileListing listing, FileComparison comparison) throws IOException {
         if (comparison.edited().isEmpty()) {
-            // A file that has just returned to its path is missing in the listing, but is still selected.
-            FileListing again = watch.list();
-            return comparison.deselected().stream().anyMatch(again.byName()::containsKey);
+            // A program may delete a file before it writes the file again.
+            return isOpen && comparison.absent().stream().anyMatch(name -> editedMs(name) <= watch.patienceMs());
         }
-        long nowMs = files.clock().millis();
         for (String name : comparison.edited()) {
-            DataFile file = Objects.requireNonNull(listing.byName().get(name));
+            DataFile file = listing.get(name);
             FilePosition read = offsets.of(name);
             if (read != null && file.size() < read.length()) {
                 editedSinceMs.remove(name);
             }
             // A file that is long enough and still differs has been edited, even if it keeps growing.
-            long editedMs = Math.abs(nowMs - editedSinceMs.computeIfAbsent(name, key -> nowMs));
-            if (Math.max(file.quietMs(), editedMs) < watch.patienceMs()) {
+            if (Math.max(file.quietMs(), editedMs(name)) < watch.patienceMs()) {
                 continue;
             }
             if (file.size() > 0) {
@@ -137,17 +171,26 @@ final class EventFileSource implements Source {
         return true;
     }
 
-    private void select(FileListing listing) {
+    /** Returns for how long the source has been finding a file edited or absent. */
+    private long editedMs(String name) {
+        long nowMs = files.clock().millis();
+        return Math.abs(nowMs - editedSinceMs.computeIfAbsent(name, key -> nowMs));
+    }
+
+    private void select(FileListing listing, Set<String> overwritten) {
         if (files.isOnce() && !isStarting) {
             hasEnded = true;
             return;
         }
         unfinished.keySet().retainAll(listing.byName().keySet());
+        doubtful.keySet().retainAll(listing.byName().keySet());
         isLoading = isStarting;
         boolean admitsNewFiles = true;
         for (DataFile file : listing.files()) {
             FilePosition position = offsets.of(file.name());
-            if (position != null) {
+            if (overwritten.contains(file.name())) {
+                selectOverwritten(file);
+            } else if (position != null) {
                 selectRest(file, position);
             } else if (admitsNewFiles && isReady(file)) {
                 offsets.put(file.name(), FilePosition.unread(file));
@@ -169,13 +212,22 @@ final class EventFileSource implements Source {
         return isStarting || file.quietMs() >= files.settleMs() || file.ageMs() >= watch.patienceMs();
     }
 
+    private void selectOverwritten(DataFile file) {
+        if (isStarting || file.quietMs() >= files.settleMs() || editedMs(file.name()) >= watch.patienceMs()) {
+            offsets.onOverwritten(file);
+            pending.add(file);
+            isLoading = true;
+        }
+    }
+
     private void selectRest(DataFile file, FilePosition position) {
-        if (position.state() == State.FINISHED) {
+        boolean mayBeContinued = file.stamp().equals(doubtful.get(file.name())) && file.quietMs() < watch.patienceMs();
+        if (position.state() == State.FINISHED || mayBeContinued) {
             return;
         }
         if (!file.stamp().equals(unfinished.get(file.name()))) {
             pending.add(file);
-            isLoading |= !position.hasRecords() || file.size() - position.length() >= MIN_LOAD_BYTES;
+            isLoading |= !position.hasRecords() || position.length() == 0 || file.size() - position.length() >= MIN_LOAD_BYTES;
         } else if (file.quietMs() >= watch.patienceMs()) {
             warnOnce(file.name()
                     + " has no final line end, or is incomplete. A service reads its rest when it is complete");
@@ -188,18 +240,22 @@ final class EventFileSource implements Source {
         }
     }
 
+    /** Returns true if the next file has to be compared with records that are only in the topic. */
+    private boolean needsHistory() {
+        Reading reading = reader == null ? offsets.readingOf(pending.element().name()) : null;
+        return reading != null && reading.isCompared() && !isKnown(reading);
+    }
+
+    private boolean isKnown(Reading reading) {
+        return known != null && known.readings().equals(offsets.earlierOf(reading));
+    }
+
     private void readNext(CountingOutput output, long maxBytes) throws IOException {
         DataFile file = pending.element();
-        FilePosition before = Objects.requireNonNull(offsets.of(file.name()));
-        if (reader == null) {
-            reader = DataFileReader.open(files, file, before, files.isOnce(), growing);
-        }
-        Result result = Result.CHANGED;
-        if (reader != null) {
-            long records = output.records();
-            result = reader.read(output, maxBytes);
-            boolean hasRecords = before.hasRecords() || output.records() > records;
-            offsets.put(file.name(), hasRecords ? reader.position().withRecords() : reader.position());
+        Reading reading = offsets.open(file.name());
+        Result result = reader == null && reading.isCompared() ? compare(file, reading) : Result.MORE;
+        if (result == Result.MORE) {
+            result = read(file, reading, output, maxBytes);
         }
         if (result == Result.CHANGED) {
             // The next comparison finds out what has happened.
@@ -213,6 +269,64 @@ final class EventFileSource implements Source {
         if (result == Result.UNFINISHED) {
             unfinished.put(file.name(), file.stamp());
         }
+    }
+
+    /** Compares the rest of an overwritten file. Returns {@code MORE} if the rest is to be read now. */
+    private Result compare(DataFile file, Reading reading) throws IOException {
+        KnownRecords earlier = known != null && isKnown(reading)
+                ? known
+                : new KnownRecords(offsets.earlierOf(reading), offsets.writer(), files.history());
+        known = earlier;
+        try {
+            Export export = new Export(files, file, positionOf(file), reading, earlier);
+            if (export.isEarlier(offsets)) {
+                log.warn("{} is an export that has been read before, so it delivers no records", file.name());
+                offsets.put(file.name(), export.end());
+                return Result.END;
+            }
+            if (export.difference().isEdit()) {
+                return onEdit(file, export);
+            }
+            if (file.hasChanged() && !export.isStillThere()) {
+                return Result.CHANGED;
+            }
+        } catch (RetriableFailure e) {
+            return Result.CHANGED;
+        }
+        doubtful.remove(file.name());
+        overlap = new Overlap(earlier, earlier.after(reading));
+        return Result.MORE;
+    }
+
+    /** A service first waits, because a writer that has not finished can still add the records that seem to be gone. */
+    private Result onEdit(DataFile file, Export export) throws IOException {
+        doubtful.put(file.name(), file.stamp());
+        if (files.isOnce() || Math.max(file.quietMs(), editedMs(file.name())) >= watch.patienceMs()) {
+            throw ForeignOffsets.failure(files, List.of(export.describeEdit(offsets.writer())));
+        }
+        return Result.END;
+    }
+
+    private Result read(DataFile file, Reading reading, CountingOutput output, long maxBytes) throws IOException {
+        FilePosition before = positionOf(file);
+        if (reader == null) {
+            String writer = offsets.writer().id();
+            Supplier<String> marks = () -> writer + Long.toString(reading.nextId(), Span.RADIX);
+            reader = DataFileReader.open(files, file, before, files.isOnce(), marks, growing);
+        }
+        if (reader == null) {
+            return Result.CHANGED;
+        }
+        long records = output.records();
+        Result result = reader.read(new ReadingOutput(reading, overlap, output), maxBytes);
+        boolean hasRecords = before.hasRecords() || output.records() > records;
+        offsets.put(file.name(), hasRecords ? reader.position().withRecords() : reader.position());
+        offsets.onRead(reading);
+        return result;
+    }
+
+    private FilePosition positionOf(DataFile file) {
+        return Objects.requireNonNull(offsets.of(file.name()));
     }
 
     @Override
@@ -235,6 +349,7 @@ final class EventFileSource implements Source {
     private void closeReader() throws IOException {
         DataFileReader open = reader;
         reader = null;
+        overlap = null;
         if (open != null) {
             open.close();
         }

@@ -1,53 +1,75 @@
 package io.splashdam.connect.file;
 
-import io.splashdam.connect.file.DataFileReader.Result;
-import io.splashdam.connect.file.ForeignOffsets.Tail;
-import io.splashdam.pipeline.InputReview;
-import io.splashdam.pipeline.RetriableFailure;
+import io.splashdam.connect.file.FilePosition.Content;
+import io.splashdam.connect.file.FilePosition.State;
+import io.splashdam.connect.table.WriterId;
 import io.splashdam.pipeline.SourceOutput;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the source offsets of data files with events. Owned by one thread.
  *
  * <pre>
- *   event-file:PATH   a {@link FilePosition}; it stays when the file is deleted
- *   event-loss        why the topic may have more than the files, after the offsets of another source were accepted
+ *   event-file:PATH               a {@link FilePosition}; it stays when the file is deleted
+ *   event-export:CONTENT PATH     an export that a feed has read, and that has been overwritten since
+ *   event-reading:, event-spans:  a {@link Reading}
+ *   #readings                     the number of the latest reading. It stays while the files are read as a table
+ *   #writer                       the {@link WriterId}
  * </pre>
  */
 final class EventOffsets {
+    static final String LAST_READING = "#readings";
     private static final String FILE = "event-file:";
-    private static final String LOSS = "event-loss";
-    private static final int SKIPPED_BYTES_PER_READ = 1 << 20;
+    private static final String EXPORT = "event-export:";
+
+    /** An export is compared with this many earlier ones, because the latest of them may have been incomplete. */
+    private static final int MAX_EARLIER_READINGS = 4;
 
     private final DataFiles files;
+    private final WriterId writer;
+    private final ForeignOffsets foreign;
     private final Map<String, FilePosition> positions = new HashMap<>();
+    private final Map<Long, Reading> readings = new HashMap<>();
+    private final Set<String> exports = new HashSet<>();
     private final Map<String, @Nullable String> changes = new HashMap<>();
-    private final List<String> earlierLosses = new ArrayList<>();
-    private ForeignOffsets foreign;
+    private long lastReading;
 
     EventOffsets(DataFiles files, Map<String, String> committed) throws IOException {
         this.files = files;
-        Map<String, String> others = new HashMap<>();
+        this.writer = new WriterId(committed);
+        this.foreign = new ForeignOffsets(files, committed, EventOffsets::isOwn);
         for (Map.Entry<String, String> offset : committed.entrySet()) {
-            if (offset.getKey().startsWith(FILE)) {
-                positions.put(offset.getKey().substring(FILE.length()), FilePosition.parse(offset.getValue()));
-            } else if (offset.getKey().equals(LOSS)) {
-                earlierLosses.add(offset.getValue());
-            } else {
-                others.put(offset.getKey(), offset.getValue());
+            try {
+                parse(offset.getKey(), offset.getValue(), committed);
+            } catch (IllegalArgumentException e) {
+                throw FilePosition.unknownFormat(offset.getValue(), e);
             }
         }
-        this.foreign = new ForeignOffsets(files, others);
+    }
+
+    private void parse(String key, String value, Map<String, String> committed) throws IOException {
+        if (key.startsWith(FILE)) {
+            positions.put(key.substring(FILE.length()), FilePosition.parse(value));
+        } else if (key.startsWith(Reading.HEAD)) {
+            long number = Long.parseLong(key.substring(Reading.HEAD.length()));
+            readings.put(number, Reading.parse(number, value, committed));
+        } else if (key.startsWith(EXPORT)) {
+            exports.add(key);
+        } else if (key.equals(LAST_READING)) {
+            lastReading = Long.parseLong(value);
+        }
     }
 
     static boolean isOwn(String key) {
-        return key.startsWith(FILE) || key.equals(LOSS);
+        return key.startsWith("event-");
     }
 
     /** Returns an offset as the console shows it, or an empty string if it is not the position in a file of events. */
@@ -63,72 +85,32 @@ final class EventOffsets {
         }
     }
 
-    /** Takes over the position of a {@link FileTail}. Fails if there are other foreign offsets. */
-    void adoptForeign(FileListing listing) throws IOException {
-        if (foreign.isEmpty()) {
-            return;
-        }
-        Tail tail = foreign.tail(listing);
-        if (tail == null || !tail.isVerified()) {
-            throw ForeignOffsets.failure(List.of(foreign.edit()));
-        }
-        put(tail.file().name(), tail.position());
-        foreign.keys().forEach(key -> changes.put(key, null));
-        foreign = new ForeignOffsets(files, Map.of());
+    WriterId writer() {
+        return writer;
+    }
+
+    ForeignOffsets foreign() {
+        return foreign;
+    }
+
+    /** Returns why the source cannot continue, whatever its files are. */
+    List<String> conflicts() {
+        boolean hasHistory = !exports.isEmpty() || readings.values().stream().anyMatch(Reading::isCompared);
+        return files.isMirror() && hasHistory ? List.of(ForeignOffsets.formerFeed(files)) : foreign.edits();
     }
 
     FileComparison compare(FileListing listing, GrowingFiles growing) throws IOException {
         return new FileComparison(files, positions, listing, growing);
     }
 
-    InputReview review(FileListing listing) throws IOException {
-        FileComparison comparison = compare(listing, new GrowingFiles(files));
-        Tail tail = foreign.tail(listing);
-        List<String> edits = new ArrayList<>(comparison.edits());
-        if (!foreign.isEmpty() && (tail == null || !tail.isVerified())) {
-            edits.add(foreign.edit());
-        }
-        List<String> losses = new ArrayList<>(comparison.losses());
-        losses.addAll(earlierLosses);
-        losses.addAll(foreign.losses(tail));
-        return new InputReview(edits, List.of(), losses, listing.describe());
-    }
-
-    /** Returns all offsets with which the edited files continue at their ends. */
-    Map<String, String> accept(FileListing listing) throws IOException {
-        Tail tail = foreign.tail(listing);
-        if (tail != null) {
-            // The comparison does not trust the stamp of an excluded file, and so notices an extended last line.
-            positions.put(tail.file().name(), tail.position().excluded());
-        }
-        FileComparison comparison = compare(listing, new GrowingFiles(files));
-        Map<String, FilePosition> accepted = new HashMap<>(comparison.positions());
-        boolean skipsAll = !foreign.isEmpty() && tail == null;
-        for (DataFile file : listing.files()) {
-            if (skipsAll || comparison.edited().contains(file.name())) {
-                accepted.put(file.name(), endOf(file));
+    /** Replaces all positions by those of a comparison. */
+    void update(FileComparison comparison) {
+        for (String name : List.copyOf(positions.keySet())) {
+            if (!comparison.positions().containsKey(name)) {
+                remove(name);
             }
         }
-        comparison.deselected().forEach(name -> accepted.computeIfPresent(name, (key, read) -> read.excluded()));
-        Map<String, String> offsets = new HashMap<>();
-        accepted.forEach((name, position) -> offsets.put(FILE + name, position.toString()));
-        earlierLosses.forEach(loss -> offsets.put(LOSS, loss));
-        foreign.losses(tail).forEach(loss -> offsets.put(LOSS, loss));
-        return offsets;
-    }
-
-    /** Reads the whole file, because the number of its last line depends on its format. */
-    private FilePosition endOf(DataFile file) throws IOException {
-        try (DataFileReader reader = DataFileReader.open(files.once(), file, FilePosition.unread(file), true)) {
-            Result result = Result.MORE;
-            while (reader != null && result == Result.MORE) {
-                result = reader.read(CountingOutput.discarding(), SKIPPED_BYTES_PER_READ);
-            }
-            if (reader == null || result == Result.CHANGED) {
-                throw new RetriableFailure(file.name() + " is being rewritten; try again when it is complete", null);
-            }
-            return reader.position().withRecords();
-        }
+        comparison.positions().forEach(this::put);
     }
 
     @Nullable
@@ -142,15 +124,103 @@ final class EventOffsets {
         }
     }
 
-    /** Replaces all positions by those of a comparison that has found no edits. */
-    void update(FileComparison comparison) {
+    void remove(String name) {
+        positions.remove(name);
+        changes.put(FILE + name, null);
+    }
+
+    /** Returns the present reading of a file, or null if the file has not been opened. */
+    @Nullable
+    Reading readingOf(String name) {
+        FilePosition position = positions.get(name);
+        return position == null ? null : readings.get(position.reading());
+    }
+
+    /** Returns the present reading of a file that has a position, and begins one if there is none. */
+    Reading open(String name) {
+        Reading reading = readingOf(name);
+        if (reading == null) {
+            reading = newReading(0, List.of(), List.of());
+            put(name, Objects.requireNonNull(of(name)).withReading(reading.number()));
+        }
+        return reading;
+    }
+
+    Reading newReading(long uncompared, List<Reading> earlier, List<Span> spans) {
+        List<Long> numbers = earlier.stream()
+                .limit(MAX_EARLIER_READINGS)
+                .map(Reading::number)
+                .toList();
+        Reading reading = new Reading(++lastReading, files.clock().millis(), uncompared, numbers);
+        spans.forEach(reading::add);
+        readings.put(lastReading, reading);
+        changes.put(LAST_READING, String.valueOf(lastReading));
+        onRead(reading);
+        return reading;
+    }
+
+    /** Notes that a reading has more records. */
+    void onRead(Reading reading) {
+        reading.store(changes::put);
+    }
+
+    List<Reading> earlierOf(Reading reading) {
+        return reading.earlier().stream()
+                .map(number -> Objects.requireNonNull(readings.get(number)))
+                .toList();
+    }
+
+    /** Begins another reading of a file of a feed that has been overwritten. */
+    void onOverwritten(DataFile file) {
+        FilePosition position = Objects.requireNonNull(of(file.name()));
+        if (position.state() == State.FINISHED) {
+            addExport(file.name(), position.content());
+        }
+        Reading last = open(file.name());
+        List<Reading> earlier = new ArrayList<>(earlierOf(last));
+        // An export that has only lost records may be incomplete, so the next one is compared with its predecessor.
+        if (last.hasDelivered() || last.count() >= (earlier.isEmpty() ? 1 : earlier.get(0).count())) {
+            earlier.add(0, last);
+        }
+        restart(file, 0, earlier);
+    }
+
+    /** Lets a file begin again. See {@link Reading#Reading} for the parameters. */
+    void restart(DataFile file, long uncompared, List<Reading> earlier) {
+        long number = newReading(uncompared, earlier, List.of()).number();
+        put(file.name(), FilePosition.unread(file).withRecords().withReading(number));
+    }
+
+    boolean hasExport(String name, Content content) {
+        return exports.contains(exportKey(name, content));
+    }
+
+    private void addExport(String name, Content content) {
+        if (exports.add(exportKey(name, content))) {
+            changes.put(exportKey(name, content), "read");
+        }
+    }
+
+    void removeExport(String name, Content content) {
+        exports.remove(exportKey(name, content));
+        changes.put(exportKey(name, content), null);
+    }
+
+    private static String exportKey(String name, Content content) {
+        return EXPORT + content.length() + "-" + Long.toHexString(content.checksum()) + " " + name;
+    }
+
+    /** Forgets what the files of a feed held before they were overwritten. */
+    void forgetEarlierExports() {
+        exports.forEach(key -> changes.put(key, null));
+        exports.clear();
         for (String name : List.copyOf(positions.keySet())) {
-            if (!comparison.positions().containsKey(name)) {
-                positions.remove(name);
-                changes.put(FILE + name, null);
+            Reading reading = readingOf(name);
+            if (reading != null && reading.isCompared()) {
+                long number = newReading(0, List.of(), reading.spans()).number();
+                put(name, Objects.requireNonNull(of(name)).withReading(number));
             }
         }
-        comparison.positions().forEach(this::put);
     }
 
     boolean hasChanges() {
@@ -159,7 +229,32 @@ final class EventOffsets {
 
     /** Passes the offsets that have changed to the next commit. */
     void store(SourceOutput output) {
-        changes.forEach(output::setOffset);
-        changes.clear();
+        if (hasChanges()) {
+            writer.store(output);
+            changes.forEach(output::setOffset);
+            changes.clear();
+        }
+    }
+
+    /** Deletes the readings to which no position refers. */
+    void deleteUnusedReadings() {
+        Set<Long> unused = new HashSet<>(readings.keySet());
+        for (FilePosition position : positions.values()) {
+            Reading reading = readings.get(position.reading());
+            if (reading != null) {
+                unused.remove(reading.number());
+                reading.earlier().forEach(unused::remove);
+            }
+        }
+        unused.forEach(number -> Objects.requireNonNull(readings.remove(number)).delete(changes::put));
+    }
+
+    /** Returns the committed offsets with all changes, and without those of another type of source. */
+    Map<String, String> appliedTo(Map<String, String> committed) {
+        deleteUnusedReadings();
+        Map<String, String> all = new HashMap<>(committed);
+        all.keySet().removeAll(foreign.keys());
+        changes.forEach((key, offset) -> all.compute(key, (same, before) -> offset));
+        return all;
     }
 }

@@ -67,6 +67,7 @@ final class FileComparison {
         FilePosition moved = earlierName == null ? null : unassigned.remove(earlierName);
         if (moved != null && !assign(file, moved)) {
             // The last line has been extended.
+            positions.put(file.name(), moved);
             edited.add(file.name());
         } else if (moved == null && own != null && !own.hasRecords() && !assign(file, own)) {
             positions.put(file.name(), FilePosition.unread(file));
@@ -146,10 +147,8 @@ final class FileComparison {
         positions.put(name, position);
         if (listing.byName().containsKey(name)) {
             edited.add(name);
-        } else if (!Files.isRegularFile(Path.of(name))) {
-            deleted.add(name);
-        } else if (position.state() != State.EXCLUDED) {
-            deselected.add(name);
+        } else if (files.isMirror() && position.state() != State.EXCLUDED) {
+            (Files.isRegularFile(Path.of(name)) ? deselected : deleted).add(name);
         }
     }
 
@@ -163,9 +162,11 @@ final class FileComparison {
         return edited;
     }
 
-    /** Returns the names of the files that exist, but are no longer selected. */
-    SortedSet<String> deselected() {
-        return deselected;
+    /** Returns the names of the files of a mirror that have been deleted, or are no longer selected. */
+    SortedSet<String> absent() {
+        SortedSet<String> absent = new TreeSet<>(deleted);
+        absent.addAll(deselected);
+        return absent;
     }
 
     /** Returns the approximate number of bytes that had to be read. */
@@ -173,15 +174,13 @@ final class FileComparison {
         return checkedBytes;
     }
 
+    /** Describes the changes that a mirror cannot pass on. */
     List<String> edits() {
         List<String> edits = new ArrayList<>(FileListing.sentence(edited, "was edited", "were edited"));
         edits.addAll(FileListing.sentence(replaced, "was replaced by another file", "were replaced by other files"));
         String selection = " no longer selected by " + files.pattern();
         edits.addAll(FileListing.sentence(deselected, "is" + selection, "are" + selection));
+        edits.addAll(FileListing.sentence(deleted, "was deleted", "were deleted"));
         return edits;
-    }
-
-    List<String> losses() {
-        return FileListing.sentence(deleted, "was deleted", "were deleted");
     }
 }

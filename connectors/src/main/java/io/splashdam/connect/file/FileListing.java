@@ -1,8 +1,10 @@
 package io.splashdam.connect.file;
 
+import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.SortedMap;
 
 /**
@@ -10,13 +12,26 @@ import java.util.SortedMap;
  *
  * @param byName the files in the order in which they are read
  * @param quietMs for how long no file has been added or removed, at least
+ * @param unfinishedJobs names the folders of a mirror that Spark or Hadoop is still writing
  */
-record FileListing(SortedMap<String, DataFile> byName, long quietMs) {
+record FileListing(SortedMap<String, DataFile> byName, long quietMs, List<String> unfinishedJobs) {
     private static final int MAX_NAMED_FILES = 3;
     private static final List<String> UNITS = List.of("kB", "MB", "GB", "TB");
 
     Collection<DataFile> files() {
         return byName.values();
+    }
+
+    DataFile get(String name) {
+        return Objects.requireNonNull(byName.get(name));
+    }
+
+    /** Fails if the files of a mirror are known to be incomplete. */
+    void expectNoUnfinishedJob() throws IOException {
+        if (!unfinishedJobs.isEmpty()) {
+            throw new IOException(String.join(", and ", unfinishedJobs)
+                    + "; run again when the job has ended, or repeat the job if it has failed");
+        }
     }
 
     /** Returns a text such as {@code 3 files with 1.2 MB}. */

@@ -8,11 +8,12 @@ import java.util.List;
  *
  * @param content what has been read of the decompressed text. For Parquet and for a table, it is the whole stored file
  * @param line the next line or row, counted from 1
+ * @param reading the number of the {@link Reading} of a file of events, or 0 if it has none
  * @param hasRecords whether the topic has received a record from this file
  * @param stamp the stamp that the file had before its content was last read or checked
  * @param isRacy whether the file may have been edited since then without getting another stamp, or has not been checked completely
  */
-record FilePosition(Content content, long line, boolean hasRecords, State state, FileStamp stamp, boolean isRacy) {
+record FilePosition(Content content, long line, long reading, boolean hasRecords, State state, FileStamp stamp, boolean isRacy) {
     /** Identifies the first bytes of a file. */
     record Content(long length, long checksum) {
         static final Content EMPTY = new Content(0, 0);
@@ -36,13 +37,13 @@ record FilePosition(Content content, long line, boolean hasRecords, State state,
         READING,
         /** The file has no more records while it has this stamp. */
         FINISHED,
-        /** The file is no longer selected, and the user has accepted that. */
+        /** The file of a mirror has been deleted or is no longer selected, and the user has accepted that. */
         EXCLUDED
     }
 
     /** Returns the position at the beginning of a file. */
     static FilePosition unread(DataFile file) {
-        return new FilePosition(Content.EMPTY, 1, false, State.READING, file.stamp(), file.isRacy());
+        return new FilePosition(Content.EMPTY, 1, 0, false, State.READING, file.stamp(), file.isRacy());
     }
 
     /** Parses the result of {@link #toString}. */
@@ -52,6 +53,7 @@ record FilePosition(Content content, long line, boolean hasRecords, State state,
             return new FilePosition(
                     new Content(number(words, "byte"), Long.parseUnsignedLong(after(words, "checksum"), 16)),
                     number(words, "line"),
+ number(words, "reading"),
                     Boolean.parseBoolean(after(words, "records")),
                     State.valueOf(after(words, "state")),
                     new FileStamp(
@@ -61,11 +63,15 @@ record FilePosition(Content content, long line, boolean hasRecords, State state,
                             number(words, "changed")),
                     Boolean.parseBoolean(after(words, "racy")));
         } catch (IllegalArgumentException e) {
-            throw new IOException(
-                    "the source offset '" + text
-                            + "' does not have the format of a data file; use the version that has written it",
-                    e);
+            throw unknownFormat(text, e);
         }
+    }
+
+    static IOException unknownFormat(String offset, IllegalArgumentException cause) {
+        return new IOException(
+                "the source offset '" + offset
+                        + "' does not have the format of a data file; use the version that has written it",
+                cause);
     }
 
     private static long number(List<String> words, String name) {
@@ -83,7 +89,7 @@ record FilePosition(Content content, long line, boolean hasRecords, State state,
     @Override
     public String toString() {
         return "byte " + content.length() + " checksum " + Long.toHexString(content.checksum()) + " line " + line
-                + " records " + hasRecords + " state " + state + " inode " + stamp.inode() + " size " + stamp.size()
+                + " reading " + reading + " records " + hasRecords + " state " + state + " inode " + stamp.inode() + " size " + stamp.size()
                 + " written " + stamp.writtenNs() + " changed " + stamp.changedNs() + " racy " + isRacy;
     }
 
@@ -99,23 +105,27 @@ record FilePosition(Content content, long line, boolean hasRecords, State state,
     /** Returns this position in a file that is known to begin with its content. */
     FilePosition in(DataFile file, boolean isFinished) {
         State next = isFinished ? State.FINISHED : State.READING;
-        return new FilePosition(content, line, hasRecords, next, file.stamp(), file.isRacy());
+        return new FilePosition(content, line, reading, hasRecords, next, file.stamp(), file.isRacy());
     }
 
     FilePosition advancedTo(Content read, long nextLine, boolean isFinished) {
         State next = isFinished ? State.FINISHED : State.READING;
-        return new FilePosition(read, nextLine, hasRecords, next, stamp, isRacy);
+        return new FilePosition(read, nextLine, reading, hasRecords, next, stamp, isRacy);
     }
 
     FilePosition racy() {
-        return new FilePosition(content, line, hasRecords, state, stamp, true);
+        return new FilePosition(content, line, reading, hasRecords, state, stamp, true);
     }
 
     FilePosition withRecords() {
-        return new FilePosition(content, line, true, state, stamp, isRacy);
+        return new FilePosition(content, line, reading, true, state, stamp, isRacy);
+    }
+
+    FilePosition withReading(long number) {
+        return new FilePosition(content, line, number, hasRecords, state, stamp, isRacy);
     }
 
     FilePosition excluded() {
-        return new FilePosition(content, line, hasRecords, State.EXCLUDED, stamp, isRacy);
+        return new FilePosition(content, line, reading, hasRecords, State.EXCLUDED, stamp, isRacy);
     }
 }

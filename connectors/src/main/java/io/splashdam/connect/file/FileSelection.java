@@ -24,6 +24,17 @@ final class FileSelection {
     private static final Pattern WILDCARD = Pattern.compile("[*?\\[{]");
     private static final int ANY_DEPTH = Integer.MAX_VALUE;
 
+    /** Spark and Hadoop write their files into a folder with this name, and delete it when the job has ended. */
+    private static final String JOB_FOLDER = "_temporary";
+
+    /** Matches the names of unfinished uploads (rsync, scp, WinSCP, browsers) and of the backup files of editors. */
+    private static final Pattern UNFINISHED = Pattern.compile(
+            "\\..*|.*~|.*\\.(tmp|temp|part|partial|filepart|crdownload|download|uploading|writing|swp|swx|lock)",
+            Pattern.CASE_INSENSITIVE);
+
+    /** @param paths the selected paths in any order. They need not be regular files */
+    record Found(List<Path> paths, List<Path> jobFolders) {}
+
     private final DataFiles files;
     private final PathMatcher matcher;
     private final int maxDepth;
@@ -62,7 +73,7 @@ final class FileSelection {
     /** Fails if nothing is selected, unless a service can wait for the files of a glob or a directory. */
     void checkFirstStart() throws IOException {
         boolean mayWait = !files.isOnce() && (files.glob() != null || Files.isDirectory(files.path()));
-        if (!mayWait && paths().stream().noneMatch(Files::isRegularFile)) {
+        if (!mayWait && find().paths().stream().noneMatch(Files::isRegularFile)) {
             throw new IOException(describeNothing() + "; name files that can be read");
         }
     }
@@ -78,24 +89,27 @@ final class FileSelection {
                 : "there is no file " + files.pattern() + where;
     }
 
-    /** Returns the selected paths in any order. They need not be regular files. */
-    List<Path> paths() throws IOException {
+    Found find() throws IOException {
         if (files.glob() == null && !Files.isDirectory(files.path())) {
-            return List.of(files.path());
+            return new Found(List.of(files.path()), List.of());
         }
-        List<Path> found = new ArrayList<>();
+        Found found = new Found(new ArrayList<>(), new ArrayList<>());
         collect(files.path(), Path.of(""), 1, found);
         return found;
     }
 
-    private void collect(Path directory, Path relative, int depth, List<Path> found) throws IOException {
+    private void collect(Path directory, Path relative, int depth, Found found) throws IOException {
         for (Path path : entries(directory)) {
             String name = String.valueOf(path.getFileName());
-            if (Inbox.isIgnored(name)) {
+            if (name.equals(JOB_FOLDER) && Files.isDirectory(path)) {
+                found.jobFolders().add(path);
+                continue;
+            }
+            if (UNFINISHED.matcher(name).matches()) {
                 continue;
             }
             if (matcher.matches(relative.resolve(name))) {
-                found.add(path);
+                found.paths().add(path);
             }
             if (depth < maxDepth && isSearched(path)) {
                 collect(path, relative.resolve(name), depth + 1, found);

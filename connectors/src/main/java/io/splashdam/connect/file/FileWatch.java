@@ -3,6 +3,7 @@ package io.splashdam.connect.file;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -46,7 +47,8 @@ final class FileWatch {
         Map<String, Look> found = new HashMap<>();
         SortedMap<String, DataFile> byName = new TreeMap<>();
         // All names are listed first, so that a file which is renamed meanwhile is not found under both names.
-        for (Path path : selection.paths()) {
+        FileSelection.Found selected = selection.find();
+        for (Path path : selected.paths()) {
             FileStamp stamp = FileStamp.at(path);
             if (stamp != null) {
                 String name = path.normalize().toString();
@@ -63,7 +65,12 @@ final class FileWatch {
         looks = found;
         hasListed = true;
         pauseMs = found.size() / FILES_PER_PAUSE_MS;
-        return new FileListing(byName, listedMs - sameNamesSinceMs);
+        List<String> jobs = selected.jobFolders().stream()
+                .filter(folder -> files.isMirror())
+                .limit(1)
+                .map(folder -> "a job is still writing " + files.pattern() + ", because there is a folder " + folder.normalize())
+                .toList();
+        return new FileListing(byName, listedMs - sameNamesSinceMs, jobs);
     }
 
     private Look look(String name, FileStamp stamp) {

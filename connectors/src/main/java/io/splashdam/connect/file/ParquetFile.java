@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.ServiceLoader;
+import java.util.function.Supplier;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,7 @@ final class ParquetFile implements AutoCloseable {
     private final JsonLines keys;
     private final int maxRecordBytes;
     private @Nullable RowInput input;
+    private Supplier<String> marks = () -> "";
     private long row;
     private boolean isAtEnd;
     private boolean hasPassedRow;
@@ -47,6 +49,11 @@ final class ParquetFile implements AutoCloseable {
                 .findFirst()
                 .orElseThrow(
                         () -> new IOException("format=parquet requires the dependency io.splashdam:splashdam-parquet"));
+    }
+
+    /** Lets each record have a mark in its {@link LineHeader}. */
+    void markWith(Supplier<String> next) {
+        marks = next;
     }
 
     /** Returns the next row, counted from 1. */
@@ -92,7 +99,7 @@ final class ParquetFile implements AutoCloseable {
                 throw new BadFormat("has " + json.length + " bytes, more than max.record.bytes=" + maxRecordBytes);
             }
             Parsed parsed = Objects.requireNonNull(keys.parse(json, List.of()));
-            Header origin = LineHeader.ofRow(String.valueOf(path.getFileName()), row, !hasPassedRow);
+            Header origin = LineHeader.ofRow(LineHeader.marked(marks.get(), String.valueOf(path.getFileName())), row, !hasPassedRow);
             hasPassedRow = true;
             output.offer(
                     sourcePartition,

@@ -5,6 +5,7 @@ import io.splashdam.connect.format.ParquetRows;
 import io.splashdam.connect.format.RowInput.Damaged;
 import io.splashdam.pipeline.SourceOutput;
 import java.io.IOException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a data file of Parquet. Its position has the checksum of the whole file, because its rows depend on its end. */
@@ -24,13 +25,14 @@ final class ParquetFileReader implements DataFileReader {
         this.rows = rows;
     }
 
-    static @Nullable ParquetFileReader open(DataFiles files, ParquetRows format, DataFile file, FilePosition from)
+    static @Nullable ParquetFileReader open(DataFiles files, ParquetRows format, DataFile file, FilePosition from, Supplier<String> marks)
             throws IOException {
         Content content = Content.stored(file, file.size());
         if (from.length() > 0 && !content.equals(from.content())) {
             return null;
         }
         var rows = new ParquetFile(file.path(), format, files.maxRecordBytes(), from.line());
+        rows.markWith(marks);
         return new ParquetFileReader(files, file, from, content, rows);
     }
 

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.zip.ZipException;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,7 @@ final class RecordReader implements AutoCloseable {
     private final FileBuffer buffer;
     private RecordFormat format;
     private @Nullable TextEncoding encoding;
+    private @Nullable Supplier<String> marks;
     private boolean hasColumns;
     private List<String> columns = List.of();
     private boolean mayHaveHole;
@@ -95,6 +97,11 @@ final class RecordReader implements AutoCloseable {
     void continueChecksum(ContentChecksum before) {
         buffer.continueChecksum(before);
         checksum = before.value();
+    }
+
+    /** Lets each record have a {@link LineHeader} with a mark. */
+    void markWith(Supplier<String> next) {
+        marks = next;
     }
 
     /** Returns the checksum of the bytes before {@link #position}, as they were when they were read. */
@@ -353,14 +360,15 @@ final class RecordReader implements AutoCloseable {
         take(end, format.hasHeader() ? text.lines(bytes, at, text.contentEnd(bytes, at, end)) + 1 : 1);
     }
 
-    /** Plain text has no columns that could fail to fit, so it does not pay for the header with its line. */
+    /** Plain text has no columns that could fail to fit, so it only pays for the header if it needs a mark. */
     private SourceRecord recordOf(Parsed parsed) {
-        if (format instanceof TextLines) {
+        if (format instanceof TextLines && marks == null) {
             return SourceRecord.of(parsed.key(), parsed.value());
         }
         boolean isFirstRow = format.hasHeader() && !hasPassedRow;
         hasPassedRow = true;
-        Header header = isFirstRow ? LineHeader.ofFirstRow(fileName, line) : LineHeader.of(fileName, line);
+        String name = marks == null ? fileName : LineHeader.marked(marks.get(), fileName);
+        Header header = isFirstRow ? LineHeader.ofFirstRow(name, line) : LineHeader.of(name, line);
         return new SourceRecord(-1, -1, parsed.key(), parsed.value(), List.of(header));
     }
 

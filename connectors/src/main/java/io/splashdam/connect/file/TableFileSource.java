@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a topic equal to the rows of data files. Decides when a {@link TableReading} begins: a service reads appended rows
+ * Passes on the changes of the rows of data files. Decides when a {@link TableReading} begins: a service reads appended rows
  * at once, and other changes when all files have settled. Owned by the thread of the connector's task.
  */
 final class TableFileSource implements Source {
@@ -44,9 +44,10 @@ final class TableFileSource implements Source {
         this.watch = new FileWatch(files);
         this.offsets = new TableOffsets(files, committed);
         this.comparison = new TableComparison(committed);
-        FileListing listing = watch.list();
-        offsets.continuesTail(listing);
-        failIfAllAreGone(listing);
+        if (!offsets.edits().isEmpty()) {
+            throw ForeignOffsets.failure(files, offsets.edits());
+        }
+        failIfIncomplete(watch.list());
     }
 
     @Override
@@ -66,10 +67,14 @@ final class TableFileSource implements Source {
     }
 
     private void scan(FileListing listing, SourceOutput output) throws IOException {
-        boolean continuesTail = offsets.continuesTail(listing);
+        failIfIncomplete(listing);
+        if (!listing.unfinishedJobs().isEmpty()) {
+            warnOnce(listing.unfinishedJobs().get(0) + ". The table keeps its rows until the job has ended");
+            isStarting &= listing.quietMs() < watch.patienceMs();
+            return;
+        }
         if (listing.files().isEmpty()) {
-            failIfAllAreGone(listing);
-            isStarting &= !offsets.positions().isEmpty();
+            isStarting &= files.isMirror() && !offsets.positions().isEmpty();
             return;
         }
         SortedMap<String, FilePosition> present = offsets.measure(listing);
@@ -80,8 +85,6 @@ final class TableFileSource implements Source {
         if (offsets.isComplete() && offsets.hasSameContent(present)) {
             offsets.update(present, output);
             isStarting = false;
-        } else if (continuesTail) {
-            begin(Kind.ADOPTED, listing, present, output);
         } else if (files.isOnce() || isSettled(listing)) {
             begin(Kind.SETTLED, listing, present, output);
         } else {
@@ -97,9 +100,12 @@ final class TableFileSource implements Source {
         return position != null && position.isUnchanged(file);
     }
 
-    private void failIfAllAreGone(FileListing listing) throws IOException {
+    private void failIfIncomplete(FileListing listing) throws IOException {
+        if (files.isOnce()) {
+            listing.expectNoUnfinishedJob();
+        }
         boolean hasWaited = files.isOnce() || listing.quietMs() >= watch.patienceMs();
-        boolean needsFiles = files.isOnce() || !offsets.positions().isEmpty();
+        boolean needsFiles = files.isMirror() && listing.unfinishedJobs().isEmpty() && (files.isOnce() || !offsets.positions().isEmpty());
         if (listing.files().isEmpty() && needsFiles && hasWaited) {
             throw new IOException(new FileSelection(files).describeNothing()
                     + ", but the table keeps its rows; restore the file, or write one without rows to empty the table");
@@ -109,7 +115,7 @@ final class TableFileSource implements Source {
     private boolean isSettled(FileListing listing) throws IOException {
         boolean lacksFile =
                 !listing.byName().keySet().containsAll(offsets.positions().keySet());
-        if (lacksFile && listing.quietMs() < watch.patienceMs()) {
+        if (files.isMirror() && lacksFile && listing.quietMs() < watch.patienceMs()) {
             return false;
         }
         for (DataFile file : listing.files()) {
@@ -126,7 +132,7 @@ final class TableFileSource implements Source {
         }
         boolean hasWaited = file.quietMs() >= watch.patienceMs();
         FilePosition before = offsets.positions().get(file.name());
-        if (file.size() == 0 && before != null && before.length() > 0) {
+        if (files.isMirror() && file.size() == 0 && before != null && before.length() > 0) {
             // A shell empties the file before the program that writes it has started.
             if (hasWaited) {
                 warnOnce(file.name()

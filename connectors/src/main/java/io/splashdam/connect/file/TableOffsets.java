@@ -1,12 +1,13 @@
 package io.splashdam.connect.file;
 
 import io.splashdam.connect.file.FilePosition.Content;
-import io.splashdam.connect.file.FilePosition.State;
-import io.splashdam.connect.file.ForeignOffsets.Tail;
 import io.splashdam.connect.table.TableComparison;
+import io.splashdam.connect.table.WriterId;
 import io.splashdam.pipeline.InputReview;
+import io.splashdam.pipeline.InputReview.Kind;
 import io.splashdam.pipeline.SourceOutput;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,38 +26,38 @@ import org.jspecify.annotations.Nullable;
  *   table-state       first               no reading has been completed
  *                     changing            the topic may not have all rows of these files
  *                     complete SETTINGS   the topic has the rows of these files, in this format
- *   table-revision    the latest change since the first complete reading
+ *   table-revision    the latest change of a mirror since the first complete reading
+ *   table-feed       the latest change of a feed. Its topic may have rows that the files do not have
  * </pre>
  */
 final class TableOffsets {
     private static final String FILE = "table-file:";
     private static final String STATE = "table-state";
     private static final String REVISION = "table-revision";
+    private static final String FEED = "table-feed";
     private static final String FIRST = "first";
     private static final String CHANGING = "changing";
 
     private final DataFiles files;
     private final String complete;
     private final SortedMap<String, FilePosition> positions = new TreeMap<>();
-    private final @Nullable String committedRevision;
+    private final Map<String, String> committed;
+    private final WriterId writer;
+    private final ForeignOffsets foreign;
     private @Nullable String state;
-    private ForeignOffsets foreign;
 
     TableOffsets(DataFiles files, Map<String, String> committed) throws IOException {
         this.files = files;
         this.complete = "complete " + RecordSettings.describe(files.format(), files.charset());
+        this.committed = committed;
         this.state = committed.get(STATE);
-        this.committedRevision = committed.get(REVISION);
-        Map<String, String> others = new HashMap<>();
+        this.writer = new WriterId(committed);
+        this.foreign = new ForeignOffsets(files, committed, key -> committed.containsKey(STATE) && isOwn(key));
         for (Map.Entry<String, String> offset : committed.entrySet()) {
-            String key = offset.getKey();
-            if (key.startsWith(FILE)) {
-                positions.put(key.substring(FILE.length()), FilePosition.parse(offset.getValue()));
-            } else if (state == null || !isOwn(key)) {
-                others.put(key, offset.getValue());
+            if (offset.getKey().startsWith(FILE)) {
+                positions.put(offset.getKey().substring(FILE.length()), FilePosition.parse(offset.getValue()));
             }
         }
-        this.foreign = new ForeignOffsets(files, others);
     }
 
     static boolean isState(String key) {
@@ -64,7 +65,11 @@ final class TableOffsets {
     }
 
     private static boolean isOwn(String key) {
-        return key.equals(STATE) || key.equals(REVISION) || TableComparison.isOwn(key);
+        return key.startsWith("table-") || TableComparison.isOwn(key);
+    }
+
+    WriterId writer() {
+        return writer;
     }
 
     /** Returns the positions of the latest reading. */
@@ -106,33 +111,30 @@ final class TableOffsets {
         return state == null || state.equals(FIRST);
     }
 
-    /** Returns true if the offsets are those of a {@link FileTail} that has written all rows. Fails for other foreign offsets. */
-    boolean continuesTail(FileListing listing) throws IOException {
-        if (!foreign.isEmpty() && !hasAllRows(foreign.tail(listing), listing)) {
-            throw ForeignOffsets.failure(List.of(foreign.edit()));
-        }
-        return !foreign.isEmpty();
-    }
-
-    private static boolean hasAllRows(@Nullable Tail tail, FileListing listing) {
-        return tail != null
-                && tail.isVerified()
-                && tail.position().state() == State.FINISHED
-                && listing.files().size() == 1;
+    /** Returns why the source cannot continue. */
+    List<String> edits() {
+        boolean wasFeed = files.isMirror() && committed.containsKey(FEED);
+        return wasFeed ? List.of(ForeignOffsets.formerFeed(files)) : foreign.edits();
     }
 
     InputReview review(FileListing listing) throws IOException {
-        Tail tail = foreign.tail(listing);
-        List<String> edits = foreign.isEmpty() || hasAllRows(tail, listing) ? List.of() : List.of(foreign.edit());
-        List<String> revisions = committedRevision == null ? List.of() : List.of(committedRevision);
-        if (listing.files().isEmpty()) {
-            boolean hasRead = state != null || !foreign.isEmpty();
-            List<String> losses = hasRead ? List.of(new FileSelection(files).describeNothing()) : List.of();
-            return new InputReview(edits, revisions, losses, listing.describe());
+        List<String> obstacles = new ArrayList<>(foreign.obstacles());
+        obstacles.addAll(listing.unfinishedJobs());
+        String revision = files.isMirror() ? committed.get(REVISION) : null;
+        if (files.isMirror() && listing.files().isEmpty() && (state != null || !foreign.isEmpty())) {
+            obstacles.add(new FileSelection(files).describeNothing());
+        } else if (files.isMirror() && !isFirstReading()) {
+            String pending = revision(measure(listing));
+            revision = pending == null ? revision : pending;
         }
-        String pending = isFirstReading() ? null : revision(measure(listing));
         return new InputReview(
-                edits, pending == null ? revisions : List.of(pending), foreign.losses(tail), listing.describe());
+                files.isMirror() ? Kind.MIRROR : Kind.KEYED_FEED,
+                edits(),
+                revision == null ? List.of() : List.of(revision),
+                obstacles,
+                listing.describe(),
+                writer::hasWritten,
+                ForeignOffsets.identity(committed));
     }
 
     /** Describes how the files differ from the latest reading. Returns null if they do not. */
@@ -151,11 +153,15 @@ final class TableOffsets {
     }
 
     /** Returns all offsets without revisions. The source still passes on the changes that it has not read yet. */
-    Map<String, String> accept(FileListing listing, Map<String, String> committed) throws IOException {
+    Map<String, String> accept(FileListing listing) throws IOException {
         Map<String, String> accepted = new HashMap<>(committed);
         accepted.remove(REVISION);
-        if (!foreign.isEmpty() && !hasAllRows(foreign.tail(listing), listing)) {
+        if (files.isMirror()) {
+            accepted.remove(FEED);
+        }
+        if (!foreign.isEmpty()) {
             accepted.keySet().removeIf(key -> !TableComparison.isOwn(key));
+            accepted.putAll(ForeignOffsets.identity(committed));
             accepted.put(STATE, FIRST);
         } else if (!isFirstReading() && !listing.files().isEmpty()) {
             SortedMap<String, FilePosition> present = measure(listing);
@@ -168,6 +174,7 @@ final class TableOffsets {
 
     /** Called before a reading sets any other offset. */
     void onReading(SourceOutput output) {
+        writer.store(output);
         if (state == null) {
             setState(FIRST, output);
         }
@@ -178,7 +185,7 @@ final class TableOffsets {
         if (!isFirstReading()) {
             String revision = revision(present);
             if (revision != null) {
-                output.setOffset(REVISION, revision);
+                output.setOffset(files.isMirror() ? REVISION : FEED, revision);
             }
             setState(CHANGING, output);
         }
@@ -188,8 +195,6 @@ final class TableOffsets {
     /** Called when the topic has all rows. */
     void onComplete(SourceOutput output) {
         setState(complete, output);
-        foreign.keys().forEach(key -> output.setOffset(key, null));
-        foreign = new ForeignOffsets(files, Map.of());
     }
 
     /** Records the names, contents and stamps of the files. */

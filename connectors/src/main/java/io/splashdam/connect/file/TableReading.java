@@ -16,7 +16,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a topic equal to the rows of the listed files, in the course of several polls. Owned by one thread.
+ * Makes a topic equal to the rows of the listed files, in the course of several polls. A feed keeps the rows that are gone.
+ * Owned by one thread.
  *
  * <pre>
  *   ANNOUNCING ─ the files are as they were ─► DELETING ─► WRITING ─► COMPLETE or UNFINISHED
@@ -33,9 +34,7 @@ final class TableReading implements AutoCloseable {
         /** No file is being written. */
         SETTLED,
         /** The files may still grow, but they begin with all content of the previous reading. */
-        APPENDED,
-        /** The topic already has the rows, because a {@link FileTail} has written them. */
-        ADOPTED
+        APPENDED
     }
 
     enum Phase {
@@ -103,7 +102,7 @@ final class TableReading implements AutoCloseable {
 
     /** Does not return before it has output or has ended, because a poll without output counts as the end of the input. */
     void advance(SourceOutput target, long maxBytes) throws IOException {
-        CountingOutput output = kind == Kind.ADOPTED ? CountingOutput.onlyOffsetsTo(target) : CountingOutput.to(target);
+        CountingOutput output = new CountingOutput(target);
         offsets.onReading(target);
         while (!hasEnded() && output.bytes() < maxBytes) {
             long leftBytes = maxBytes - output.bytes();
@@ -143,7 +142,11 @@ final class TableReading implements AutoCloseable {
     }
 
     private void delete(SourceOutput output, long maxBytes) {
-        if (comparison.deleteMissing(output, maxBytes)) {
+        // A feed forgets nothing while it has nothing new, so the export after an empty one is not written again.
+        boolean isDone = files.isMirror()
+                ? comparison.deleteMissing(offsets.writer().marking(output), maxBytes)
+                : !comparison.hasAnnouncedRows() || comparison.forgetMissing(output, maxBytes);
+        if (isDone) {
             pending.addAll(listing.files());
             phase = Phase.WRITING;
         }
@@ -165,7 +168,7 @@ final class TableReading implements AutoCloseable {
     private void readNext(SourceOutput output, long maxBytes) throws IOException {
         DataFile file = pending.element();
         if (reader == null) {
-            reader = DataFileReader.open(files, file, FilePosition.unread(file), kind != Kind.APPENDED);
+            reader = DataFileReader.open(files, file, FilePosition.unread(file), kind != Kind.APPENDED, offsets.writer()::id);
         }
         DataFileReader open = reader;
         Result result =

@@ -7,6 +7,7 @@ import io.splashdam.connect.format.TextEncoding;
 import io.splashdam.pipeline.SourceOutput;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.util.function.Supplier;
 import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,7 @@ final class TextFileReader implements DataFileReader {
             DataFile file,
             FilePosition from,
             boolean readsLastLine,
+            Supplier<String> marks,
             GrowingFiles growing)
             throws IOException {
         TextFile text = TextFile.open(file.path());
@@ -56,6 +58,7 @@ final class TextFileReader implements DataFileReader {
             var settings = new RecordSettings(format, files.charset(), files.maxRecordBytes());
             var reader = new RecordReader(text, settings, from.length(), from.line(), Fingerprint.EMPTY);
             reader.continueChecksum(checksum);
+            reader.markWith(marks);
             return new TextFileReader(files, file, from, reader, readsLastLine, growing);
         } catch (IOException e) {
             text.close();

@@ -1,12 +1,16 @@
 package io.splashdam.connect.jdbc;
 
 import io.splashdam.connect.table.TableComparison;
+import io.splashdam.connect.table.WriterId;
+import io.splashdam.pipeline.InputReview;
 import io.splashdam.pipeline.Source;
 import io.splashdam.pipeline.SourceConnector;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,7 +82,27 @@ public record JdbcSource(
                 throw JdbcPosition.ofAnotherMode(partition);
             }
         }
-        return JdbcSourceReader.open(this, JdbcPosition.parse(committed.get(table), timestamp != null));
+        JdbcPosition position = JdbcPosition.parse(committed.get(table), timestamp != null);
+        return JdbcSourceReader.open(this, position, new WriterId(committed));
+    }
+
+    /** Returns no findings. Does not connect to the database. */
+    @Override
+    public Optional<InputReview> review(Map<String, String> committed) {
+        WriterId writer = new WriterId(committed);
+        return Optional.of(new InputReview(
+                InputReview.Kind.KEYED_FEED,
+                List.of(),
+                List.of(),
+                List.of(),
+                "all rows of table " + table,
+                writer::hasWritten,
+                writer.offsets()));
+    }
+
+    @Override
+    public String position(String sourcePartition, String offset) {
+        return sourcePartition.equals(WriterId.KEY) ? "" : sourcePartition + ": " + offset;
     }
 
     @Override

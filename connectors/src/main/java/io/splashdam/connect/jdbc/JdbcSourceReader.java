@@ -1,5 +1,6 @@
 package io.splashdam.connect.jdbc;
 
+import io.splashdam.connect.table.WriterId;
 import io.splashdam.pipeline.Source;
 import io.splashdam.pipeline.SourceOutput;
 import io.splashdam.pipeline.SourceRecord;
@@ -31,16 +32,18 @@ final class JdbcSourceReader implements Source {
     private final SourceColumn id;
     private final @Nullable SourceColumn time;
     private final RowReader reader;
+    private final WriterId writer;
     private final @Nullable OpenInserts openInserts;
     private @Nullable JdbcPosition position;
     private boolean isAtEnd;
     private boolean hasBacklog = true;
 
-    private JdbcSourceReader(JdbcSource source, Connection connection, @Nullable JdbcPosition position)
+    private JdbcSourceReader(JdbcSource source, Connection connection, @Nullable JdbcPosition position, WriterId writer)
             throws IOException, SQLException {
         this.source = source;
         this.connection = connection;
         this.position = position;
+        this.writer = writer;
         this.databaseTable = DatabaseTable.find(source.database(), connection, source.table());
         this.id = new SourceColumn(databaseTable.column(source.incrementing()), databaseTable.dialect());
         String timestamp = source.timestamp();
@@ -52,10 +55,10 @@ final class JdbcSourceReader implements Source {
         this.openInserts = hasLocks && timestamp == null ? new OpenInserts(databaseTable, id) : null;
     }
 
-    static JdbcSourceReader open(JdbcSource source, @Nullable JdbcPosition position) throws IOException {
+    static JdbcSourceReader open(JdbcSource source, @Nullable JdbcPosition position, WriterId writer) throws IOException {
         Connection connection = source.database().connectForText();
         return source.database().openTable(connection, source.table(), () -> {
-            JdbcSourceReader reader = new JdbcSourceReader(source, connection, position);
+            JdbcSourceReader reader = new JdbcSourceReader(source, connection, position, writer);
             reader.warnOfRowsThatAreNotRead();
             return reader;
         });
@@ -127,7 +130,7 @@ final class JdbcSourceReader implements Source {
                 select.setMaxRows(source.maxRows());
                 bind(select, limit);
                 try (ResultSet rows = select.executeQuery()) {
-                    read(rows, output, maxBytes);
+                    read(rows, writer.marking(output), maxBytes);
                 }
             }
             isAtEnd &= openInserts == null || !openInserts.isWaiting();

@@ -3,6 +3,7 @@ package io.splashdam.connect.jdbc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.connect.table.TableComparison;
+import io.splashdam.connect.table.WriterId;
 import io.splashdam.pipeline.Source;
 import io.splashdam.pipeline.SourceOutput;
 import io.splashdam.pipeline.row.BadRowException;
@@ -32,6 +33,7 @@ final class JdbcTableReader implements Source {
     private final Connection connection;
     private final TableComparison comparison;
     private final RowReader reader;
+    private final WriterId writer;
     private final List<DatabaseColumn> keys = new ArrayList<>();
     private final String sql;
     private final Statement select;
@@ -41,11 +43,12 @@ final class JdbcTableReader implements Source {
     private boolean hasRead;
     private long finishedMs;
 
-    private JdbcTableReader(JdbcTableSource source, Connection connection, TableComparison comparison)
+    private JdbcTableReader(JdbcTableSource source, Connection connection, TableComparison comparison, WriterId writer)
             throws IOException, SQLException {
         this.source = source;
         this.connection = connection;
         this.comparison = comparison;
+        this.writer = writer;
         DatabaseTable table = DatabaseTable.find(source.database(), connection, source.table());
         this.reader = new RowReader(table);
         boolean isKeyOfTable = source.keyColumns().isEmpty() && !source.table().startsWith("(");
@@ -75,14 +78,15 @@ final class JdbcTableReader implements Source {
         }
     }
 
-    static JdbcTableReader open(JdbcTableSource source, TableComparison comparison) throws IOException {
+    static JdbcTableReader open(JdbcTableSource source, TableComparison comparison, WriterId writer) throws IOException {
         Connection connection = source.database().connectForText();
         return source.database()
-                .openTable(connection, source.table(), () -> new JdbcTableReader(source, connection, comparison));
+                .openTable(connection, source.table(), () -> new JdbcTableReader(source, connection, comparison, writer));
     }
 
     @Override
-    public void poll(SourceOutput output, long maxBytes) throws IOException {
+    public void poll(SourceOutput target, long maxBytes) throws IOException {
+        SourceOutput output = writer.marking(target);
         try {
             if (rows == null && !isDeleting && isDue()) {
                 output.beginLoad();

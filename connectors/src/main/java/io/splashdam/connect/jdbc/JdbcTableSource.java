@@ -1,6 +1,7 @@
 package io.splashdam.connect.jdbc;
 
 import io.splashdam.connect.table.TableComparison;
+import io.splashdam.connect.table.WriterId;
 import io.splashdam.pipeline.InputReview;
 import io.splashdam.pipeline.Source;
 import io.splashdam.pipeline.SourceConnector;
@@ -77,11 +78,11 @@ public record JdbcTableSource(
     @Override
     public Source open(Map<String, String> committed) throws IOException {
         for (Map.Entry<String, String> offset : committed.entrySet()) {
-            if (!TableComparison.isOwn(offset.getKey())) {
+            if (!TableComparison.isOwn(offset.getKey()) && !offset.getKey().equals(WriterId.KEY)) {
                 throw JdbcPosition.ofAnotherMode(offset.getValue());
             }
         }
-        return JdbcTableReader.open(this, new TableComparison(committed));
+        return JdbcTableReader.open(this, new TableComparison(committed), new WriterId(committed));
     }
 
     @Override
@@ -93,7 +94,17 @@ public record JdbcTableSource(
     /** Returns no findings, because the source can read its table again. Does not connect to the database. */
     @Override
     public Optional<InputReview> review(Map<String, String> committed) {
-        return Optional.of(new InputReview(List.of(), List.of(), List.of(), "all rows of table " + table));
+        WriterId writer = new WriterId(committed);
+        Map<String, String> offsets = TableComparison.withUnknownValues(committed);
+        offsets.putAll(writer.offsets());
+        return Optional.of(new InputReview(
+                InputReview.Kind.KEYED_FEED,
+                List.of(),
+                List.of(),
+                List.of(),
+                "all rows of table " + table,
+                writer::hasWritten,
+                offsets));
     }
 
     /** Returns compaction, because retention would delete the rows that do not change. */

@@ -83,6 +83,13 @@ public final class TableComparison {
         return sourcePartition.startsWith(ROW) || sourcePartition.startsWith(REJECTED);
     }
 
+    /** Returns the offsets with which the next reading writes all its rows, and still deletes those that are gone. */
+    public static Map<String, String> withUnknownValues(Map<String, String> committed) {
+        Map<String, String> offsets = new HashMap<>();
+        committed.keySet().stream().filter(key -> key.startsWith(ROW)).forEach(key -> offsets.put(key, "unknown"));
+        return offsets;
+    }
+
     /** Begins a scan. It writes the changes that the previous scan has noticed, or all rows if there have been none. */
     public void beginScan() {
         scan++;
@@ -184,6 +191,15 @@ public final class TableComparison {
 
     /** Writes tombstones for the rows that a complete scan has not found. Returns true if all are written. */
     public boolean deleteMissing(SourceOutput output, long maxBytes) {
+        return removeMissing(output, maxBytes, true);
+    }
+
+    /** Deletes the offsets of the rows that a complete scan has not found, but leaves the rows in the topic. Returns true at the end. */
+    public boolean forgetMissing(SourceOutput output, long maxBytes) {
+        return removeMissing(output, maxBytes, false);
+    }
+
+    private boolean removeMissing(SourceOutput output, long maxBytes, boolean writesTombstones) {
         long bytes = 0;
         for (var all = rows.entrySet().iterator(); all.hasNext(); ) {
             Map.Entry<String, Row> row = all.next();
@@ -192,7 +208,7 @@ public final class TableComparison {
                 if (bytes >= maxBytes) {
                     return false;
                 }
-                if (partition.startsWith(ROW) && row.getValue().digest != null) {
+                if (writesTombstones && partition.startsWith(ROW) && row.getValue().digest != null) {
                     output.add(
                             partition,
                             SourceRecord.of(partition.substring(ROW.length()).getBytes(UTF_8), null));

@@ -1,4 +1,7 @@
-/** Finds the new, changed and deleted rows of a table that a source reads again. The thread of the source owns the state. */
+/**
+ * Serves the sources that read their origin again: it finds the new, changed and deleted rows of a table, and the records that a
+ * source has written to its topic. The thread of the source owns the state.
+ */
 @NullMarked
 package io.splashdam.connect.table;
 

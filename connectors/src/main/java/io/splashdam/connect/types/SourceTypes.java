@@ -57,7 +57,7 @@ final class SourceTypes {
     }
 
     private static SourceConnector files(ConnectorProperties connectorProperties) {
-        DataFiles byDefault = DataFiles.feed(connectorProperties.required("path"));
+        DataFiles byDefault = files(connectorProperties.required("path"), connectorProperties.optional("mode"));
         FileFormat format = format(connectorProperties, "text");
         if (format == null) {
             throw new IllegalArgumentException(
@@ -70,6 +70,18 @@ final class SourceTypes {
                 .withMaxRecordBytes(connectorProperties.number("max.record.bytes", byDefault.maxRecordBytes()))
                 .withSettleMs(connectorProperties.number("settle.ms", (int) byDefault.settleMs()));
         return connectorProperties.flag("once") ? files.once() : files;
+    }
+
+    private static DataFiles files(String path, @Nullable String mode) {
+        if ("mirror".equals(mode)) {
+            return DataFiles.mirror(path);
+        }
+        if ("feed".equals(mode)) {
+            return DataFiles.feed(path);
+        }
+        throw new IllegalArgumentException((mode == null ? "mode is missing" : "mode=" + mode)
+                + ": expected mirror or feed. With mirror, the files are the whole truth, and the results follow each edit"
+                + " and deletion. With feed, the files deliver records, which stay when a file is overwritten or deleted");
     }
 
     private static SourceConnector file(ConnectorProperties connectorProperties) {

@@ -9,6 +9,8 @@ import io.splashdam.pipeline.plugin.PluginDefinition;
 import io.splashdam.pipeline.reset.Request;
 import io.splashdam.pipeline.reset.ResetStage;
 import io.splashdam.pipeline.reset.StageKind;
+import io.splashdam.pipeline.task.TopicHistory;
+import io.splashdam.streams.engine.log.LogClient;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -36,11 +38,11 @@ record Part(
     static List<Part> of(Request request, Fingerprints fingerprints) {
         PipelineParts parts = Objects.requireNonNull(request.definition()).parts();
         return request.stages().stream()
-                .map(stage -> of(stage, parts, fingerprints))
+                .map(stage -> of(stage, parts, fingerprints, request.cluster().logClient()))
                 .toList();
     }
 
-    private static Part of(ResetStage stage, PipelineParts parts, Fingerprints fingerprints) {
+    private static Part of(ResetStage stage, PipelineParts parts, Fingerprints fingerprints, LogClient logClient) {
         PluginDefinition plugin = stage.plugin();
         if (plugin != null) {
             return new Part(plugin.toString(), stage, fingerprints.of(plugin), null, null);
@@ -53,7 +55,16 @@ record Part(
                 .filter(each -> each.name().equals(stage.id()))
                 .findAny()
                 .orElseThrow();
-        return new Part(connector.toString(), stage, fingerprints.of(connector), null, connector);
+        return new Part(connector.toString(), stage, fingerprints.of(connector), null, withHistory(connector, logClient));
+    }
+
+    private static ConnectorDefinition withHistory(ConnectorDefinition connector, LogClient logClient) {
+        SourceConnector source = connector.source();
+        if (source == null) {
+            return connector;
+        }
+        SourceConnector reading = source.withHistory(new TopicHistory(logClient, connector.topic(), connector.name()));
+        return new ConnectorDefinition(connector.name(), connector.topics(), reading, null, connector.settings());
     }
 
     /** Returns the key of its {@link Provenance}. An application keeps it if it is renamed, but keeps its id. */

@@ -56,7 +56,7 @@ final class DeadLetters {
      */
     void reject(Outputs outputs, String place, SourceRecord record, String reason) {
         List<Header> headers = new ArrayList<>(record.headers());
-        headers.remove(LineHeader.find(headers));
+        headers.remove(LineHeader.findAny(headers));
         describe(headers, "SOURCE_POLL", place, reason);
         String topic = topicOf(FailedRecord.at(place, record.value()), place, reason);
         if (topic != null) {

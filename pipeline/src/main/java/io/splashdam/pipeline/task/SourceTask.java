@@ -89,7 +89,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         super(name, settings, clock, random);
         this.applicationId = applicationId;
         this.topic = topic;
-        this.connector = connector;
+        this.connector = connector.withHistory(new TopicHistory(logClient, topic, name));
         this.system = connector.system();
         this.logClient = logClient;
         this.offsets = new SourceOffsets(applicationId, name);

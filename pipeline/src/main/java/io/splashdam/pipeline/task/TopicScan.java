@@ -3,6 +3,7 @@ package io.splashdam.pipeline.task;
 import java.util.HashSet;
 import java.util.function.IntToLongFunction;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
@@ -21,6 +22,11 @@ public record TopicScan(LogClient logClient, String topic) {
 
     /** Reads each partition from an offset, or else from its beginning, up to an end. The receiver must not keep the row. */
     public void read(IntToLongFunction from, List<Long> ends, RowReceiver receiver) {
+        read(from, ends, receiver, () -> false);
+    }
+
+    /** Reads like the other method, but ends after a batch if {@code isDone} returns true. */
+    public void read(IntToLongFunction from, List<Long> ends, RowReceiver receiver, BooleanSupplier isDone) {
         Set<TopicPartition> open = new HashSet<>();
         Row row = Row.reusable();
         try (RecordSource source = logClient.source(ProcessingGuarantee.EXACTLY_ONCE)) {
@@ -33,7 +39,7 @@ public record TopicScan(LogClient logClient, String topic) {
                     open.add(partition);
                 }
             }
-            while (!open.isEmpty()) {
+            while (!open.isEmpty() && !isDone.getAsBoolean()) {
                 SourceBatch batch = poll(source, open);
                 RecordBatch records = batch.records();
                 long end = ends.get(batch.partition().partition());

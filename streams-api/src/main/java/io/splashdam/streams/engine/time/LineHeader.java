@@ -8,13 +8,16 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes and reads the header that names the line from which a source has read a record (ADR 182). Only messages use it.
+ * Writes and reads the header that names the line from which a source has read a record (ADR 182), for messages.
+ * A source can put a mark before it, by which it finds its records in the topic (ADR 217).
  * Functions and sinks do not see it, because {@link PositionHeader#remove} removes it.
  *
  * <pre>
  *   _sdl   orders.csv:17      UTF-8; the name of the file without its directory, and the first line of the record
  *   _sdl   orders.csv:2*      the first row that a source has read since it opened a file with fixed columns
  *   _sdl   orders.parquet:r5  the fifth row of a file that has no lines; a * may follow here too
+ *   _sdl   MARK/orders.csv:17 the same with a mark
+ *   _sdl   MARK/              a mark on a record without a line
  * </pre>
  */
 public final class LineHeader {
@@ -24,7 +27,31 @@ public final class LineHeader {
     private static final char FIRST_ROW = '*';
     private static final String ROW = "r";
 
+    private static final char MARK_END = '/';
+
     private LineHeader() {}
+
+    /** Returns the name of a file after a mark, for the other methods. A mark consists of ASCII and has no slash. */
+    public static String marked(String mark, String file) {
+        return mark.isEmpty() ? file : mark + MARK_END + file;
+    }
+
+    /** Returns the header of a record that has a mark, but no line. */
+    public static Header ofMark(String mark) {
+        return new RecordHeader(KEY, (mark + MARK_END).getBytes(UTF_8));
+    }
+
+    /** Returns the mark of a record, or null if it has none. */
+    public static @Nullable String markOf(List<Header> headers) {
+        Header header = findAny(headers);
+        byte[] value = header == null ? null : header.value();
+        for (int i = 0; value != null && i < value.length; i++) {
+            if (value[i] == MARK_END) {
+                return new String(value, 0, i, UTF_8);
+            }
+        }
+        return null;
+    }
 
     /** @param line counted from 1 */
     public static Header of(String file, long line) {
@@ -48,8 +75,15 @@ public final class LineHeader {
         return value != null && value.length > 0 && value[value.length - 1] == FIRST_ROW;
     }
 
-    /** Returns the header of a record, or null. */
+    /** Returns the header of a record if it names a line, or null. */
     public static @Nullable Header find(List<Header> headers) {
+        Header header = findAny(headers);
+        byte[] value = header == null ? null : header.value();
+        return value != null && value.length > 0 && value[value.length - 1] == MARK_END ? null : header;
+    }
+
+    /** Returns the header of a record, also if it has only a mark, or null. */
+    public static @Nullable Header findAny(List<Header> headers) {
         for (int i = 0; i < headers.size(); i++) {
             if (KEY.equals(headers.get(i).key())) {
                 return headers.get(i);
@@ -70,7 +104,7 @@ public final class LineHeader {
             return null;
         }
         String number = text.substring(colon + 1);
-        return text.substring(0, colon)
+        return text.substring(text.lastIndexOf(MARK_END, colon) + 1, colon)
                 + (number.startsWith(ROW) ? " row " + number.substring(ROW.length()) : " line " + number);
     }
 

@@ -1,0 +1,148 @@
+package io.splashdam.connect.file;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.splashdam.connect.file.DataFileReader.Result;
+import io.splashdam.connect.table.WriterId;
+import io.splashdam.pipeline.RetriableFailure;
+import io.splashdam.pipeline.SourceOutput;
+import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.streams.engine.time.LineHeader;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Compares the unread rest of an overwritten file of a feed with its earlier readings. Passes nothing on. Owned by one thread. */
+final class Export {
+    private static final int BYTES_PER_READ = 1 << 20;
+    private static final int MAX_SHOWN_LINES = 3;
+    private static final int MAX_SHOWN_CHARS = 120;
+
+    private final DataFiles files;
+    private final DataFile file;
+    private final FilePosition from;
+    private final Reading reading;
+    private final KnownRecords known;
+    private final ExportDifference difference;
+    private final FilePosition end;
+
+    /** @throws RetriableFailure if the file is rewritten meanwhile */
+    Export(DataFiles files, DataFile file, FilePosition from, Reading reading, KnownRecords known) throws IOException {
+        this.files = files;
+        this.file = file;
+        this.from = from;
+        this.reading = reading;
+        this.known = known;
+        this.difference = new ExportDifference(known, reading);
+        this.end = read(files, file, from, record -> add(difference, record));
+        difference.decide();
+    }
+
+    private static int add(ExportDifference to, SourceRecord record) {
+        return to.add(KnownRecords.hash(record.value()), KnownRecords.hash(record.key()));
+    }
+
+    /** Passes the records from a position on to a receiver, ignores bad lines, and returns the position at the end. */
+    static FilePosition read(DataFiles files, DataFile file, FilePosition from, Consumer<SourceRecord> receiver)
+            throws IOException {
+        try (DataFileReader reader = DataFileReader.open(files, file, from, files.isOnce(), () -> "")) {
+            Result result = Result.MORE;
+            while (reader != null && result == Result.MORE) {
+                result = reader.read(new Records(receiver), BYTES_PER_READ);
+            }
+            if (reader == null || result == Result.CHANGED) {
+                throw new RetriableFailure(file.name() + " is being rewritten; try again when it is complete", null);
+            }
+            return reader.position().withRecords();
+        }
+    }
+
+    private record Records(Consumer<SourceRecord> receiver) implements SourceOutput {
+        @Override
+        public void add(String sourcePartition, SourceRecord record) {
+            receiver.accept(record);
+        }
+
+        @Override
+        public void reject(String sourcePartition, String place, byte[] bytes, String reason) {}
+
+        @Override
+        public void setOffset(String sourcePartition, @Nullable String offset) {}
+    }
+
+    ExportDifference difference() {
+        return difference;
+    }
+
+    /** Returns the position after the last record that has been compared. */
+    FilePosition end() {
+        return end;
+    }
+
+    /**
+     * Returns true if the file is an export that was read before those with which it has been compared. It then has no new
+     * records. A file that only takes corrections back is an edit instead.
+     */
+    boolean isEarlier(EventOffsets offsets) {
+        return difference.hasNewRecords() && offsets.hasExport(file.name(), end.content());
+    }
+
+    /** Returns true if the file still begins with all that has been compared. */
+    boolean isStillThere() throws IOException {
+        try (DataFileReader reader = DataFileReader.open(files, file, end, false, () -> "")) {
+            return reader != null;
+        }
+    }
+
+    /** Describes an edit with some of its lines. Reads the file and the topic again, because only hashes have been kept. */
+    String describeEdit(WriterId writer) throws IOException {
+        long missing = difference.missingCount();
+        if (missing > 0) {
+            return file.name() + " was overwritten, and cannot be compared, because the topic no longer has " + missing
+                    + " of the records that the file held";
+        }
+        return file.name() + " was edited (gone: " + goneLines(writer) + "; new: " + newLines() + ")";
+    }
+
+    private String goneLines(WriterId writer) {
+        RecordIds ids = new RecordIds(difference.shownGone(MAX_SHOWN_LINES));
+        SortedMap<Long, String> lines = new TreeMap<>();
+        for (long fromMs : List.of(ids.sinceMs(), 0L)) {
+            if (lines.size() < ids.size()) {
+                files.history().read(fromMs, record -> {
+                    long id = KnownRecords.idOf(record, writer);
+                    if (ids.indexOf(id) >= 0) {
+                        lines.put(id, describe(record));
+                    }
+                    return lines.size() < ids.size();
+                });
+            }
+        }
+        return String.join(", ", lines.values());
+    }
+
+    private String newLines() throws IOException {
+        List<Integer> places = difference.shownNew(MAX_SHOWN_LINES);
+        List<String> lines = new ArrayList<>();
+        ExportDifference again = new ExportDifference(known, reading);
+        read(files, file, from, record -> {
+            if (places.contains(add(again, record))) {
+                lines.add(describe(record));
+            }
+        });
+        return String.join(", ", lines);
+    }
+
+    private static String describe(SourceRecord record) {
+        String text = new String(Objects.requireNonNull(record.value()), UTF_8).replaceAll("\\p{Cntrl}", " ");
+        String place = String.valueOf(LineHeader.describe(LineHeader.find(record.headers())));
+        // The file is named once, before all lines.
+        return place.replaceFirst(".* (line|row) ", "$1 ") + " "
+                + (text.length() > MAX_SHOWN_CHARS ? text.substring(0, MAX_SHOWN_CHARS) + "…" : text);
+    }
+}

@@ -1,0 +1,220 @@
+package io.splashdam.connect.file;
+
+import io.splashdam.connect.table.WriterId;
+import io.splashdam.pipeline.SourceHistory;
+import io.splashdam.pipeline.SourceRecord;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the hashes of the records that a file had in its earlier readings. It reads them from the topic, and needs about 40 bytes
+ * of heap for each. A record is known by its index. Immutable.
+ */
+final class KnownRecords {
+    static final int NONE = -1;
+
+    private final List<Reading> readings;
+    private final RecordIds ids;
+
+    /** The corrected and the rejected lines. Their indexes follow those of the records of the topic. */
+    private final List<Span> lines = new ArrayList<>();
+
+    private final Map<Span, Integer> lineIndexes = new HashMap<>();
+    private final long[] hashes;
+    private final long[] keys;
+    private final BitSet found = new BitSet();
+    private int missingCount;
+
+    /** An open-addressed table with the first index of each hash. */
+    private final int[] firsts;
+
+    /** Links the indexes that have the same hash. Those of later readings come first. */
+    private final int[] nexts;
+
+    /** @param readings begins with the latest */
+    KnownRecords(List<Reading> readings, WriterId writer, SourceHistory history) {
+        List<Span> spans =
+                readings.stream().flatMap(reading -> reading.spans().stream()).toList();
+        this.readings = readings;
+        this.ids = new RecordIds(spans);
+        this.missingCount = Math.toIntExact(ids.size());
+        for (Span span : spans) {
+            if (span.hash() != null && lineIndexes.putIfAbsent(span, missingCount + lines.size()) == null) {
+                lines.add(span);
+            }
+        }
+        this.hashes = new long[missingCount + lines.size()];
+        this.keys = new long[hashes.length];
+        this.nexts = new int[hashes.length];
+        this.firsts = new int[Integer.highestOneBit(Math.max(1, hashes.length)) * 4];
+        load(ids.sinceMs(), writer, history);
+        // The time is only a hint, because a clock can be set back.
+        load(0, writer, history);
+        lines.forEach(this::addLine);
+        link();
+    }
+
+    /** Returns the hash of a key or a value. It is 0 for null. */
+    static long hash(byte @Nullable [] bytes) {
+        if (bytes == null) {
+            return 0;
+        }
+        ContentChecksum checksum = new ContentChecksum();
+        checksum.update(bytes, 0, bytes.length);
+        // CRCs are linear, so they are mixed before they are added up or choose a slot.
+        long mixed = (checksum.value() + bytes.length + 1) * 0x9E3779B97F4A7C15L;
+        return mixed ^ (mixed >>> Integer.SIZE);
+    }
+
+    /** Returns the id of a record of the topic, or -1 if the source has not written it as an event. */
+    static long idOf(SourceRecord record, WriterId writer) {
+        String text = writer.restOfMark(record);
+        return text == null || text.isEmpty() ? -1 : Long.parseLong(text, Span.RADIX);
+    }
+
+    private void load(long fromMs, WriterId writer, SourceHistory history) {
+        if (missingCount == 0) {
+            return;
+        }
+        history.read(fromMs, record -> {
+            int index = (int) ids.indexOf(idOf(record, writer));
+            if (index >= 0 && !found.get(index)) {
+                found.set(index);
+                hashes[index] = hash(record.value());
+                keys[index] = hash(record.key());
+                missingCount--;
+            }
+            return missingCount > 0;
+        });
+    }
+
+    private void addLine(Span line) {
+        int index = Objects.requireNonNull(lineIndexes.get(line));
+        found.set(index);
+        hashes[index] = Objects.requireNonNull(line.hash());
+        keys[index] = line.isRejected() ? 0 : keys[(int) ids.indexOf(line.first())];
+    }
+
+    private void link() {
+        Arrays.fill(firsts, NONE);
+        int[] lasts = new int[firsts.length];
+        BitSet unlinked = (BitSet) found.clone();
+        readings.forEach(reading -> indexesOf(reading.spans()).forEachOrdered(index -> {
+            if (unlinked.get(index)) {
+                unlinked.clear(index);
+                int slot = slotOf(hashes[index]);
+                if (firsts[slot] == NONE) {
+                    firsts[slot] = index;
+                } else {
+                    nexts[lasts[slot]] = index;
+                }
+                lasts[slot] = index;
+                nexts[index] = NONE;
+            }
+        }));
+    }
+
+    private int slotOf(long hash) {
+        int slot = (int) hash & (firsts.length - 1);
+        while (firsts[slot] != NONE && hashes[firsts[slot]] != hash) {
+            slot = (slot + 1) & (firsts.length - 1);
+        }
+        return slot;
+    }
+
+    List<Reading> readings() {
+        return readings;
+    }
+
+    int size() {
+        return hashes.length;
+    }
+
+    /** Returns an index for each record and rejected line of some spans. It is {@link #NONE} for those that are not known. */
+    IntStream indexesOf(List<Span> spans) {
+        return spans.stream().flatMapToInt(span -> {
+            if (span.hash() != null) {
+                return IntStream.of(lineIndexes.getOrDefault(span, NONE));
+            }
+            int first = (int) ids.indexOf(span.first());
+            return IntStream.range(0, Math.toIntExact(span.count())).map(i -> first < 0 ? NONE : first + i);
+        });
+    }
+
+    Span spanAt(int index) {
+        return index < ids.size() ? ids.at(index) : lines.get(index - (int) ids.size());
+    }
+
+    boolean isRejected(int index) {
+        return index >= ids.size() && spanAt(index).isRejected();
+    }
+
+    /** Returns true if the topic no longer has a record, so that its hash is unknown. */
+    boolean isMissing(int index) {
+        return !found.get(index);
+    }
+
+    long hashAt(int index) {
+        return isMissing(index) ? index + 1L : hashes[index];
+    }
+
+    /** Returns the hash of a key, or 0 if there is none. */
+    long keyAt(int index) {
+        return keys[index];
+    }
+
+    /** Returns a matcher for the records that follow those of a reading. */
+    Matcher after(Reading reading) {
+        return new Matcher(reading);
+    }
+
+    /** Finds the known record for each record of a file. Identical lines take one record each. Owned by one thread. */
+    final class Matcher {
+        private final int[] candidates = firsts.clone();
+        private final BitSet taken = new BitSet();
+        private long uncompared;
+        private int successor;
+
+        private Matcher(Reading reading) {
+            indexesOf(reading.spans()).filter(index -> index != NONE).forEach(taken::set);
+            uncompared = reading.uncompared() - reading.count();
+        }
+
+        /** Returns the index of the next record of the file, or {@link #NONE} if it is new. */
+        int take(long hash) {
+            if (uncompared-- > 0) {
+                return NONE;
+            }
+            boolean continues = found.get(successor) && hashes[successor] == hash && !taken.get(successor);
+            int index = continues ? successor : firstUntaken(slotOf(hash));
+            if (index != NONE) {
+                taken.set(index);
+                successor = index + 1;
+            }
+            return index != NONE ? index : rejected(hash);
+        }
+
+        private int firstUntaken(int slot) {
+            while (candidates[slot] != NONE && taken.get(candidates[slot])) {
+                candidates[slot] = nexts[candidates[slot]];
+            }
+            return candidates[slot];
+        }
+
+        /** Returns the index of a line that has been rejected before, or {@link #NONE}. */
+        int rejected(long hash) {
+            return lineIndexes.isEmpty() ? NONE : lineIndexes.getOrDefault(Span.ofRejected(hash), NONE);
+        }
+
+        boolean isTaken(int index) {
+            return taken.get(index);
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package io.splashdam.connect.file;
+
+import io.splashdam.pipeline.SourceOutput;
+import io.splashdam.pipeline.SourceRecord;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Notes the records of a file in its {@link Reading}, and passes on those that its earlier readings did not have. Owned by one
+ * thread.
+ *
+ * @param overlap null if the file has no earlier readings
+ */
+record ReadingOutput(Reading reading, @Nullable Overlap overlap, SourceOutput target) implements SourceOutput {
+    /** Holds the records that the file had before, and which of them it has had again so far. */
+    record Overlap(KnownRecords known, KnownRecords.Matcher matcher) {}
+
+    @Override
+    public void add(String sourcePartition, SourceRecord record) {
+        offer(sourcePartition, record, () -> sourcePartition);
+    }
+
+    @Override
+    public boolean offer(String sourcePartition, SourceRecord record, Supplier<String> place) {
+        if (overlap != null) {
+            int index = overlap.matcher().take(KnownRecords.hash(record.value()));
+            if (index != KnownRecords.NONE) {
+                reading.add(overlap.known().spanAt(index));
+                return true;
+            }
+        }
+        if (target.offer(sourcePartition, record, place)) {
+            reading.onDelivered();
+            return true;
+        }
+        reading.add(Span.ofRejected(KnownRecords.hash(record.value())));
+        return false;
+    }
+
+    @Override
+    public void reject(String sourcePartition, String place, byte[] bytes, String reason) {
+        long hash = KnownRecords.hash(bytes);
+        // Damage has no bytes by which it could be recognized.
+        if (overlap == null || bytes.length == 0 || overlap.matcher().rejected(hash) == KnownRecords.NONE) {
+            target.reject(sourcePartition, place, bytes, reason);
+        }
+        if (bytes.length > 0) {
+            reading.add(Span.ofRejected(hash));
+        }
+    }
+
+    @Override
+    public void setOffset(String sourcePartition, @Nullable String offset) {
+        target.setOffset(sourcePartition, offset);
+    }
+}
