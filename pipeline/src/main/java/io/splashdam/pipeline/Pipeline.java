@@ -9,6 +9,7 @@ import io.splashdam.pipeline.definition.PipelinePicture;
 import io.splashdam.pipeline.definition.PipelineSettings;
 import io.splashdam.pipeline.pause.PausedParts;
 import io.splashdam.pipeline.recalculate.CheckedRun;
+import io.splashdam.pipeline.recalculate.Choices;
 import io.splashdam.pipeline.reset.Operation;
 import io.splashdam.pipeline.reset.ResetOperation;
 import io.splashdam.pipeline.reset.Start;
@@ -253,7 +254,7 @@ public final class Pipeline implements AutoCloseable {
 
     /** Like {@link #recalculate()}, with options. */
     public Recalculation recalculate(RecalculateOptions options) {
-        return run.recalculate(options.allowed, options.includesAll);
+        return run.recalculate(new Choices(options.allowed, options.reread, options.includesAll));
     }
 
     /**

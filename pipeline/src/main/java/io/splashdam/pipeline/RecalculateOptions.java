@@ -9,6 +9,7 @@ import java.util.TreeSet;
  */
 public final class RecalculateOptions {
     final Set<String> allowed = new TreeSet<>();
+    final Set<String> reread = new TreeSet<>();
     boolean includesAll;
 
     /** Creates options with which the changed parts are recalculated, and nothing is lost or repeated. */
@@ -17,6 +18,15 @@ public final class RecalculateOptions {
     /** Accepts what the {@linkplain Recalculation.Obstacle obstacles} with this name describe. Repeatable. */
     public RecalculateOptions allow(String name) {
         allowed.add(name);
+        return this;
+    }
+
+    /**
+     * Lets the source with this name read its origin again. That replaces the records which the origin still has, and the present
+     * rows of a table then apply to all events. Records of archived files and of other writers stay. Repeatable.
+     */
+    public RecalculateOptions reread(String source) {
+        reread.add(source);
         return this;
     }
 

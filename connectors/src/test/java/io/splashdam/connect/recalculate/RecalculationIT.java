@@ -364,7 +364,7 @@ class RecalculationIT {
 
             assertThat(service.summary().differences())
                     .extracting(Difference::kind)
-                    .containsExactly(Difference.Kind.MIXED);
+                    .containsExactly(Difference.Kind.CHANGED);
             assertThat(service.app().store("counts").get("home")).isEqualTo(1L);
         }
     }

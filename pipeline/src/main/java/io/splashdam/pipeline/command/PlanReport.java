@@ -70,7 +70,7 @@ public record PlanReport(PrintStream out, boolean isJson) {
         if (recalculation.differences().isEmpty()) {
             return;
         }
-        out.println("The results differ from those of a fresh run:");
+        out.println("Changes since the results were calculated:");
         recalculation.differences().forEach(each -> out.println("  " + each));
         if (recalculation.steps().isEmpty()) {
             return;
@@ -82,7 +82,7 @@ public record PlanReport(PrintStream out, boolean isJson) {
         table.print(out);
         recalculation.obstacles().forEach(each -> out.println("obstacle " + each));
         if (!plan.isRecalculatedAtStart() && plan.refusal() == null) {
-            out.println(Refusals.answers(recalculation.obstacles()) + ".");
+            out.println(Refusals.answers(List.of(), recalculation.obstacles()) + ".");
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.command;
 
+import io.splashdam.pipeline.Difference;
 import io.splashdam.shell.Json;
 import io.splashdam.shell.Terminal;
 import java.io.PrintStream;
@@ -35,8 +36,8 @@ record ProgramReport(Terminal terminal, boolean isJson, boolean showsAddresses) 
         }
         terminal.out().flush();
         if (result.summary().losses().isEmpty()
-                && !result.summary().differences().isEmpty()) {
-            terminal.err().println("`plan` shows how to get the results of a fresh run.");
+                && result.summary().differences().stream().anyMatch(each -> each.kind() != Difference.Kind.CHANGED)) {
+            terminal.err().println("`plan` shows how a recalculation would repair that.");
         }
     }
 }

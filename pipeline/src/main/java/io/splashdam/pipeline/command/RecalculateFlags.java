@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.command;
 
+import io.splashdam.pipeline.recalculate.Choices;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -14,6 +15,14 @@ public final class RecalculateFlags {
     private boolean includesAll;
 
     @Option(
+            names = "--reread",
+            split = ",",
+            paramLabel = "SOURCE",
+            description =
+                    "Let this source read again what its files or its table still have. Its other records stay. Repeatable.")
+    private List<String> reread = new ArrayList<>();
+
+    @Option(
             names = "--allow",
             split = ",",
             paramLabel = "NAME",
@@ -26,12 +35,8 @@ public final class RecalculateFlags {
                     "Close the last windows and write their final results. Later records of these windows are late.")
     private boolean closesWindows;
 
-    boolean includesAll() {
-        return includesAll;
-    }
-
-    Set<String> allowed() {
-        return Set.copyOf(allowed);
+    Choices choices() {
+        return new Choices(Set.copyOf(allowed), Set.copyOf(reread), includesAll);
     }
 
     Runner.Goal goal() {

@@ -118,6 +118,15 @@ public record PipelineApplication(String name, StreamsConfig config, Topology de
                 .toList();
     }
 
+    /** Returns the codec of each node that reads the values of a topic. */
+    public List<Codec<?>> valueReadersOf(String topic) {
+        return Stream.concat(topology().subTopologies().stream(), topology().globals().stream())
+                .flatMap(part -> part.sources().stream())
+                .filter(source -> source.topics().contains(topic))
+                .<Codec<?>>map(source -> codec(source.valueSerde() != null ? source.valueSerde() : defaultSerde(false)))
+                .toList();
+    }
+
     /** Returns the codec that reads the keys of a source. */
     Codec<?> keyReader(SourceNode source) {
         return codec(source.keySerde() != null ? source.keySerde() : defaultSerde(true));

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
  *
  * @param fingerprint a hash of the code and the settings of its last start, {@link #UNKNOWN} or {@link #RESET}
  * @param writes the topics that it writes, or the target of a sink
- * @param shared those of its topics that have records of an unknown writer, which nothing can write again
+ * @param shared those of its topics that have records which nothing can write again, such as those of a producer or a feed
  */
 public record Provenance(String fingerprint, Set<String> writes, Set<String> shared, List<Reason> reasons) {
     /** Counts as equal to every fingerprint. */
@@ -28,7 +28,7 @@ public record Provenance(String fingerprint, Set<String> writes, Set<String> sha
         reasons = List.copyOf(reasons);
     }
 
-    /** Returns the entry of a part whose results equal those of a fresh run. */
+    /** Returns the entry of a part that has nothing to recalculate. */
     public static Provenance of(String fingerprint, Set<String> writes) {
         return new Provenance(fingerprint, writes, Set.of(), List.of());
     }
@@ -56,7 +56,12 @@ public record Provenance(String fingerprint, Set<String> writes, Set<String> sha
     public Provenance withShared(String topic) {
         Set<String> all = new TreeSet<>(shared);
         all.add(topic);
-        return new Provenance(fingerprint, writes, all, reasons);
+        return withShared(all);
+    }
+
+    /** Returns a copy with exactly these {@link #shared} topics. */
+    public Provenance withShared(Set<String> topics) {
+        return new Provenance(fingerprint, writes, topics, reasons);
     }
 
     /** Returns a copy for the present version of the part. */

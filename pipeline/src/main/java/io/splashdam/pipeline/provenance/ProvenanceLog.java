@@ -7,12 +7,15 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.ResetMarker;
+import io.splashdam.streams.engine.task.Outputs;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes the compacted topic {@code ID-splashdam-provenance} of a pipeline. Thread-safe, but the last write of an
@@ -21,6 +24,8 @@ import java.util.function.BiFunction;
  * <pre>
  *   key: source NAME, application ID or sink NAME      value: a {@link Provenance}
  *   key: replace/sink NAME                             value: the fingerprint of a sink that has to replace its target
+ *   key: rewrite/TOPIC/TOPIC_ID                        value: where the history of a rewritten topic begins
+ *   key: unmatched/TOPIC                               value: the end offsets of a table when an event may have lacked a row
  *   key: skip/PART/TOPIC_ID/RECORD                     value: the time at which a user has allowed to skip the record
  * </pre>
  */
@@ -47,8 +52,8 @@ public record ProvenanceLog(LogClient logClient, String pipelineId) {
         values().forEach((key, value) -> {
             if (key.startsWith(REPLACE)) {
                 entries.replacing().put(key.substring(REPLACE.length()), value);
-            } else if (!key.startsWith(SKIP)) {
-                entries.parts().put(key, parse(value));
+            } else if (!key.contains("/")) {
+                entries.parts().put(key, parse(value, Provenance.class));
             }
         });
         return entries;
@@ -57,6 +62,23 @@ public record ProvenanceLog(LogClient logClient, String pipelineId) {
     private Map<String, String> values() {
         // A request for the topic itself would fail if the pipeline has no permission for this name.
         return logClient.topics().contains(topic()) ? CompactedTopic.read(logClient, topic()) : Map.of();
+    }
+
+    /** Returns the value of a key that contains a slash, and so describes no part. */
+    public <T> Optional<T> value(String key, Class<T> type) {
+        return Optional.ofNullable(values().get(key)).map(json -> parse(json, type));
+    }
+
+    /** Sets the value of a key. Null deletes it. */
+    public void put(String key, @Nullable Object value) {
+        String json = value == null ? "" : JSON.valueToTree(value).toString();
+        CompactedTopic.write(logClient, pipelineId, topic(), Map.of(key, json), System.currentTimeMillis());
+    }
+
+    /** Sets such a value with the next commit of a transaction. The topic must exist. */
+    public void put(String key, Object value, Outputs transaction) {
+        String json = JSON.valueToTree(value).toString();
+        transaction.topic(topic()).append(0, CompactedTopic.row(key, json, System.currentTimeMillis()));
     }
 
     /** Records that a user has allowed a part to skip a record. */
@@ -70,9 +92,9 @@ public record ProvenanceLog(LogClient logClient, String pipelineId) {
         return values().containsKey(SKIP + partAndRecord);
     }
 
-    private Provenance parse(String json) {
+    private <T> T parse(String json, Class<T> type) {
         try {
-            return JSON.readValue(json, Provenance.class);
+            return JSON.readValue(json, type);
         } catch (JsonProcessingException e) {
             throw new PipelineException(
                     PipelineException.Reason.CONFLICT,

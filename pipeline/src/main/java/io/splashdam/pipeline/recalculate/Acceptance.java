@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Keeps the results of a pipeline, and forgets why they differ from those of a fresh run. It can be repeated. */
+/** Keeps the results of a pipeline, and forgets why a recalculation would change them. It can be repeated. */
 final class Acceptance {
     private static final Reason ACCEPTED = new Reason(Cause.ACCEPTED, "an edit of its input has been accepted");
 
     private Acceptance() {}
 
-    /** Returns the differences that have been accepted. The events of a deleted file are found again at each start. */
+    /** Returns the differences that have been accepted. */
     static List<Difference> execute(Review review) {
         if (review.isRecalculating()) {
             throw new PipelineException(
@@ -41,7 +41,8 @@ final class Acceptance {
         review.provenanceLog.write(review.changedEntries());
         review.provenanceLog.update(review.parts.stream().map(Part::key).toList(), (key, entry) -> {
             Provenance accepted = entry.without(reason -> reason.cause() != Cause.ACCEPTED);
-            return sources.stream().anyMatch(source -> source.key().equals(key)) ? accepted.with(ACCEPTED) : accepted;
+            boolean isMirror = sources.stream().anyMatch(source -> source.key().equals(key) && review.isMirror(source));
+            return isMirror ? accepted.with(ACCEPTED) : accepted;
         });
         return review.differences(any -> true);
     }

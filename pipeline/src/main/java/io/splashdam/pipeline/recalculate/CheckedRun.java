@@ -11,16 +11,18 @@ import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.ProvenanceLog;
 import io.splashdam.pipeline.provenance.Reason;
 import io.splashdam.pipeline.recalculate.Reviewer.Occasion;
+import io.splashdam.pipeline.reread.InputTopic;
 import io.splashdam.pipeline.runtime.PipelineRun;
 import io.splashdam.pipeline.runtime.StartSteps;
 import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.streams.engine.app.Lifecycle;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +46,14 @@ public final class CheckedRun implements AutoCloseable {
     private volatile PipelineRun run;
     private volatile Recalculation recalculation = Recalculation.NONE;
     private volatile List<Difference> differences = List.of();
+
+    /** The changes of code and settings that apply from this run on. */
+    private volatile List<Difference> newChanges = List.of();
+
+    /** What the summary says if a source copies rows, by the name of the source. */
+    private volatile Map<String, Difference> updatedLookups = Map.of();
+
+    private @Nullable UnmatchedEvents unmatched;
     private volatile List<String> storedLosses = List.of();
     private volatile @Nullable LossRecorder losses;
     private boolean isClosed;
@@ -75,18 +85,20 @@ public final class CheckedRun implements AutoCloseable {
     public PipelinePlan plan() {
         return reviewing(reviewer -> {
             Review review = reviewer.reviewWithConflicts();
-            Recalculation onChange = keys.isOnChange()
-                    ? reviewer.planOnChange(review, Occasion.RUN_TO_END, allowed)
+            Recalculation onChange = review.editedFeeds().isEmpty()
+                    ? reviewer.planOnChange(review, keys.isOnChange(), Occasion.RUN_TO_END, allowed)
                             .describe(allowed)
                     : Recalculation.NONE;
             boolean isAutomatic = !onChange.steps().isEmpty();
             Recalculation possible = isAutomatic
                     ? onChange
-                    : RecalculationPlan.ofCommand(review, allowed, false).describe(allowed);
+                    : RecalculationPlan.ofCommand(review, new Choices(allowed, Set.of(), false))
+                            .describe(allowed);
             var shown = new Recalculation(review.differences(any -> true), possible.steps(), possible.obstacles());
             if (isAutomatic) {
                 // The present state is about to be deleted, so it says nothing about the start.
-                PipelineException refusal = onChange.obstacles().isEmpty() ? null : Refusals.impossible(onChange);
+                PipelineException refusal =
+                        onChange.obstacles().isEmpty() ? null : Refusals.impossible(onChange, Set.of());
                 return new PipelinePlan(List.of(), List.of(), shown, refusal == null, refusal);
             }
             PipelinePlan start = run.plan();
@@ -101,13 +113,15 @@ public final class CheckedRun implements AutoCloseable {
     }
 
     /** Discards the results that differ from those of a fresh run, or throws a {@link PipelineException} with the obstacles. */
-    public Recalculation recalculate(Set<String> alsoAllowed, boolean includesAll) {
-        Set<String> all = new TreeSet<>(keys.allowed());
-        all.addAll(alsoAllowed);
-        Recalculation result = reviewing(
-                reviewer -> reviewer.recalculate(review -> RecalculationPlan.ofCommand(review, all, includesAll), all));
+    public Recalculation recalculate(Choices given) {
+        Choices choices = given.allowing(keys.allowed());
+        Set<String> all = choices.allowed();
+        Recalculation result = reviewing(reviewer -> {
+            reviewer.adoptRenamedSources();
+            return reviewer.recalculate(review -> RecalculationPlan.ofCommand(review, choices), all);
+        });
         if (!result.obstacles().isEmpty()) {
-            throw Refusals.impossible(result);
+            throw Refusals.impossible(result, choices.reread());
         }
         isAsked = true;
         allowed = all;
@@ -119,7 +133,7 @@ public final class CheckedRun implements AutoCloseable {
     public List<Difference> accept() {
         return reviewing(reviewer -> {
             List<Difference> accepted = new ArrayList<>(Acceptance.execute(reviewer.review()));
-            accepted.removeAll(reviewer.review().differences(any -> true));
+            accepted.removeAll(reviewer.newReview().differences(any -> true));
             return accepted;
         });
     }
@@ -137,17 +151,26 @@ public final class CheckedRun implements AutoCloseable {
         run.start(occasion == Occasion.RUN_TO_END, new StartSteps() {
             private ProvenanceLog.@Nullable Entries changes;
             private List<Difference> warnings = List.of();
+            private List<InputTopic> mirroredTables = List.of();
 
             @Override
             public void beforeChecks() throws InterruptedException {
                 try (Reviewer reviewer = new Reviewer(run, fingerprints)) {
-                    boolean hasWarned = (keys.isOnChange() || isSecondRun) && !recalculateOnChange(reviewer, occasion);
+                    reviewer.adoptRenamedSources();
+                    boolean recalculates = occasion == Occasion.RUN_TO_END
+                            && (keys.isOnChange()
+                                    || isSecondRun
+                                    || !RecalculationPlan.ofRun(reviewer.review(), cause -> false)
+                                            .parts()
+                                            .isEmpty());
+                    boolean hasWarned = recalculates && !recalculateOnChange(reviewer, occasion);
                     Review review = reviewer.review();
                     if (isBlocked(review)) {
                         throw Refusals.blocked(review);
                     }
                     changes = review.changedEntries();
                     warnings = hasWarned ? List.of() : review.newChanges();
+                    mirroredTables = review.mirroredTables();
                     prepare(review, occasion);
                 }
             }
@@ -155,26 +178,30 @@ public final class CheckedRun implements AutoCloseable {
             @Override
             public void beforeRecords() {
                 provenanceLog().write(Objects.requireNonNull(changes));
-                warnings.forEach(each -> log.warn("{}. {}", each, Refusals.answers()));
+                unmatched = UnmatchedEvents.beforeRun(mirroredTables);
+                warnings.stream()
+                        .filter(each -> each.kind() != Difference.Kind.CHANGED)
+                        .forEach(each -> log.warn("{}. {}", each, Refusals.answers()));
             }
         });
     }
 
     /** Returns false if a service continues without the recalculation that it needs. */
     private boolean recalculateOnChange(Reviewer reviewer, Occasion occasion) throws InterruptedException {
-        Recalculation result =
-                reviewer.recalculate(review -> reviewer.planOnChange(review, occasion, allowed), allowed);
+        Recalculation result = reviewer.recalculate(
+                review -> reviewer.planOnChange(review, keys.isOnChange() || isSecondRun, occasion, allowed), allowed);
         if (result.obstacles().isEmpty()) {
             recalculation = result.steps().isEmpty() ? recalculation : result;
             return true;
         }
-        boolean canContinue = result.differences().stream()
-                .allMatch(each -> each.kind() == Difference.Kind.INCOMPLETE
-                        || (each.kind() == Difference.Kind.MIXED && occasion == Occasion.SERVICE));
+        boolean canContinue = result.differences().stream().allMatch(each -> each.kind() == Difference.Kind.INCOMPLETE);
         if (!canContinue) {
-            throw Refusals.impossible(result);
+            throw Refusals.impossible(result, Set.of());
         }
-        log.warn("Pipeline {} continues, although {}", run.definition().id(), Refusals.describeImpossible(result));
+        log.warn(
+                "Pipeline {} continues, although {}",
+                run.definition().id(),
+                Refusals.describeImpossible(result, Set.of()));
         return false;
     }
 
@@ -195,7 +222,14 @@ public final class CheckedRun implements AutoCloseable {
                 review, run.instance(), occasion == Occasion.RUN_TO_END && (isFirstRun || isSecondRun));
         losses = recorder;
         show(review);
-        List<Difference> notable = review.differences(cause -> cause != Cause.NEWER_ROWS && cause != Cause.KEPT);
+        newChanges = review.newChanges().stream()
+                .filter(each -> each.kind() == Difference.Kind.CHANGED)
+                .map(each -> new Difference(
+                        each.part(), each.kind(), each.reason() + ", and apply from this run on", each.affected()))
+                .toList();
+        updatedLookups = review.updatedLookups();
+        List<Difference> notable =
+                review.differences(cause -> cause.kind() != Difference.Kind.CHANGED && cause != Cause.KEPT);
         recorder.applications()
                 .forEach((part, app) -> app.unwrap(Lifecycle.class)
                         .showDifferences(notable.stream()
@@ -206,7 +240,7 @@ public final class CheckedRun implements AutoCloseable {
     }
 
     private void show(Review review) {
-        differences = review.differences(any -> true);
+        differences = review.differences(cause -> cause.kind() != Difference.Kind.CHANGED);
         storedLosses = review.parts.stream()
                 .flatMap(part -> review.reasons(part).stream())
                 .map(Reason::loss)
@@ -243,15 +277,16 @@ public final class CheckedRun implements AutoCloseable {
     /** Returns true if a recalculation is wanted and possible for what the run has found. */
     private boolean reviewEnd() {
         Objects.requireNonNull(losses).recordLosses();
+        Objects.requireNonNull(unmatched).afterRun(run.summary().steps());
         return reviewing(reviewer -> {
             Review review = reviewer.review();
             show(review);
             if (!keys.isOnChange() && !isAsked) {
                 return false;
             }
-            Recalculation next =
-                    reviewer.planOnChange(review, Occasion.RUN_TO_END, allowed).describe(allowed);
-            obstaclesAtEnd = RecalculationPlan.of(review, Occasion.RUN_TO_END.isCause)
+            Recalculation next = reviewer.planOnChange(review, true, Occasion.RUN_TO_END, allowed)
+                    .describe(allowed);
+            obstaclesAtEnd = RecalculationPlan.ofRun(review, Occasion.RUN_TO_END.isCause)
                     .describe(allowed)
                     .obstacles();
             return !next.steps().isEmpty() && next.obstacles().isEmpty();
@@ -281,13 +316,19 @@ public final class CheckedRun implements AutoCloseable {
                         .map(loss -> "In an earlier run, " + loss)
                         .toList()
                 : own.losses();
+        List<Difference> shown = new ArrayList<>(newChanges);
+        own.connectors().stream()
+                .filter(each -> each.records() > 0)
+                .flatMap(each -> Stream.ofNullable(updatedLookups.get(each.name())))
+                .forEach(shown::add);
+        shown.addAll(differences);
         return new PipelineSummary(
                 own.applications(),
                 own.connectors(),
                 allLosses,
                 own.waiting(),
                 recalculation,
-                differences,
+                List.copyOf(shown),
                 own.steps());
     }
 

@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.recalculate;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.reread.InputTopic;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.Start;
 import io.splashdam.state.changelog.ChangelogReader;
@@ -15,17 +16,36 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 
 /** Finds out which records a topic has lost. Reads the log, and changes nothing. */
-record History(Cluster cluster) {
+final class History {
+
+    private final InputTopic input;
+    private final Cluster cluster;
+    private final String topic;
+
+    History(InputTopic input) {
+        this.input = input;
+        this.cluster = input.cluster();
+        this.topic = input.name();
+    }
     /** Returns true if a topic exists, and retention has deleted some of its records. */
-    boolean hasExpired(String topic) {
-        return cluster.logClient().partitionCount(topic) > 0
-                && cluster.offsets(topic, Start.BEGINNING).values().stream().anyMatch(offset -> offset > 0)
-                && deletes(topic);
+    boolean hasExpired() {
+        if (cluster.logClient().partitionCount(topic) < 0) {
+            return false;
+        }
+        Map<TopicPartition, Long> first = cluster.offsets(topic, Start.BEGINNING);
+        if (first.values().stream().allMatch(offset -> offset == 0) || !deletes()) {
+            return false;
+        }
+        List<Long> start = input.historyStart();
+        return first.entrySet().stream().anyMatch(each -> {
+            int number = each.getKey().partition();
+            return each.getValue() > (number < start.size() ? start.get(number) : 0);
+        });
     }
 
     /** Describes the records that retention has deleted, or returns nothing if there are none. */
-    Optional<String> expired(String topic) {
-        if (!hasExpired(topic)) {
+    Optional<String> expired() {
+        if (!hasExpired()) {
             return Optional.empty();
         }
         Map<TopicPartition, Long> first = cluster.offsets(topic, Start.BEGINNING);
@@ -39,7 +59,7 @@ record History(Cluster cluster) {
                         : "its records have expired");
     }
 
-    private boolean deletes(String topic) {
+    private boolean deletes() {
         return cluster.logClient()
                 .topicSettings(topic)
                 .getOrDefault("cleanup.policy", "delete")
@@ -56,7 +76,7 @@ record History(Cluster cluster) {
      * Describes the updates that compaction may have removed, or returns nothing if there are none. A gap between offsets can
      * also be a transaction marker, so the answer errs on the side of a loss.
      */
-    Optional<String> compacted(String topic) {
+    Optional<String> compacted() {
         if (cluster.logClient().partitionCount(topic) < 0 || !cluster.isCompacted(topic)) {
             return Optional.empty();
         }

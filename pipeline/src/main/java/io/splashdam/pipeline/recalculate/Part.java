@@ -101,8 +101,12 @@ record Part(
 
     /** Returns the consumer group of the part with a {@link #key}, which may no longer be in the pipeline. */
     static String groupOf(String key, String pipelineId) {
-        String id = key.substring(key.indexOf(' ') + 1);
+        String id = idOf(key);
         return kindOf(key) == StageKind.APPLICATION ? id : pipelineId + "-" + id;
+    }
+
+    static String idOf(String key) {
+        return key.substring(key.indexOf(' ') + 1);
     }
 
     static StageKind kindOf(String key) {

@@ -1,6 +1,6 @@
 package io.splashdam.pipeline.recalculate;
 
-import io.splashdam.pipeline.InputReview;
+import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.Recalculation.Obstacle;
 import io.splashdam.pipeline.Replacement;
@@ -12,6 +12,7 @@ import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.Scope;
 import io.splashdam.pipeline.reset.StageApplication;
 import io.splashdam.pipeline.reset.StageKind;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.changes.Announcements;
 import io.splashdam.streams.engine.changes.TopologySummary;
 import io.splashdam.streams.engine.log.LogClient;
@@ -25,121 +26,167 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which parts a recalculation starts again, and what stands in its way. It changes nothing. Used by one thread.
  *
- * <p>There are two rules. A part that starts again empties the topics that it writes, and all their readers and writers start
- * again. If a part that starts again reads a topic that has lost records, the writers of that topic start again too.
+ * <p>There are two rules. If a part starts again, so do the readers of its topics, and the other writers of an application's
+ * topics. If such a part reads a topic that has lost records, the applications and mirrors that write this topic start again too.
+ * Any other source starts again only if the user names it.
  */
 final class RecalculationPlan {
+
     final Review review;
 
     private final Cluster cluster;
-    private final History history;
-    private final Predicate<Cause> isCause;
+    private final BiPredicate<Part, Cause> isCause;
+
     private final Set<Part> restarted = new HashSet<>();
-    private final Set<String> emptied = new TreeSet<>();
+
+    /** The topics whose readers begin again. Each of them is emptied or rewritten. */
+    private final Set<String> renewed = new TreeSet<>();
+
+    private final Set<String> rewritten = new TreeSet<>();
     private final Map<Part, Replacement> targets = new HashMap<>();
     private final Set<Obstacle> obstacles = new LinkedHashSet<>();
+
+    /** Null until the plan is checked, which reads the origins of its sources. */
+    private @Nullable Rereads rereads;
 
     /**
      * @param isCause selects the reasons for which parts start again
      * @param isChosen selects further parts
      */
-    private RecalculationPlan(Review review, Predicate<Cause> isCause, Predicate<Part> isChosen) {
+    private RecalculationPlan(Review review, BiPredicate<Part, Cause> isCause, Predicate<Part> isChosen) {
         this.review = review;
         this.cluster = review.request.cluster();
-        this.history = new History(cluster);
         this.isCause = isCause;
         review.parts.stream()
-                .filter(part -> review.has(part, isCause) || isChosen.test(part))
+                .filter(part -> isChosen.test(part) || (hasCause(part) && startsAgainUnnamed(part)))
                 .forEach(this::restart);
         emptyDeadLetters();
-        parts().forEach(this::check);
-        checkOthers();
-    }
-
-    /** Returns the plan for some causes. */
-    static RecalculationPlan of(Review review, Predicate<Cause> isCause) {
-        return new RecalculationPlan(review, isCause, part -> false);
     }
 
     /**
-     * Returns the plan of the command {@code recalculate}. It removes the records of deleted files only if the user allows
-     * that. If they are the only difference, their obstacle says so.
+     * Returns what a run to the end recalculates by itself. It always follows its mirrors, and finishes an interrupted
+     * recalculation.
      *
-     * @param includesAll true to add all applications, and the sources that lose nothing by reading their input again
+     * @param isCause selects further causes
      */
-    static RecalculationPlan ofCommand(Review review, Set<String> allowed, boolean includesAll) {
-        Predicate<Cause> isCause = cause -> cause != Cause.KEPT;
-        boolean hasOtherWork = includesAll || review.has(isCause);
+    static RecalculationPlan ofRun(Review review, Predicate<Cause> isCause) {
         return new RecalculationPlan(
                 review,
-                isCause,
-                part -> review.input(part)
-                        .map(input ->
-                                input.losses().isEmpty() ? includesAll : allowed.contains(part.name()) || !hasOtherWork)
-                        .orElse(includesAll && part.application() != null));
+                (part, cause) ->
+                        isCause.test(cause) || cause == Cause.UNFINISHED || (review.isMirror(part) && cause.isEdit()),
+                part -> false);
+    }
+
+    /** Returns the plan of the command {@code recalculate}, or throws a {@link PipelineException} if it names an unfit source. */
+    static RecalculationPlan ofCommand(Review review, Choices choices) {
+        Set<Part> named =
+                choices.reread().stream().map(name -> sourceNamed(name, review)).collect(Collectors.toSet());
+        return new RecalculationPlan(
+                review,
+                (part, cause) -> cause != Cause.KEPT,
+                part -> named.contains(part) || (choices.includesAll() && part.application() != null));
+    }
+
+    private static Part sourceNamed(String name, Review review) {
+        List<Part> sources = review.parts.stream()
+                .filter(part -> review.input(part).isPresent())
+                .toList();
+        return sources.stream()
+                .filter(part -> part.name().equals(name) || part.stage().id().equals(name))
+                .findAny()
+                .orElseThrow(() -> new PipelineException(
+                        PipelineException.Reason.NOT_FOUND,
+                        "there is no source " + name + " that can read its input again; expected one of "
+                                + sources.stream()
+                                        .map(part -> part.stage().id())
+                                        .toList()));
+    }
+
+    private boolean hasCause(Part part) {
+        return review.has(part, cause -> isCause.test(part, cause));
+    }
+
+    private boolean startsAgainUnnamed(Part part) {
+        return part.kind() != StageKind.SOURCE
+                || review.isMirror(part)
+                || review.entry(part).has(Cause.UNFINISHED);
     }
 
     private void restart(Part part) {
         if (!restarted.add(part)) {
             return;
         }
-        part.stage().writes().forEach(this::empty);
+        for (String topic : part.stage().writes()) {
+            if (part.kind() == StageKind.SOURCE) {
+                renew(topic);
+            } else {
+                empty(topic);
+            }
+        }
         part.stage().reads().stream()
-                .filter(topic -> canBeWrittenAgain(topic) && lacksRecords(part, topic))
+                .filter(topic -> review.canBeWrittenAgain(topic) && lacksRecords(part, topic))
                 .forEach(this::empty);
+        if (readsAllAgain(part)) {
+            part.stage().reads().stream()
+                    .flatMap(review::writersOf)
+                    .filter(this::differsFromItsTopic)
+                    .forEach(this::restart);
+        }
     }
 
     /** Returns true if a part needs records of a topic that it gets only if the topic is written again. */
     private boolean lacksRecords(Part reader, String topic) {
-        if (!readsAllAgain(reader)) {
-            return hasEmptiedTarget(reader);
-        }
-        return missingHistory(reader, topic).isPresent()
-                || review.writersOf(topic).anyMatch(this::hasAcceptedEdit);
+        return readsAllAgain(reader) ? missingHistory(reader, topic).isPresent() : hasEmptiedTarget(reader);
     }
 
-    /** The topic then differs from the files. It stays if it is also the only copy of a deleted file. */
-    private boolean hasAcceptedEdit(Part source) {
-        return review.entry(source).has(Cause.ACCEPTED)
-                && review.input(source)
-                        .filter(input -> input.losses().isEmpty())
-                        .isPresent();
+    /** Returns true for a mirror whose topic has an accepted edit, or rows that would not apply to all events. */
+    private boolean differsFromItsTopic(Part source) {
+        return review.isMirror(source)
+                && (review.entry(source).has(Cause.ACCEPTED)
+                        || !review.input(source).orElseThrow().revisions().isEmpty());
     }
 
     /** Empties the topics of dead letters whose writers will all reject their records again. Their readers can add further ones. */
     private void emptyDeadLetters() {
         int before;
         do {
-            before = emptied.size();
+            before = renewed.size();
             review.parts.stream()
                     .flatMap(part -> Stream.ofNullable(part.stage().deadLetters()))
                     .filter(letters -> review.parts.stream()
                             .filter(part -> part.stage().isWriterOf(letters))
                             .allMatch(this::repeatsRecords))
                     .forEach(this::empty);
-        } while (emptied.size() > before);
+        } while (renewed.size() > before);
     }
 
     private boolean repeatsRecords(Part part) {
-        return restarted.contains(part)
-                && (part.kind() == StageKind.SOURCE || readsAllAgain(part) || readsEmptiedTopic(part));
+        return restarted.contains(part) && (review.isMirror(part) || readsAllAgain(part) || readsEmptiedTopic(part));
     }
 
     private boolean readsEmptiedTopic(Part part) {
-        return part.stage().reads().stream().anyMatch(emptied::contains);
+        return part.stage().reads().stream().anyMatch(renewed::contains);
     }
 
+    /** Lets all writers and readers of a topic start again. */
     private void empty(String topic) {
-        if (emptied.add(topic)) {
+        renew(topic);
+        review.writersOf(topic).forEach(this::restart);
+    }
+
+    private void renew(String topic) {
+        if (renewed.add(topic)) {
             review.parts.stream()
-                    .filter(part -> part.stage().reads().contains(topic)
-                            || part.stage().writes().contains(topic))
+                    .filter(part -> part.stage().reads().contains(topic))
                     .forEach(this::restart);
         }
     }
@@ -149,24 +196,16 @@ final class RecalculationPlan {
         return part.application() != null || replacesTarget(part);
     }
 
-    private boolean canBeWrittenAgain(String topic) {
-        List<Part> writers = review.writersOf(topic).toList();
-        return !writers.isEmpty()
-                && writers.stream()
-                        .allMatch(each ->
-                                each.application() != null || review.input(each).isPresent());
-    }
-
     private Optional<String> missingHistory(Part reader, String topic) {
-        if (emptied.contains(topic) || cluster.logClient().partitionCount(topic) < 0) {
+        if (renewed.contains(topic) || cluster.logClient().partitionCount(topic) < 0) {
             return Optional.empty();
         }
         // Only sinks skip the results that a return to a savepoint has withdrawn.
         if (reader.application() != null && hasWithdrawnRecords(topic)) {
             return Optional.of("it has records that a return to a savepoint has withdrawn");
         }
-        return history.expired(topic)
-                .or(() -> needsUpdates(reader, topic) ? history.compacted(topic) : Optional.empty());
+        History history = new History(review.topic(topic));
+        return history.expired().or(() -> needsUpdates(reader, topic) ? history.compacted() : Optional.empty());
     }
 
     private boolean hasWithdrawnRecords(String topic) {
@@ -184,12 +223,42 @@ final class RecalculationPlan {
             return false;
         }
         boolean isUnchanged = review.writersOf(topic).findAny().isPresent()
-                && review.writersOf(topic)
-                        .allMatch(each -> review.input(each).isPresent() && !review.has(each, Cause::isEdit));
+                && review.writersOf(topic).allMatch(each -> review.isMirror(each) && !differsFromItsTopic(each));
         return !(isUnchanged && review.definition().parts().isOnlyTable(topic));
     }
 
     // ---------------------------------------------------------------- obstacles
+
+    /** Finds the obstacles, and the topics that have to keep records. Only the first call takes long. */
+    private Rereads check() {
+        Rereads checked = rereads;
+        if (checked != null) {
+            return checked;
+        }
+        checked = new Rereads(
+                review,
+                parts().stream().filter(part -> review.input(part).isPresent()).toList());
+        rereads = checked;
+        obstacles.addAll(checked.obstacles());
+        for (String topic : renewed) {
+            if (isInput(topic) && !checked.replacesAll(topic)) {
+                rewritten.add(topic);
+                checked.obstacleToRewriting(topic).ifPresent(obstacles::add);
+            }
+        }
+        review.parts.stream().filter(part -> part.kind() == StageKind.SOURCE).forEach(this::checkSource);
+        parts().forEach(this::check);
+        checkRemovedSources();
+        checkOthers();
+        return checked;
+    }
+
+    /** Returns true if a topic exists, and only sources write it. */
+    private boolean isInput(String topic) {
+        return cluster.logClient().partitionCount(topic) > 0
+                && review.writersOf(topic).findAny().isPresent()
+                && review.writersOf(topic).allMatch(part -> part.kind() == StageKind.SOURCE);
+    }
 
     private void check(Part part) {
         if (readsAllAgain(part)) {
@@ -200,42 +269,41 @@ final class RecalculationPlan {
             }
         }
         review.entry(part).shared().stream()
-                .filter(emptied::contains)
+                .filter(topic -> renewed.contains(topic)
+                        && !isInput(topic)
+                        && cluster.logClient().hasRecords(topic))
                 .forEach(topic ->
                         addObstacle("topic." + topic, "it has records of another writer, which would be lost"));
-        switch (part.kind()) {
-            case SOURCE -> checkSource(part);
-            case APPLICATION -> checkApplication(part);
-            case SINK -> checkSink(part);
+        if (part.kind() == StageKind.APPLICATION) {
+            checkApplication(part);
+        } else if (part.kind() == StageKind.SINK) {
+            checkSink(part);
         }
     }
 
     private void checkSource(Part source) {
-        Optional<InputReview> input = review.input(source);
-        if (input.isEmpty()) {
-            if (review.hasProgress(source)) {
-                addObstacle(
-                        source.name(),
-                        "its topic may be the only copy of its records; "
-                                + source.stage().advice());
-            }
-            return;
-        }
-        input.get().losses().forEach(text -> addObstacle(source.name(), text + ", so those records would be lost"));
-        // A source that compacts its topic writes each change of a row, but can read only the present rows again.
-        boolean writesChanges =
-                Objects.requireNonNull(source.source()).topicDefaults().containsValue("compact");
-        if (writesChanges && source.stage().writes().stream().anyMatch(this::isReadAsStream)) {
-            addObstacle(source.name(), "the earlier versions of its rows would be lost");
+        for (String topic : source.stage().writes()) {
+            review.wrongPartitions(topic)
+                    .filter(text -> !renewed.contains(topic) || rewritten.contains(topic))
+                    .ifPresent(text -> obstacles.add(new Obstacle(
+                            source.name(),
+                            text + ", and has to keep its records; declare the present number, and use "
+                                    + Remedy.rescale("N") + " for more tasks",
+                            false)));
         }
     }
 
-    private boolean isReadAsStream(String topic) {
-        return review.parts.stream()
-                .filter(part -> part.stage().reads().contains(topic) && review.hasProgress(part))
-                .flatMap(part -> Stream.ofNullable(part.stage().application()))
-                .anyMatch(reader ->
-                        !reader.tables().contains(topic) && !reader.globals().contains(topic));
+    /** The results would lose the history in the topic of a source that has been removed, or that writes another topic now. */
+    private void checkRemovedSources() {
+        for (Part part : parts()) {
+            if (part.application() != null) {
+                cluster.topicsReadBy(part.stage().id()).stream()
+                        .filter(topic -> !part.stage().reads().contains(topic) && review.isAbandoned(topic))
+                        .forEach(topic -> addObstacle(
+                                "topic." + topic,
+                                "nothing reads it any longer, so the results would lose its records"));
+            }
+        }
     }
 
     private void checkApplication(Part part) {
@@ -262,14 +330,14 @@ final class RecalculationPlan {
             obstacles.add(new Obstacle(sink.name(), target.text(), false));
         } else if (keepsOldResults(sink) && readsEmptiedTopic(sink)) {
             addObstacle(sink.name(), "it would send the results again; " + target.text());
-        } else if (hasEmptiedTarget(sink) && !emptied.containsAll(sink.stage().reads())) {
+        } else if (hasEmptiedTarget(sink) && !renewed.containsAll(sink.stage().reads())) {
             addObstacle(sink.name(), target.text() + ", and may not get the records that the sink has already read");
         }
     }
 
     /** Other programs have read the topics that are emptied, or have announced that they write them. */
     private void checkOthers() {
-        if (emptied.isEmpty()) {
+        if (renewed.isEmpty()) {
             return;
         }
         String id = review.request.pipelineId();
@@ -277,20 +345,20 @@ final class RecalculationPlan {
         review.parts.forEach(part -> others.remove(part.group(id)));
         review.removed().keySet().forEach(key -> others.remove(Part.groupOf(key, id)));
         List<TopologySummary> writers = Announcements.matching(
-                cluster.logClient(), summary -> summary.topics("outputs").anyMatch(emptied::contains));
+                cluster.logClient(), summary -> summary.topics("outputs").anyMatch(renewed::contains));
         for (String group : others) {
             cluster.topicsReadByOther(group).stream()
-                    .filter(emptied::contains)
+                    .filter(renewed::contains)
                     .forEach(
                             topic -> addObstacle("topic." + topic, "group " + group + " would read its records again"));
             writers.stream()
                     .filter(writer -> writer.id().equals(group))
                     .flatMap(writer -> writer.topics("outputs"))
-                    .filter(emptied::contains)
+                    .filter(emptied()::contains)
                     .forEach(topic ->
                             addObstacle("topic." + topic, "the results of application " + group + " would be lost"));
         }
-        cluster.shareGroupsReading(emptied)
+        cluster.shareGroupsReading(renewed)
                 .forEach((group, read) -> read.forEach(topic -> addObstacle(
                         "topic." + topic, "share group " + group + " would receive all new results as jobs")));
     }
@@ -328,7 +396,8 @@ final class RecalculationPlan {
 
     /** A renamed part has done nothing itself, but has a reason that stems from its predecessor. */
     private boolean hasRunBefore(Part part) {
-        return review.hasResults(part) || review.has(part, cause -> cause == Cause.CHANGED || cause == Cause.CONFLICT);
+        return review.hasResults(part)
+                || review.has(part, cause -> cause == Cause.CHANGED || cause == Cause.STALE || cause == Cause.CONFLICT);
     }
 
     /** Returns true if a part still has results of its earlier version after the recalculation. */
@@ -342,19 +411,39 @@ final class RecalculationPlan {
 
     // ---------------------------------------------------------------- the result
 
+    /** Returns true if a start would still be refused afterwards, because the user has not decided about an edited feed. */
+    boolean leavesEditedFeed() {
+        return !restarted.containsAll(review.editedFeeds());
+    }
+
     /** Returns the parts that start again, in the order of the pipeline. */
     List<Part> parts() {
         return review.parts.stream().filter(restarted::contains).toList();
     }
 
+    /** Returns the topics that are deleted and created again. */
     Set<String> emptied() {
+        check();
+        Set<String> emptied = new TreeSet<>(renewed);
+        emptied.removeAll(rewritten);
         return emptied;
+    }
+
+    /** Returns the topics in which sources replace some records, and others stay. */
+    Set<String> rewritten() {
+        check();
+        return rewritten;
+    }
+
+    Rereads rereads() {
+        return check();
     }
 
     /** @param allowed the names of the obstacles that the user accepts */
     Recalculation describe(Set<String> allowed) {
+        check();
         return new Recalculation(
-                review.differences(isCause),
+                review.differences((part, cause) -> restarted.contains(part) && isCause.test(part, cause)),
                 parts().stream().map(this::step).toList(),
                 obstacles.stream()
                         .filter(each -> !(each.canBeAllowed() && allowed.contains(each.name())))
@@ -369,8 +458,7 @@ final class RecalculationPlan {
                 new Step(
                         "read again",
                         part.name(),
-                        review.input(part).map(InputReview::input).orElse("what its origin still has")
-                                + ", into the emptied topic " + writes);
+                        review.input(part).isPresent() ? check().describe(part) : "what its origin still has");
             case APPLICATION ->
                 new Step(
                         "recalculate",

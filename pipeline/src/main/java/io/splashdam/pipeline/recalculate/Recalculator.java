@@ -1,14 +1,18 @@
 package io.splashdam.pipeline.recalculate;
 
+import io.splashdam.pipeline.InputReview;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.Provenance;
 import io.splashdam.pipeline.provenance.ProvenanceLog;
 import io.splashdam.pipeline.provenance.Reason;
+import io.splashdam.pipeline.reread.TopicRewrite;
 import io.splashdam.pipeline.reset.Request;
 import io.splashdam.pipeline.reset.ResetOperation;
 import io.splashdam.pipeline.reset.StageKind;
 import io.splashdam.pipeline.reset.Stopped;
 import io.splashdam.pipeline.task.SourceOffsets;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -35,24 +39,57 @@ final class Recalculator {
         }
     }
 
-    static void execute(RecalculationPlan plan) {
+    static void execute(RecalculationPlan plan, TopicRewrite.Pause pause) throws InterruptedException {
         Review review = plan.review;
         Request request = review.request;
         review.provenanceLog.write(review.changedEntries());
         review.provenanceLog.write(markedAsUnfinished(plan));
+        rewriteInputs(plan, pause);
         Set<String> applications = plan.parts().stream()
                 .filter(part -> part.application() != null)
                 .map(part -> part.stage().id())
                 .collect(Collectors.toSet());
         ResetOperation.ofRecalculation(applications, plan.emptied()).run(request);
-        plan.parts().stream()
-                .filter(part -> part.source() != null)
-                .forEach(source -> SourceOffsets.delete(
+        for (Part source : plan.parts()) {
+            if (source.source() != null
+                    && !plan.rewritten().containsAll(source.stage().writes())) {
+                SourceOffsets.restart(
                         request.cluster().logClient(),
                         request.pipelineId(),
-                        source.stage().id()));
+                        source.stage().id(),
+                        review.input(source).map(InputReview::offsets).orElse(Map.of()));
+            }
+            if (review.isMirror(source)) {
+                UnmatchedEvents.forget(review.topicOf(source));
+            }
+        }
         review.provenanceLog.update(
                 plan.parts().stream().map(Part::key).toList(), (key, entry) -> entry.without(UNFINISHED::equals));
+    }
+
+    private static void rewriteInputs(RecalculationPlan plan, TopicRewrite.Pause pause) throws InterruptedException {
+        if (plan.rewritten().isEmpty()) {
+            return;
+        }
+        try (Stopped stopped = new Stopped(
+                plan.review.request, plan.parts().stream().map(Part::stage).toList())) {
+            stopped.fence();
+        }
+        for (String topic : plan.rewritten()) {
+            plan.rereads()
+                    .rewrite(
+                            topic,
+                            new TopicRewrite.Processed() {
+                                @Override
+                                public List<Long> offsets() {
+                                    return List.of();
+                                }
+
+                                @Override
+                                public void moveTo(List<Long> offsets) {}
+                            },
+                            pause);
+        }
     }
 
     private static ProvenanceLog.Entries markedAsUnfinished(RecalculationPlan plan) {

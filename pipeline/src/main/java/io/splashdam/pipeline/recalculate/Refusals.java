@@ -4,55 +4,72 @@ import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.Recalculation.Obstacle;
+import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.state.remedy.Remedy;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Words the messages about results that differ from those of a fresh run. Each offers the same two answers. */
+/** Words the messages about results that need a decision. Each offers two answers: to recalculate, or to keep the results. */
 public final class Refusals {
+
     private Refusals() {}
 
     /** Returns a sentence without a final period. */
     static String answers() {
-        return "To get the results of a fresh run, use " + Remedy.RECALCULATE + ". To keep the present ones, use "
-                + Remedy.ACCEPT;
+        return answers(List.of(), List.of());
+    }
+
+    /**
+     * Returns the answers for a recalculation that may have obstacles, without a final period.
+     *
+     * @param reread the sources that the user has to name
+     */
+    public static String answers(List<String> reread, List<Obstacle> obstacles) {
+        String accept = "To keep the present results, use " + Remedy.ACCEPT;
+        if (!obstacles.stream().allMatch(Obstacle::canBeAllowed)) {
+            return accept;
+        }
+        List<String> names = obstacles.stream().map(Obstacle::name).distinct().toList();
+        Remedy command = reread.isEmpty() && names.isEmpty() ? Remedy.RECALCULATE : Remedy.recalculate(reread, names);
+        return (names.isEmpty() ? "To calculate the results again, use " : "To recalculate anyway, use ") + command
+                + ". " + accept;
     }
 
     /** Refuses a start that cannot continue with the present results. */
     static PipelineException blocked(Review review) {
         List<Difference> blocking = review.differences(cause -> cause.kind() == Difference.Kind.BLOCKED);
-        String remedy = review.isRecalculating() ? "Finish it with " + Remedy.RECALCULATE : answers();
+        String remedy = review.has(cause -> cause == Cause.UNFINISHED)
+                ? "Finish it with " + Remedy.RECALCULATE
+                : answers(
+                        review.editedFeeds().stream()
+                                .map(part -> part.stage().id())
+                                .toList(),
+                        List.of());
         return new PipelineException(
                 PipelineException.Reason.CONFLICT, "the pipeline cannot continue:\n" + reasons(blocking) + remedy);
     }
 
-    /** Refuses a recalculation that has obstacles. */
-    static PipelineException impossible(Recalculation refused) {
-        return new PipelineException(PipelineException.Reason.CONFLICT, describeImpossible(refused));
+    /**
+     * Refuses a recalculation that has obstacles.
+     *
+     * @param reread the sources that the user has named
+     */
+    static PipelineException impossible(Recalculation refused, Set<String> reread) {
+        return new PipelineException(PipelineException.Reason.CONFLICT, describeImpossible(refused, reread));
     }
 
-    static String describeImpossible(Recalculation refused) {
+    static String describeImpossible(Recalculation refused, Set<String> reread) {
         return (refused.differences().isEmpty()
                         ? ""
-                        : "the results differ from those of a fresh run:\n" + reasons(refused.differences()))
+                        : "the results have to be calculated again:\n" + reasons(refused.differences()))
                 + describe(refused.obstacles())
-                + answers(refused.obstacles());
+                + answers(reread.stream().sorted().toList(), refused.obstacles());
     }
 
     private static String describe(List<Obstacle> obstacles) {
         return "Nothing has been recalculated, because of:\n"
                 + obstacles.stream().map(each -> "  " + each + "\n").collect(Collectors.joining());
-    }
-
-    /** Returns the answers for a recalculation that may have obstacles, without a final period. */
-    public static String answers(List<Obstacle> obstacles) {
-        if (obstacles.isEmpty()) {
-            return answers();
-        }
-        List<String> names = obstacles.stream().map(Obstacle::name).distinct().toList();
-        boolean canBeAllowed = obstacles.stream().allMatch(Obstacle::canBeAllowed);
-        return (canBeAllowed ? "To recalculate anyway, use " + Remedy.recalculateAllowing(names) + ". " : "")
-                + "To keep the present results, use " + Remedy.ACCEPT;
     }
 
     /** @param obstacles those that have prevented a recalculation at the end of the run */
@@ -61,7 +78,7 @@ public final class Refusals {
                 PipelineException.Reason.INCOMPLETE,
                 "the results are incomplete. " + String.join(".\n", losses) + ".\n"
                         + (obstacles.isEmpty() ? "" : describe(obstacles))
-                        + "Each run to the end fails until you decide. " + answers(obstacles));
+                        + "Each run to the end fails until you decide. " + answers(List.of(), obstacles));
     }
 
     private static String reasons(List<Difference> differences) {

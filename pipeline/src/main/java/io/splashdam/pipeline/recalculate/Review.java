@@ -13,14 +13,19 @@ import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.Provenance;
 import io.splashdam.pipeline.provenance.ProvenanceLog;
 import io.splashdam.pipeline.provenance.Reason;
+import io.splashdam.pipeline.reread.InputTopic;
+import io.splashdam.pipeline.reread.OriginComparison;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.Request;
 import io.splashdam.pipeline.reset.StageKind;
+import io.splashdam.pipeline.runtime.LoadPlan;
 import io.splashdam.pipeline.task.SourceOffsets;
 import io.splashdam.pipeline.task.SourceOffsets.Committed;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.topology.Reachable;
 import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -31,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,6 +53,7 @@ final class Review {
     final Request request;
     final List<Part> parts;
     final ProvenanceLog provenanceLog;
+    final LoadPlan loadPlan;
 
     private final Cluster cluster;
     private final ProvenanceLog.Entries stored;
@@ -59,6 +66,7 @@ final class Review {
     private final Map<Part, List<Reason>> found = new HashMap<>();
 
     private final Map<Part, InputReview> inputs = new HashMap<>();
+    private final Map<Part, OriginComparison> comparisons = new HashMap<>();
     private final Map<Part, Boolean> progress = new HashMap<>();
 
     Review(Request request, Fingerprints fingerprints) {
@@ -68,10 +76,26 @@ final class Review {
         this.provenanceLog = new ProvenanceLog(cluster.logClient(), request.pipelineId());
         this.stored = provenanceLog.read();
         this.entries = new TreeMap<>(stored.parts());
+        this.loadPlan = new LoadPlan(definition().parts(), false);
         this.committed = SourceOffsets.committed(cluster.logClient(), request.pipelineId(), topicsBySource());
-        parts.forEach(this::compareVersion);
-        stored.parts().forEach(this::findFormerOutputs);
         parts.forEach(this::reviewInput);
+        parts.forEach(this::compareVersion);
+        parts.forEach(this::noteOnlyCopy);
+        stored.parts().forEach(this::findFormerOutputs);
+    }
+
+    private Review(Review other) {
+        this.request = other.request;
+        this.cluster = other.cluster;
+        this.parts = other.parts;
+        this.provenanceLog = other.provenanceLog;
+        this.stored = other.stored;
+        this.entries = other.entries;
+        this.loadPlan = other.loadPlan;
+        this.committed = other.committed;
+        inputs.putAll(other.inputs);
+        progress.putAll(other.progress);
+        other.found.forEach((part, reasons) -> found.put(part, new ArrayList<>(reasons)));
     }
 
     private Map<String, String> topicsBySource() {
@@ -84,7 +108,6 @@ final class Review {
     private void compareVersion(Part part) {
         Provenance before = stored.parts().get(part.key());
         if (before == null) {
-            // A part with progress and without an entry is from an earlier version of Splashdam.
             entries.put(part.key(), Provenance.of(part.fingerprint(), part.writes()));
             if (!hasProgress(part)) {
                 findExpiredInput(part);
@@ -99,7 +122,7 @@ final class Review {
         if (before.fingerprint().equals(Provenance.RESET)) {
             findExpiredInput(part);
         } else if (hasChanged && hasResults(part)) {
-            add(part, part.application() != null ? "its code or settings have changed" : "its settings have changed");
+            addChange(part);
         } else if (isTargetRemoved(part)) {
             add(part, Objects.requireNonNull(part.sink()).system() + " has been removed with its earlier results");
         }
@@ -117,12 +140,22 @@ final class Review {
                 && hasProgress(part);
     }
 
-    /** A fresh run has all records of the topics that the pipeline writes itself. */
+    /** A new part is to get all records of the topics that the pipeline can write again. */
     private void findExpiredInput(Part part) {
         for (String topic : part.stage().reads()) {
-            if (writersOf(topic).findAny().isPresent() && new History(cluster).hasExpired(topic)) {
+            if (canBeWrittenAgain(topic) && new History(topic(topic)).hasExpired()) {
                 add(part, "it has started after records of topic " + topic + " had expired");
             }
+        }
+    }
+
+    /** The topic of a source that is no mirror has records that nothing can write again. */
+    private void noteOnlyCopy(Part part) {
+        if (part.kind() == StageKind.SOURCE) {
+            entries.put(
+                    part.key(),
+                    entry(part)
+                            .withShared(isMirror(part) ? Set.of() : part.stage().writes()));
         }
     }
 
@@ -148,8 +181,12 @@ final class Review {
                 continue;
             }
             for (Part successor : writersOf(written).toList()) {
+                if (successor.kind() == StageKind.SOURCE) {
+                    // The records of an earlier source are a part of the history.
+                    continue;
+                }
                 add(successor, key + " no longer writes " + Part.label(written) + ", but its results are still there");
-                if (Part.kindOf(key) == StageKind.SOURCE || before.shared().contains(written)) {
+                if (before.shared().contains(written)) {
                     entries.put(successor.key(), entry(successor).withShared(written));
                 }
                 if (present.isEmpty()) {
@@ -162,7 +199,7 @@ final class Review {
     /** Returns the entry of a part that is not in the pipeline, and cannot continue with its results if it returns. */
     static Provenance retired(Provenance entry) {
         return Provenance.of(entry.fingerprint(), Set.of())
-                .with(new Reason(Cause.CHANGED, "the pipeline has changed while this part was not in it"));
+                .with(new Reason(Cause.STALE, "the pipeline has changed while this part was not in it"));
     }
 
     private void reviewInput(Part part) {
@@ -171,44 +208,66 @@ final class Review {
             return;
         }
         try {
-            source.review(committed(part).offsets()).ifPresent(input -> addFindings(part, source, input));
+            Optional<InputReview> input = source.review(committed(part).offsets());
+            if (input.isPresent()) {
+                addFindings(part, input.get());
+            }
         } catch (IOException e) {
             // The source reports this when it is opened. Until then, its topic counts as the only copy.
             log.debug("The input of {} cannot be reviewed", part, e);
         }
     }
 
-    private void addFindings(Part part, SourceConnector source, InputReview input) {
+    private void addFindings(Part part, InputReview input) throws IOException {
         inputs.put(part, input);
         input.edits().forEach(text -> addFound(part, Cause.CONFLICT, text));
-        input.revisions().forEach(text -> addFound(part, Cause.NEWER_ROWS, text));
-        if (!source.reportsRevisions() && committed(part).hasLaterRows()) {
-            addFound(part, Cause.NEWER_ROWS, "it has read further rows after events had been joined");
+        if (isMirror(part)) {
+            new MirroredRows(this, part, input).changes().forEach(text -> addFound(part, Cause.NEWER_ROWS, text));
         }
-        String remedy = Remedy.recalculateAllowing(List.of(part.name())) + " removes them";
-        input.losses()
-                .forEach(text ->
-                        addFound(part, Cause.KEPT, text + ", and the records that were read still count; " + remedy));
     }
 
-    /** Adds the applications whose state does not fit, and the writers of topics that lack their declared partitions. */
-    void addConflicts(Set<String> applicationIds) {
+    /** Returns a copy with the applications whose state does not fit, and the writers of topics that lack their declared partitions. */
+    Review withConflicts(Set<String> applicationIds) {
+        Review copy = new Review(this);
+        copy.addConflicts(applicationIds);
+        return copy;
+    }
+
+    private void addConflicts(Set<String> applicationIds) {
         parts.stream()
                 .filter(part -> part.application() != null
                         && applicationIds.contains(part.stage().id()))
                 .forEach(part -> addFound(part, Cause.CONFLICT, "its topology does not match its state"));
         for (TopicDefinition topic : definition().parts().topics()) {
-            int count = cluster.logClient().partitionCount(topic.name());
-            if (topic.partitions() > 0 && count > 0 && count != topic.partitions()) {
-                String text =
-                        "topic " + topic.name() + " has partitions=" + count + " instead of " + topic.partitions();
-                writersOf(topic.name()).forEach(part -> addFound(part, Cause.CONFLICT, text));
-            }
+            wrongPartitions(topic.name())
+                    .ifPresent(text -> writersOf(topic.name()).forEach(part -> addFound(part, Cause.CONFLICT, text)));
         }
     }
 
-    private void add(Part part, String change) {
-        entries.put(part.key(), entry(part).with(new Reason(Cause.CHANGED, change)));
+    /** Describes an existing topic that is declared with another number of partitions. */
+    Optional<String> wrongPartitions(String name) {
+        int count = cluster.logClient().partitionCount(name);
+        return definition().parts().topics().stream()
+                .filter(topic -> topic.name().equals(name) && topic.partitions() > 0)
+                .filter(topic -> count > 0 && count != topic.partitions())
+                .map(topic -> "topic " + name + " has partitions=" + count + " instead of " + topic.partitions())
+                .findAny();
+    }
+
+    private void addChange(Part part) {
+        String text = part.application() != null ? "its code or settings have changed" : "its settings have changed";
+        var change = new Reason(
+                Cause.CHANGED,
+                text,
+                "",
+                Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
+        entries.put(
+                part.key(),
+                entry(part).without(each -> each.cause() == Cause.CHANGED).with(change));
+    }
+
+    private void add(Part part, String text) {
+        entries.put(part.key(), entry(part).with(new Reason(Cause.STALE, text)));
     }
 
     private void addFound(Part part, Cause cause, String text) {
@@ -247,9 +306,13 @@ final class Review {
     }
 
     List<Difference> differences(Predicate<Cause> isWanted) {
+        return differences((part, cause) -> isWanted.test(cause));
+    }
+
+    List<Difference> differences(BiPredicate<Part, Cause> isWanted) {
         return parts.stream()
                 .flatMap(part -> reasons(part).stream()
-                        .filter(reason -> isWanted.test(reason.cause()))
+                        .filter(reason -> isWanted.test(part, reason.cause()))
                         .map(reason -> difference(part, reason)))
                 .toList();
     }
@@ -258,10 +321,14 @@ final class Review {
     List<Difference> newChanges() {
         return parts.stream()
                 .flatMap(part -> entry(part).reasons().stream()
-                        .filter(reason -> !stored.parts().containsKey(part.key())
-                                || !stored.parts().get(part.key()).reasons().contains(reason))
+                        .filter(reason -> !isStored(part, reason))
                         .map(reason -> difference(part, reason)))
                 .toList();
+    }
+
+    private boolean isStored(Part part, Reason reason) {
+        Provenance before = stored.parts().get(part.key());
+        return before != null && before.reasons().contains(reason);
     }
 
     private Difference difference(Part part, Reason reason) {
@@ -270,7 +337,9 @@ final class Review {
                 .filter(each -> behind.contains(each) && !each.equals(part))
                 .map(Part::name)
                 .toList();
-        return new Difference(part.name(), reason.cause().kind(), reason.text(), affected);
+        boolean hasApplied = !reason.since().isEmpty() && isStored(part, reason);
+        String text = reason.text() + (hasApplied ? ", and apply since the start at " + reason.since() : "");
+        return new Difference(part.name(), reason.cause().kind(), text, affected);
     }
 
     /** Returns what a start has to store. A sink that has changed may have another target, which it must not replace. */
@@ -297,6 +366,81 @@ final class Review {
     /** Returns nothing if the source cannot read its input again. */
     Optional<InputReview> input(Part source) {
         return Optional.ofNullable(inputs.get(source));
+    }
+
+    /** Returns true if a topic has the only copy of what a removed source has read, and no part reads it. */
+    boolean isAbandoned(String topic) {
+        return removed().values().stream().anyMatch(entry -> entry.shared().contains(topic))
+                && parts.stream().noneMatch(part -> part.stage().reads().contains(topic));
+    }
+
+    /** Returns the sources that have stopped at an edit, and read their origins again only if the user names them. */
+    List<Part> editedFeeds() {
+        return parts.stream()
+                .filter(part -> !isMirror(part)
+                        && input(part).filter(each -> !each.edits().isEmpty()).isPresent())
+                .toList();
+    }
+
+    /** Returns true if no start has recorded a part. */
+    boolean isNew(Part part) {
+        return !stored.parts().containsKey(part.key());
+    }
+
+    /** Returns the sources whose next rows are normal updates of a table, with the line that says so. */
+    Map<String, Difference> updatedLookups() {
+        return parts.stream()
+                .filter(part -> input(part).isPresent() && !isMirror(part) && hasProgress(part))
+                .filter(part -> loadPlan.hasRows(topicOf(part).name()))
+                .collect(Collectors.toMap(part -> part.stage().id(), part -> {
+                    String text = "its new and changed rows apply from now on; to apply them to all events, use "
+                            + Remedy.reread(part.stage().id());
+                    return difference(part, new Reason(Cause.CHANGED, text));
+                }));
+    }
+
+    boolean isMirror(Part part) {
+        return input(part)
+                .filter(each -> each.kind() == InputReview.Kind.MIRROR)
+                .isPresent();
+    }
+
+    /** Returns true if only applications and mirrors write a topic. */
+    boolean canBeWrittenAgain(String topic) {
+        return writersOf(topic).findAny().isPresent()
+                && writersOf(topic).allMatch(each -> each.application() != null || isMirror(each));
+    }
+
+    /** Reads the origin and the topic of a source that has an {@link #input}. Only the first call takes long. */
+    OriginComparison comparison(Part source) throws IOException {
+        OriginComparison comparison = comparisons.get(source);
+        if (comparison == null) {
+            InputTopic topic = topicOf(source);
+            comparison = OriginComparison.of(
+                    Objects.requireNonNull(source.connector()),
+                    input(source).orElseThrow(),
+                    topic,
+                    definition().parts().isOnlyTable(topic.name()));
+            comparisons.put(source, comparison);
+        }
+        return comparison;
+    }
+
+    /** Returns the topics of the mirrors that events look up. */
+    List<InputTopic> mirroredTables() {
+        return parts.stream()
+                .filter(this::isMirror)
+                .map(this::topicOf)
+                .filter(topic -> loadPlan.hasRows(topic.name()))
+                .toList();
+    }
+
+    InputTopic topicOf(Part source) {
+        return topic(Objects.requireNonNull(source.connector()).topic());
+    }
+
+    InputTopic topic(String name) {
+        return new InputTopic(cluster, request.pipelineId(), name);
     }
 
     Committed committed(Part source) {

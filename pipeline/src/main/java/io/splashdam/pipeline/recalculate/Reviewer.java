@@ -19,11 +19,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reviews a stopped pipeline, and recalculates or accepts its results. Each call reads the log anew. Used by one thread.
+ * Reviews a stopped pipeline, and recalculates or accepts its results. Used by one thread.
  */
 final class Reviewer implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Reviewer.class);
@@ -36,6 +37,8 @@ final class Reviewer implements AutoCloseable {
     private final PipelineRun run;
     private final Fingerprints fingerprints;
     private final LogClient logClient;
+
+    private @Nullable Review current;
 
     /**
      * Says when a recalculation happens, and so for which causes.
@@ -63,7 +66,22 @@ final class Reviewer implements AutoCloseable {
         logClient.retain();
     }
 
+    /** Lets each renamed source continue where it was. */
+    void adoptRenamedSources() {
+        while (RenamedSources.adopt(review())) {
+            current = null;
+        }
+    }
+
+    /** Returns the same review until this object has changed the log. */
     Review review() {
+        Review known = current;
+        current = known != null ? known : newReview();
+        return current;
+    }
+
+    /** Reads the log and the sources anew. */
+    Review newReview() {
         PipelineParts parts = run.definition().parts();
         var request = new Request(
                 new Cluster(logClient),
@@ -78,16 +96,21 @@ final class Reviewer implements AutoCloseable {
     /** Also runs the checks of a start, so that nothing is deleted for a version that cannot start. */
     Review reviewWithConflicts() {
         Review review = review();
-        if (!review.has(cause -> cause == Cause.UNFINISHED)) {
-            review.addConflicts(run.instance().conflicts());
-        }
-        return review;
+        return review.has(cause -> cause == Cause.UNFINISHED)
+                ? review
+                : review.withConflicts(run.instance().conflicts());
     }
 
     /** Returns what {@code recalculate.on.change} does. An obstacle to counting late records does not block an edit. */
-    RecalculationPlan planOnChange(Review review, Occasion occasion, Set<String> allowed) {
-        var plan = RecalculationPlan.of(review, occasion.isCause);
-        return plan.describe(allowed).obstacles().isEmpty() ? plan : RecalculationPlan.of(review, Cause::isEdit);
+    RecalculationPlan planOnChange(Review review, boolean isOnChange, Occasion occasion, Set<String> allowed) {
+        if (!isOnChange) {
+            return RecalculationPlan.ofRun(review, cause -> false);
+        }
+        var plan = RecalculationPlan.ofRun(review, occasion.isCause);
+        boolean hasLosses = review.has(cause -> cause == Cause.DROPPED);
+        return hasLosses && !plan.describe(allowed).obstacles().isEmpty()
+                ? RecalculationPlan.ofRun(review, Cause::isEdit)
+                : plan;
     }
 
     /**
@@ -105,7 +128,10 @@ final class Reviewer implements AutoCloseable {
                 run.pause();
                 Thread.sleep(ELECTION_CHECK_MS);
             }
+            current = null;
             return executeIfStopped(planner.apply(reviewWithConflicts()), allowed);
+        } finally {
+            current = null;
         }
     }
 
@@ -122,7 +148,10 @@ final class Reviewer implements AutoCloseable {
         }
     }
 
-    private Recalculation executeIfStopped(RecalculationPlan plan, Set<String> allowed) {
+    private Recalculation executeIfStopped(RecalculationPlan plan, Set<String> allowed) throws InterruptedException {
+        if (plan.leavesEditedFeed()) {
+            throw Refusals.blocked(plan.review);
+        }
         Recalculation described = plan.describe(allowed);
         if (described.steps().isEmpty() || !described.obstacles().isEmpty()) {
             return described;
@@ -134,7 +163,7 @@ final class Reviewer implements AutoCloseable {
             return new Recalculation(described.differences(), described.steps(), List.of(running));
         }
         log.info("Pipeline {} recalculates {}", run.definition().id(), described.parts());
-        Recalculator.execute(plan);
+        Recalculator.execute(plan, run::pause);
         return described;
     }
 

@@ -176,7 +176,7 @@ final class Reset {
         Map<String, StageKind> kinds =
                 scope.reset().stream().collect(Collectors.toMap(Object::toString, ResetStage::kind));
         var kept = new io.splashdam.pipeline.provenance.Reason(
-                repeatsAllInput(plan) ? Cause.RESET : Cause.KEPT,
+                repeatsAllInput(plan) ? Cause.STALE : Cause.KEPT,
                 "its target still has the results from before a reset, unless it was emptied");
         var provenanceLog = new ProvenanceLog(cluster.logClient(), request.pipelineId());
         provenanceLog.cancelReplacements(kinds.keySet());

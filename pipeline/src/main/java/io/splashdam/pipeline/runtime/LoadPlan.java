@@ -11,12 +11,14 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.common.header.Header;
 
 /** Decides which topics the sources and plugins of a pipeline fill first, and in which order (ADR 169). Immutable. */
 public final class LoadPlan {
@@ -130,6 +132,24 @@ public final class LoadPlan {
     /** Returns the topics of sources that fill joined tables. */
     public Set<String> lookups() {
         return Set.copyOf(ranks.keySet());
+    }
+
+    /** Returns true if events look up the records of a topic, and these have no event times. */
+    public boolean hasRows(String topic) {
+        return rows.contains(topic);
+    }
+
+    /** Returns true if a new row of a table can change only the results of the events that found no row. */
+    public boolean isOnlyLookedUpByKey(String table) {
+        return paths.isOnlyLookedUpByKey(table);
+    }
+
+    /** Returns the headers with which the rows of a topic precede all events, or nothing if its records keep their timestamps. */
+    public Optional<List<Header>> marksOfFirstLoad(String topic) {
+        long timeMs = timeMs(topic, each -> 0, each -> 0);
+        return timeMs == LoadHeader.NONE
+                ? Optional.empty()
+                : Optional.of(List.of(LoadHeader.of(timeMs, tables.contains(topic))));
     }
 
     /** Returns true if an application extracts event times from the events of a topic, even behind another topic. */

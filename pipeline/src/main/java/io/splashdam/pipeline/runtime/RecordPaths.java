@@ -4,6 +4,7 @@ import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.state.StoreShape;
 import io.splashdam.streams.engine.task.TaskOrder;
 import io.splashdam.streams.engine.time.Upstream;
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.Reachable;
 import io.splashdam.streams.engine.topology.SinkNode;
@@ -13,6 +14,7 @@ import io.splashdam.streams.engine.topology.TopologyNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,6 +22,13 @@ import java.util.stream.Stream;
 
 /** Follows the records of a topic through the operators of all applications. Immutable. */
 final class RecordPaths {
+    private static final Set<OperatorKind> KEEPING_ROWS_APART = EnumSet.of(
+            OperatorKind.TABLE_SOURCE,
+            OperatorKind.DERIVED_TABLE,
+            OperatorKind.PASS,
+            OperatorKind.FILTER,
+            OperatorKind.MAP_VALUES);
+
     private final List<Step> steps = new ArrayList<>();
 
     /** Represents a node of a topology. */
@@ -97,6 +106,16 @@ final class RecordPaths {
 
         private boolean mayJoin() {
             return node instanceof ProcessorNode join && join.mayJoinWithTable();
+        }
+
+        private boolean isCustom() {
+            return node instanceof ProcessorNode processor
+                    && processor.operator().isCustom();
+        }
+
+        private boolean keepsRowsApart() {
+            return !(node instanceof ProcessorNode processor)
+                    || KEEPING_ROWS_APART.contains(processor.operator().kind());
         }
 
         boolean hasWindows() {
@@ -193,6 +212,20 @@ final class RecordPaths {
         Set<Step> passed = passed(table);
         return affected(table).stream()
                 .anyMatch(step -> step.app.equals(app) && step.mayJoin() && !passed.contains(step));
+    }
+
+    /**
+     * Returns true if a new row of a table can change only the results of the events that found no row. That is not so if the
+     * rows are aggregated or joined before they are looked up, or if a processor of the user may read them.
+     */
+    boolean isOnlyLookedUpByKey(String table) {
+        boolean isLookedUp = rank(table) > 0;
+        boolean isPlain = passed(table).stream().allMatch(Step::keepsRowsApart);
+        boolean hasProcessor = steps.stream()
+                .filter(step -> readers(table).anyMatch(reader -> reader.isGlobal && reader.app.equals(step.app))
+                        || affected(table).contains(step))
+                .anyMatch(Step::isCustom);
+        return !isLookedUp || (isPlain && !hasProcessor);
     }
 
     /** Returns the other inputs of the pipeline on which the joins and processors that a topic passes depend. */

@@ -378,13 +378,13 @@ final class Restore {
         var provenanceLog = new ProvenanceLog(cluster.logClient(), request.pipelineId());
         Optional.ofNullable(manifest.provenance()).ifPresent(provenanceLog::write);
         var undone = new io.splashdam.pipeline.provenance.Reason(
-                Cause.RESET,
+                Cause.STALE,
                 "its target still has results that a return to a savepoint has undone, unless they were removed");
         provenanceLog.update(uncorrected, (key, entry) -> entry.with(undone));
         for (String topic : changed.keySet()) {
             if (!isSameTopic(topic)) {
                 var reason = new io.splashdam.pipeline.provenance.Reason(
-                        Cause.CHANGED,
+                        Cause.STALE,
                         "topic " + topic + " has been emptied since the savepoint to which it has returned");
                 List<String> writers = scope.applications().stream()
                         .filter(stage -> stage.writes().contains(topic))

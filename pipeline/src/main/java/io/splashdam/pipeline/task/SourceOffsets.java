@@ -143,13 +143,26 @@ public final class SourceOffsets {
         return offsets;
     }
 
-    /** Lets a stopped source start from its beginning. */
-    public static void delete(LogClient logClient, String applicationId, String source) {
+    /** Lets a stopped source read its origin again, from these offsets on. */
+    public static void restart(LogClient logClient, String applicationId, String source, Map<String, String> from) {
         replace(logClient, applicationId, source, (offsets, changes) -> {
             offsets.keySet().forEach(partition -> changes.put(source + "\t" + partition, ""));
+            from.forEach((partition, offset) -> changes.put(source + "\t" + partition, offset));
             changes.put(ROWS_PREFIX + source, "");
             changes.put(LoadState.KEY_PREFIX + source, "");
         });
+    }
+
+    /** Moves all that a removed source has recorded to a new one. */
+    public static void adopt(LogClient logClient, String applicationId, String source, String former) {
+        Map<String, String> entries = entries(logClient, applicationId);
+        Map<String, String> adopted = new LinkedHashMap<>();
+        offsetsOf(former, entries).forEach((partition, offset) -> adopted.put(source + "\t" + partition, offset));
+        for (String prefix : List.of(ROWS_PREFIX, LATER_PREFIX)) {
+            adopted.put(prefix + source, entries.getOrDefault(prefix + former, ""));
+        }
+        offsetsOf(former, entries).keySet().forEach(partition -> adopted.put(former + "\t" + partition, ""));
+        CompactedTopic.write(logClient, applicationId, topicOf(applicationId), adopted, System.currentTimeMillis());
     }
 
     /** Gives a stopped source other offsets, and forgets that it has copied later rows. */

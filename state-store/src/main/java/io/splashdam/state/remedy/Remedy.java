@@ -58,15 +58,29 @@ public record Remedy(String tool, String program, String java) {
 
     public static final Remedy REREAD_SOURCES = flagOrJava("--reread-sources", "ResetOptions.rereadSources()");
 
-    /** Names a recalculation that accepts the obstacles with these names. */
-    public static Remedy recalculateAllowing(List<String> names) {
-        String flag = "--allow " + String.join(",", names);
-        String calls =
-                names.stream().map(name -> ".allow(" + literal(name) + ")").collect(Collectors.joining());
+    /** Names a recalculation in which a source reads its origin again. */
+    public static Remedy reread(String source) {
+        return recalculate(List.of(source), List.of());
+    }
+
+    /** Names a recalculation in which some sources read their origins again, and that accepts the obstacles with some names. */
+    public static Remedy recalculate(List<String> reread, List<String> allowed) {
+        String flags = listOption("--reread", reread) + listOption("--allow", allowed);
+        String calls = calls("reread", reread) + calls("allow", allowed);
         return new Remedy(
-                "`splashdam recalculate FILE " + flag + "`",
-                "this program's `recalculate " + flag + "`",
+                "`splashdam recalculate FILE" + flags + "`",
+                "this program's `recalculate" + flags + "`",
                 "`pipeline.recalculate(new RecalculateOptions()" + calls + ")`");
+    }
+
+    private static String listOption(String flag, List<String> values) {
+        return values.isEmpty() ? "" : " " + flag + " " + String.join(",", values);
+    }
+
+    private static String calls(String method, List<String> values) {
+        return values.stream()
+                .map(each -> "." + method + "(" + literal(each) + ")")
+                .collect(Collectors.joining());
     }
 
     public static Remedy returnToSavepoint(String directory) {

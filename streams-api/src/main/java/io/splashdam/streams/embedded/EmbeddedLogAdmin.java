@@ -91,6 +91,13 @@ record EmbeddedLogAdmin(Broker broker) implements LogAdmin {
     }
 
     @Override
+    public void deleteRecords(Map<TopicPartition, Long> offsets) {
+        offsets.forEach((partition, offset) -> broker.client()
+                .deleteRecordsBefore(partition.topic(), partition.partition(), offset)
+                .join());
+    }
+
+    @Override
     public void createTopic(String topic, int partitions, int replicas, Map<String, String> config) {
         broker.client().createTopic(topic, partitions, config);
     }

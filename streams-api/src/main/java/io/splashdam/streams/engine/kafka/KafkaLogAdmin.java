@@ -16,6 +16,7 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
@@ -113,6 +114,16 @@ record KafkaLogAdmin(KafkaCluster cluster, SharedAdminClient admin) implements L
         admin.call(
                 "deleting the topics " + topics,
                 client -> client.deleteTopics(topics).all());
+    }
+
+    @Override
+    public void deleteRecords(Map<TopicPartition, Long> offsets) {
+        Map<org.apache.kafka.common.TopicPartition, RecordsToDelete> wanted = new HashMap<>();
+        offsets.forEach((partition, offset) ->
+                wanted.put(KafkaOffsets.toKafka(partition), RecordsToDelete.beforeOffset(offset)));
+        admin.call(
+                "deleting the records before " + offsets,
+                client -> client.deleteRecords(wanted).all());
     }
 
     @Override

@@ -27,6 +27,9 @@ public interface LogAdmin {
 
     void deleteTopics(Set<String> topics);
 
+    /** Deletes the records before these offsets. The cleanup policy of their topics must include {@code delete}. */
+    void deleteRecords(Map<TopicPartition, Long> offsets);
+
     /** Creates a topic that may just have been deleted. */
     void createTopic(String topic, int partitions, int replicas, Map<String, String> config);
 

@@ -1,0 +1,62 @@
+package io.splashdam.pipeline.recalculate;
+
+import io.splashdam.pipeline.InputReview;
+import io.splashdam.pipeline.reread.DryReading;
+import io.splashdam.pipeline.reread.InputTopic;
+import io.splashdam.pipeline.reread.RowChanges;
+import io.splashdam.pipeline.task.SourceOffsets;
+import io.splashdam.streams.engine.serde.Codec;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Decides whether the results would differ if the present rows of a mirror applied to all events. A changed row matters only if an
+ * application reads a changed field, and a new row only if an event has lacked a row. Used by one thread.
+ */
+final class MirroredRows {
+
+    private final Review review;
+    private final Part source;
+    private final InputReview input;
+    private final InputTopic topic;
+
+    MirroredRows(Review review, Part source, InputReview input) {
+        this.review = review;
+        this.source = source;
+        this.input = input;
+        this.topic = review.topicOf(source);
+    }
+
+    /** Describes the changes since the first reading that matter, each without a final period. */
+    List<String> changes() throws IOException {
+        if (review.definition().parts().isOnlyTable(topic.name())) {
+            return input.revisions().isEmpty() || !changesResults() ? List.of() : input.revisions();
+        }
+        return hasFurtherRows() ? List.of("it has further rows, and events have been joined without them") : List.of();
+    }
+
+    private boolean changesResults() throws IOException {
+        List<Codec<?>> readers = review.definition().parts().applications().stream()
+                .flatMap(application -> application.valueReadersOf(topic.name()).stream())
+                .toList();
+        RowChanges changes = RowChanges.of(Objects.requireNonNull(source.source()), input, topic, readers);
+        if (changes.hasOtherRows() || !review.loadPlan.isOnlyLookedUpByKey(topic.name())) {
+            return true;
+        }
+        return UnmatchedEvents.endsAtFirst(topic)
+                .filter(ends ->
+                        changes.hasNewRows() || !ends.equals(topic.cluster().ends(topic.name())))
+                .isPresent();
+    }
+
+    /** An application can build a table from a stream of rows. */
+    private boolean hasFurtherRows() throws IOException {
+        SourceOffsets.Committed committed = review.committed(source);
+        return review.loadPlan.hasRows(topic.name())
+                && input.edits().isEmpty()
+                && !committed.offsets().isEmpty()
+                && (committed.hasLaterRows()
+                        || DryReading.hasRecords(Objects.requireNonNull(source.source()), committed.offsets()));
+    }
+}

@@ -1,0 +1,57 @@
+package io.splashdam.pipeline.recalculate;
+
+import io.splashdam.broker.console.StepReason;
+import io.splashdam.pipeline.PipelineSummary;
+import io.splashdam.pipeline.reread.InputTopic;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Records for each mirrored table whether an event may have lacked a row, and where the topic of the table ended at that time. The
+ * entry is written before a run, so that a kill cannot hide such an event. A run to the end withdraws it if it has counted none.
+ * Used by one thread.
+ */
+final class UnmatchedEvents {
+
+    /** The tables whose entry stems from this run. */
+    private final List<InputTopic> tables;
+
+    private UnmatchedEvents(List<InputTopic> tables) {
+        this.tables = tables;
+    }
+
+    /** Must be called after the topics have been created, and before any record flows. */
+    static UnmatchedEvents beforeRun(List<InputTopic> mirroredTables) {
+        List<InputTopic> tables = mirroredTables.stream()
+                .filter(table -> endsAtFirst(table).isEmpty())
+                .toList();
+        tables.forEach(UnmatchedEvents::recordEnds);
+        return new UnmatchedEvents(tables);
+    }
+
+    /** Called when a run has reached the end of its input. Its rows have preceded all its events. */
+    void afterRun(List<PipelineSummary.Step> steps) {
+        boolean hasUnmatched = steps.stream()
+                .anyMatch(step -> step.reasons().containsKey(StepReason.NO_PARTNER.id())
+                        || step.notes().containsKey(StepReason.KEPT_NO_PARTNER.id()));
+        tables.forEach(hasUnmatched ? UnmatchedEvents::recordEnds : UnmatchedEvents::forget);
+    }
+
+    /** Returns the end offsets that a table had when the first event may have lacked a row, or nothing if none has. */
+    static Optional<List<Long>> endsAtFirst(InputTopic table) {
+        return table.provenanceLog().value(key(table), Long[].class).map(List::of);
+    }
+
+    /** Called when the events are about to be joined again with the present rows. */
+    static void forget(InputTopic table) {
+        table.provenanceLog().put(key(table), null);
+    }
+
+    private static void recordEnds(InputTopic table) {
+        table.provenanceLog().put(key(table), table.cluster().ends(table.name()));
+    }
+
+    private static String key(InputTopic table) {
+        return "unmatched/" + table.name();
+    }
+}

@@ -1,0 +1,67 @@
+package io.splashdam.pipeline.reread;
+
+import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.pipeline.provenance.ProvenanceLog;
+import io.splashdam.pipeline.reset.Cluster;
+import io.splashdam.pipeline.task.TopicScan;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reads a topic that sources write. Its history begins at offset 0, or where the last {@link TopicRewrite} has put it. It keeps no
+ * state.
+ */
+public record InputTopic(Cluster cluster, String pipelineId, String name) {
+
+    /** Receives a record, which it may keep. */
+    interface RecordReceiver {
+        void accept(long offset, SourceRecord record);
+    }
+
+    /** Returns the offsets at which the history begins. Earlier records have been copied or replaced, and are not missing. */
+    public List<Long> historyStart() {
+        return progress().map(RewriteProgress::start).orElse(List.of());
+    }
+
+    /** Returns true if a rewrite has begun, and has not finished. */
+    public boolean isBeingRewritten() {
+        return progress()
+                .filter(each -> each.step() != RewriteProgress.Step.DONE)
+                .isPresent();
+    }
+
+    Optional<RewriteProgress> progress() {
+        return provenanceLog().value(progressKey(), RewriteProgress.class);
+    }
+
+    /** A topic that is created again has another id, and its history begins at 0. */
+    String progressKey() {
+        boolean exists = cluster.logClient().partitionCount(name) > 0;
+        return "rewrite/" + name + "/" + (exists ? cluster.logClient().topicId(name) : "");
+    }
+
+    public ProvenanceLog provenanceLog() {
+        return new ProvenanceLog(cluster.logClient(), pipelineId);
+    }
+
+    /** Reads the whole history. */
+    void readHistory(RecordReceiver receiver) {
+        read(historyStart(), cluster.ends(name), receiver);
+    }
+
+    /** Reads each partition between two offsets. A missing start stands for the beginning. */
+    void read(List<Long> from, List<Long> ends, RecordReceiver receiver) {
+        new TopicScan(cluster.logClient(), name)
+                .read(
+                        partition -> partition < from.size() ? from.get(partition) : 0,
+                        ends,
+                        (partition, offset, row) -> receiver.accept(
+                                offset,
+                                new SourceRecord(
+                                        partition,
+                                        row.timestampMs(),
+                                        row.key().copyOfBytes(),
+                                        row.value().copyOfBytes(),
+                                        row.headers())));
+    }
+}

@@ -1,0 +1,136 @@
+package io.splashdam.pipeline.reread;
+
+import io.splashdam.pipeline.InputReview;
+import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.pipeline.definition.ConnectorDefinition;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
+
+/**
+ * Compares the records that a source has in its topic with those that its origin has now. It reads both once, and changes nothing.
+ * It needs 8 bytes of heap for each record of the origin, and twice as much if records are replaced by their keys. Used by one thread.
+ */
+public final class OriginComparison {
+
+    /** A source may lose this many records without a question. */
+    private static final int HARMLESS_RECORDS = 100;
+
+    /** It may also lose one in this many. */
+    private static final int HARMLESS_SHARE = 10;
+
+    private final ConnectorDefinition source;
+    private final InputReview review;
+    private final boolean isTable;
+
+    private final RecordBag present = new RecordBag();
+    private final RecordBag presentKeys = new RecordBag();
+
+    /** The keys of the rows that the table has from this source. Earlier versions and deleted rows do not count. */
+    private final Set<Long> rows = new HashSet<>();
+
+    private long replaced;
+    private long gone;
+    private long others;
+
+    private OriginComparison(ConnectorDefinition source, InputReview review, boolean isTable) {
+        this.source = source;
+        this.review = review;
+        this.isTable = isTable;
+    }
+
+    /**
+     * @param isTable true if the topic is only read as a table
+     * @throws IOException if the origin cannot be read
+     */
+    public static OriginComparison of(ConnectorDefinition source, InputReview review, InputTopic topic, boolean isTable)
+            throws IOException {
+        var comparison = new OriginComparison(source, review, isTable);
+        DryReading.read(Objects.requireNonNull(source.source()), review.offsets(), comparison::onPresent);
+        topic.readHistory((offset, record) -> comparison.onStored(record));
+        return comparison;
+    }
+
+    private void onPresent(SourceRecord record) {
+        present.add(RecordBag.hash(record.key(), record.value()));
+        if (review.kind() == InputReview.Kind.KEYED_FEED) {
+            presentKeys.add(keyOf(record));
+        }
+    }
+
+    private void onStored(SourceRecord record) {
+        if (!isReplaced(record)) {
+            others++;
+        } else if (record.value() == null) {
+            rows.remove(keyOf(record));
+        } else {
+            replaced++;
+            gone += present.take(RecordBag.hash(record.key(), record.value())) ? 0 : 1;
+            if (isTable) {
+                rows.add(keyOf(record));
+            }
+        }
+    }
+
+    private static long keyOf(SourceRecord record) {
+        return RecordBag.hash(record.key(), null);
+    }
+
+    /** Returns true if the new reading takes the place of a record of the topic. */
+    boolean isReplaced(SourceRecord record) {
+        return review.isReplaced().test(record)
+                && (review.kind() != InputReview.Kind.KEYED_FEED || presentKeys.contains(keyOf(record)));
+    }
+
+    ConnectorDefinition source() {
+        return source;
+    }
+
+    /** Returns the offsets from which the source reads its origin again. */
+    Map<String, String> offsets() {
+        return review.offsets();
+    }
+
+    /** Returns true if the new readings of some sources of one topic replace all its records. */
+    public static boolean replaceAll(List<OriginComparison> sources, InputTopic topic) {
+        if (sources.size() == 1) {
+            return sources.get(0).others == 0;
+        }
+        var kept = new LongAdder();
+        topic.readHistory(
+                (offset, record) -> kept.add(sources.stream().anyMatch(each -> each.isReplaced(record)) ? 0 : 1));
+        return kept.sum() == 0;
+    }
+
+    /** Describes a loss that the user has to allow, without a final period. */
+    public Optional<String> loss() {
+        if (review.kind() == InputReview.Kind.KEYED_FEED) {
+            return Optional.of(gone)
+                    .filter(count -> count > 0)
+                    .map(count -> count(count, "earlier version") + " of its rows would be lost");
+        }
+        long before = isTable ? rows.size() : replaced;
+        long fewer = before - present.size();
+        boolean hasShrunk =
+                fewer > 0 && (present.size() == 0 || (fewer > HARMLESS_RECORDS && fewer > before / HARMLESS_SHARE));
+        return hasShrunk
+                ? Optional.of("it has " + count(present.size(), "record") + " instead of " + before + ", so " + fewer
+                        + " would be lost")
+                : Optional.empty();
+    }
+
+    /** Returns a text such as {@code 3 files with 1.2 MB: 1 record gone, 2 new}. */
+    public String describe() {
+        return review.input() + ": " + count(gone, "record") + " gone, " + present.left() + " new"
+                + (others == 0 ? "" : "; " + count(others, "other record") + " of topic " + source.topic() + " kept");
+    }
+
+    private static String count(long number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+}

@@ -1,0 +1,62 @@
+package io.splashdam.pipeline.reread;
+
+import io.splashdam.pipeline.InputReview;
+import io.splashdam.pipeline.SourceConnector;
+import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.state.ByteSink;
+import io.splashdam.streams.engine.serde.Codec;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Says how the present rows of a table differ from all versions that its topic has, in the fields that the applications read.
+ *
+ * @param hasOtherRows true if the topic has a version that is not a present row
+ * @param hasNewRows true if the topic lacks a present row
+ */
+public record RowChanges(boolean hasOtherRows, boolean hasNewRows) {
+
+    /**
+     * Reads the origin and the topic, and changes nothing.
+     *
+     * @param readers the codecs with which the applications read the values
+     */
+    public static RowChanges of(SourceConnector source, InputReview review, InputTopic topic, List<Codec<?>> readers)
+            throws IOException {
+        Set<Long> present = new HashSet<>();
+        DryReading.read(source, review.offsets(), row -> present.add(hash(row, readers)));
+        Set<Long> stored = new HashSet<>();
+        topic.readHistory((offset, row) -> {
+            if (review.isReplaced().test(row)) {
+                stored.add(hash(row, readers));
+            }
+        });
+        return new RowChanges(!present.containsAll(stored), !stored.containsAll(present));
+    }
+
+    private static long hash(SourceRecord row, List<Codec<?>> readers) {
+        byte[] value = row.value();
+        if (value == null) {
+            return RecordBag.hash(row.key(), null);
+        }
+        ByteSink fields = new ByteSink(value.length);
+        readers.forEach(reader -> writeFields(reader, value, fields));
+        return RecordBag.hash(row.key(), Arrays.copyOf(fields.array(), fields.size()));
+    }
+
+    /** Writes the fields that a class has, or else the whole value. */
+    private static <T> void writeFields(Codec<T> reader, byte[] value, ByteSink into) {
+        try {
+            if (reader.jsonClass() != null) {
+                reader.serialize(reader.deserialize(value, 0, value.length), into);
+                return;
+            }
+        } catch (RuntimeException unreadable) {
+            // The application reports such a row when it reads it.
+        }
+        into.write(value, 0, value.length);
+    }
+}
