@@ -78,14 +78,6 @@ public interface SourceConnector {
     }
 
     /**
-     * Returns true if {@link #review} reports each change of a table as a {@linkplain InputReview#revisions revision}. Otherwise
-     * the pipeline notices a change when the source copies its rows.
-     */
-    default boolean reportsRevisions() {
-        return false;
-    }
-
-    /**
      * Returns the offsets with which {@link #review} finds no edits and no revisions. An edited file of a mirror then continues
      * at its present end. A feed ignores its corrected lines, and passes on its new ones.
      *

@@ -178,11 +178,6 @@ public record DataFiles(
     }
 
     @Override
-    public boolean reportsRevisions() {
-        return isTable;
-    }
-
-    @Override
     public Map<String, String> accept(Map<String, String> committed) throws IOException {
         return isTable
                 ? new TableOffsets(this, committed).accept(new FileWatch(this).list())

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.jdbc.Database;
+import io.splashdam.connect.jdbc.JdbcSource;
 import io.splashdam.connect.jdbc.JdbcTableSource;
 import io.splashdam.pipeline.InputReview;
 import io.splashdam.pipeline.definition.ConnectorProperties;
@@ -19,8 +20,8 @@ class SourceFingerprintsTest {
     /** Pipelines store these texts. Another text would make them recalculate after an upgrade. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            type=files path=./in/*.csv format=csv key=id once=true settle.ms=5 | files in/*.csv, format=csv, csv.separator=',', key=id
-            type=files path=in format=parquet max.record.bytes=9 | files in, format=parquet
+            type=files mode=feed path=./in/*.csv format=csv key=id once=true settle.ms=5 | files in/*.csv, format=csv, csv.separator=',', key=id
+            type=files mode=mirror path=in format=parquet max.record.bytes=9 | files in, format=parquet
             type=file path=a.log format=json charset=latin1 rotation.wait.ms=5 | log a.log, format=json, charset=ISO-8859-1
             type=directory directory=in delete=true | directory in, format=whole
             type=jdbc url=jdbc:postgresql://db:5432/shop?password=x table=t key=a,b refresh.ms=1 | all rows of t in shop, key=a,b
@@ -51,7 +52,21 @@ class SourceFingerprintsTest {
 
     @Test
     void aTableIsReviewedWithoutItsDatabase() {
-        assertThat(JdbcTableSource.of(Database.at("jdbc:unknown:shop"), "t").review(Map.of("=1", "digest")))
-                .contains(new InputReview(List.of(), List.of(), List.of(), "all rows of table t"));
+        Database database = Database.at("jdbc:unknown:shop");
+
+        InputReview all = JdbcTableSource.of(database, "t")
+                .review(Map.of("=1", "digest", "#writer", "abcdef"))
+                .orElseThrow();
+        InputReview added = JdbcSource.of(database, "t", "id")
+                .review(Map.of("t", "id 7", "#writer", "abcdef"))
+                .orElseThrow();
+
+        assertThat(List.of(all, added)).allSatisfy(review -> {
+            assertThat(review.kind()).isEqualTo(InputReview.Kind.KEYED_FEED);
+            assertThat(review.edits()).isEmpty();
+            assertThat(review.input()).isEqualTo("all rows of table t");
+        });
+        assertThat(all.offsets()).isEqualTo(Map.of("=1", "unknown", "#writer", "abcdef"));
+        assertThat(added.offsets()).isEqualTo(Map.of("#writer", "abcdef"));
     }
 }

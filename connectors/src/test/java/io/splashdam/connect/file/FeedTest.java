@@ -1,0 +1,200 @@
+package io.splashdam.connect.file;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.splashdam.connect.format.CsvLines;
+import io.splashdam.pipeline.Source;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Overwrites the file of a feed of events. Each word is a line. */
+class FeedTest extends DataFilesFixture {
+    private DataFiles feed() {
+        return feed("*");
+    }
+
+    private void export(String words) throws IOException {
+        write("a", words.isBlank() ? "" : words.strip().replace(' ', '\n') + "\n");
+    }
+
+    private void runAll(String exports) throws IOException {
+        for (String words : exports.split("/", -1)) {
+            export(words);
+            assertNoFindings(feed());
+            run(feed());
+        }
+    }
+
+    private void assertTopic(String words) {
+        assertThat(String.join(" ", topic())).isEqualTo(words);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            rolling                     | 1 2 3 / 2 3 4 / 3 4 5                   | 1 2 3 4 5
+            newest first                | 3 2 1 / 4 3 2 / 5 4 3                   | 3 2 1 4 5
+            a late row                  | 1 2 3 / 2 x 3 4 / x 3 4 5 / 4 5 6       | 1 2 3 x 4 5 6
+            daily                       | 1 / 2 / 3                               | 1 2 3
+            sorted again                | 1 2 3 / 3 x 1 2 / 1 2 4                 | 1 2 3 x 4
+            identical lines             | 1 1 2 / 1 2 2 3                         | 1 1 2 2 3
+            empty                       | 1 2 3 / / / 2 3 4                       | 1 2 3 4
+            half-written                | 1 2 3 / 2 / 2 3 4                       | 1 2 3 4
+            half-written, newest first  | 3 2 1 / 4 / 4 3 2 / 5 / 6 5 4 3         | 3 2 1 4 5 6
+            put back                    | 1 2 3 / 2 3 4 / 1 2 3 / 3 4 5           | 1 2 3 4 5
+            put back much later         | 1 / 2 / 3 / 4 / 5 / 6 / 7 / 1 / 7 8     | 1 2 3 4 5 6 7 8
+            """)
+    void anOverwrittenFileDeliversItsNewRecords(String kind, String exports, String expected) throws IOException {
+        runAll(exports);
+        assertTopic(expected);
+
+        reread(feed());
+        assertThat(topic()).as(kind).containsExactlyInAnyOrder(expected.split(" "));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1 2 3 4     | 2 c 4 5   | 1 2 3 4 5 | 1 2 c 4 5
+            1 2 3       | 2 c 4     | 1 2 3 4   | 1 2 c 4
+            1 2 3       | c 3 4     | 1 2 3 4   | 1 c 3 4
+            3 2 1       | 4 c 2     | 3 2 1 4   | 1 4 c 2
+            1 2 / 2 3 4 | 2 c 4     | 1 2 3 4   | 1 2 c 4
+            1 2 3 4     | 2 4 5     | 1 2 3 4 5 | 1 2 4 5
+            """)
+    void anEditStopsTheSourceUntilItIsAnswered(String exports, String edited, String accepted, String reread)
+            throws IOException {
+        runAll(exports);
+        export(edited);
+        assertThat(review(feed()).edits()).singleElement().asString().contains("a was edited");
+        assertThatThrownBy(() -> run(feed())).hasMessageContainingAll("a was edited", "reread", "accept");
+        assertThat(out.values).isEmpty();
+
+        accept(feed());
+        runAll(edited);
+        assertTopic(accepted);
+        runAll(edited.substring(2) + " / " + edited);
+        assertTopic(accepted);
+
+        out.records.clear();
+        out.offsets.clear();
+        runAll(exports);
+        export(edited);
+        reread(feed());
+        assertTopic(reread);
+        assertNoFindings(feed());
+    }
+
+    @Test
+    void theMessageShowsTheLines() throws IOException {
+        runAll("1 2 3 4");
+        export("2 c 4 5");
+
+        assertThat(review(feed()).edits()).containsExactly(path("a") + " was edited (gone: line 3 3; new: line 2 c)");
+    }
+
+    @Test
+    void keysTellACorrectionFromANewRecordBesideIt() throws IOException {
+        DataFiles feed = feed().as(CsvLines.of("id"));
+        export("id,n 1,a 2,a 3,a");
+        run(feed);
+        export("id,n 2,a 9,late 3,b 4,a");
+
+        accept(feed);
+
+        run(feed);
+        assertThat(out.keys).containsExactly("9", "4");
+    }
+
+    @Test
+    void aLineThatWasOnlyRemovedStaysUntilTheFileIsReadAgain() throws IOException {
+        runAll("1 2 3 4 / 2 4");
+        assertTopic("1 2 3 4");
+
+        reread(feed());
+
+        assertTopic("1 2 4");
+    }
+
+    @Test
+    void anArchivedFileKeepsItsRecordsAndIsRecognizedIfItReturns() throws IOException {
+        write("old", "0\n");
+        runAll("1 2");
+        Files.delete(path("old"));
+        assertNoFindings(feed());
+
+        reread(feed());
+        write("returned", "0\n");
+        run(feed());
+
+        assertTopic("0 1 2");
+    }
+
+    @Test
+    void aBadLineIsReportedOnce() throws IOException {
+        DataFiles feed = feed().as(CsvLines.of("id"));
+        for (String words : List.of("id,n 1,a bad 2,a", "id,n bad 2,a worse 3,a", "id,n worse 3,a 4,a")) {
+            export(words);
+            run(feed);
+        }
+
+        assertThat(topic()).hasSize(4);
+        assertThat(out.rejected).hasSize(2);
+    }
+
+    @Test
+    void aCompressedExportRolls() throws IOException {
+        writeGzip("a.gz", "1\n2\n");
+        run(feed());
+        writeGzip("a.gz", "2\n3\n");
+
+        assertThat(run(feed())).containsExactly("3");
+    }
+
+    @Test
+    void recordsThatHaveExpiredAreNotDeliveredAgain() throws IOException {
+        runAll("3 2 1");
+        out.records.subList(1, 3).clear();
+        export("4 3 2 1");
+        assertThatThrownBy(() -> run(feed())).hasMessageContaining("the topic no longer has 2 of the records");
+
+        accept(feed());
+
+        runAll("4 3 2 1 / 5 4 3 2 1");
+        assertTopic("3 4 5");
+    }
+
+    @Test
+    void aMirrorCanBecomeAFeedButNotTheReverse() throws IOException {
+        export("1 2");
+        run(files("*"));
+        runAll("2 3");
+        assertTopic("1 2 3");
+
+        assertThat(review(files("*")).edits()).singleElement().asString().contains("is now a mirror");
+        accept(files("*"));
+        assertNoFindings(files("*"));
+    }
+
+    @Test
+    void aServiceFollowsAnOverwrittenFileAndPausesAtACorrection() throws IOException {
+        export("1 2 3");
+        try (Source source = feed().open(Map.of())) {
+            follow(source, 400);
+            export("2");
+            assertThat(follow(source, 60_000)).isEmpty();
+            append("a", "3\n4\n");
+            assertThat(follow(source, 400)).containsExactly("4");
+            append("a", "5\n");
+            assertThat(follow(source, 400)).containsExactly("5");
+            export("3 c 5 6");
+            assertThat(follow(source, 4000)).isEmpty();
+
+            assertThatThrownBy(() -> follow(source, 60_000)).hasMessageContaining("was edited");
+        }
+    }
+}
