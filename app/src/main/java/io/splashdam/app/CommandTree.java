@@ -29,6 +29,7 @@ import io.splashdam.app.records.StoresCommand;
 import io.splashdam.app.repair.RepairCommand;
 import io.splashdam.app.reset.RescaleCommand;
 import io.splashdam.app.reset.ResetCommand;
+import io.splashdam.app.reset.RollbackCommand;
 import io.splashdam.app.reset.SavepointCommand;
 import io.splashdam.app.run.AcceptCommand;
 import io.splashdam.app.run.PipelineLoadCommand;
@@ -95,6 +96,7 @@ final class CommandTree {
         commands.put("accept", AcceptCommand::new);
         commands.put("reset", ResetCommand::new);
         commands.put("savepoint", SavepointCommand::new);
+        commands.put("rollback", RollbackCommand::new);
         commands.put("rescale", RescaleCommand::new);
         commands.put("dead-letters", DeadLettersCommand::new);
         commands.put("connect", ConnectCommand::new);

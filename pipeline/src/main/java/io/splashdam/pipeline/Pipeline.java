@@ -10,12 +10,10 @@ import io.splashdam.pipeline.definition.PipelineSettings;
 import io.splashdam.pipeline.pause.PausedParts;
 import io.splashdam.pipeline.recalculate.CheckedRun;
 import io.splashdam.pipeline.reset.Operation;
-import io.splashdam.pipeline.reset.ResetOperation;
-import io.splashdam.pipeline.reset.Start;
 import io.splashdam.pipeline.runtime.Launcher;
 import io.splashdam.pipeline.runtime.PipelineRun;
 import io.splashdam.pipeline.savepoint.RescaleOperation;
-import io.splashdam.pipeline.savepoint.ReturnOperation;
+import io.splashdam.pipeline.savepoint.RollbackOperation;
 import io.splashdam.pipeline.savepoint.SavepointOperation;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.LogConnection;
@@ -60,7 +58,7 @@ public final class Pipeline implements AutoCloseable {
 
     private final CheckedRun run;
 
-    /** Wraps an application that otherwise runs alone, for example to reset or rescale it. It closes the connection. */
+    /** Wraps an application that otherwise runs alone, for example to recalculate or rescale it. It closes the connection. */
     public Pipeline(Topology topology, StreamsConfig config, LogConnection connection) {
         this(definition(new PipelineApplication(config.applicationId(), config, topology)), connection);
     }
@@ -267,34 +265,9 @@ public final class Pipeline implements AutoCloseable {
         return run.accept();
     }
 
-    /** Resets all applications, so that the next run calculates their results again. Sources keep their topics. */
-    public ResetReport reset() {
-        return reset(new ResetOptions());
-    }
-
-    /**
-     * Deletes the state of applications, <b>empties their output topics</b>, and sets their offsets, as {@code splashdam
-     * reset --execute} does. Call it before the start or after {@link #close}. It can be repeated after a failure.
-     *
-     * @throws PipelineException if an affected part is running, or the options have to decide about a topic
-     */
-    public ResetReport reset(ResetOptions options) {
-        Start start = Start.of(options.time, options.isLatest);
-        return whileStopped(
-                new ResetOperation(
-                        options.applications,
-                        start,
-                        options.rereadsSources,
-                        options.emptied,
-                        options.kept,
-                        options.isDryRun,
-                        false),
-                options.shared);
-    }
-
     /**
      * Copies the state and the offsets of all applications to a new or empty directory, as {@code splashdam savepoint} does.
-     * {@link #returnToSavepoint(Path)} returns to them. Call it before the start or after {@link #close}. Producers may go on.
+     * {@link #rollback(Path)} returns to them. Call it before the start or after {@link #close}. Producers may go on.
      *
      * @throws PipelineException if an application is running, or the directory cannot be used
      */
@@ -308,19 +281,19 @@ public final class Pipeline implements AutoCloseable {
     }
 
     /**
-     * Returns all applications to the state and the offsets of a savepoint, as {@code splashdam reset --to-savepoint} does.
+     * Returns all applications to the state and the offsets of a savepoint, as {@code splashdam rollback} does.
      * No output is emptied. Call it before the start or after {@link #close}. It can be repeated after a failure.
      *
      * @throws PipelineException if an application is running, the savepoint cannot be used, or options have to decide about a topic
      */
-    public ResetReport returnToSavepoint(Path directory) {
-        return returnToSavepoint(directory, new ReturnOptions());
+    public ResetReport rollback(Path directory) {
+        return rollback(directory, new RollbackOptions());
     }
 
-    /** Like {@link #returnToSavepoint(Path)}, with options. */
-    public ResetReport returnToSavepoint(Path directory, ReturnOptions options) {
+    /** Like {@link #rollback(Path)}, with options. */
+    public ResetReport rollback(Path directory, RollbackOptions options) {
         return whileStopped(
-                new ReturnOperation(directory, options.kept, options.skipped, options.isDryRun), options.shared);
+                new RollbackOperation(directory, options.kept, options.skipped, options.isDryRun), options.shared);
     }
 
     /**

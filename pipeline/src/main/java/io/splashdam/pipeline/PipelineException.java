@@ -3,7 +3,7 @@ package io.splashdam.pipeline;
 import io.splashdam.streams.errors.StreamsException;
 import org.jspecify.annotations.Nullable;
 
-/** Thrown if a pipeline cannot be defined, run or reset. The message contains the cause and the remedy. */
+/** Thrown if a pipeline cannot be defined, run or recalculated. The message contains the cause and the remedy. */
 public final class PipelineException extends StreamsException {
     private static final long serialVersionUID = 1L;
 

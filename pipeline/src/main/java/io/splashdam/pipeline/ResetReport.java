@@ -3,9 +3,9 @@ package io.splashdam.pipeline;
 import java.util.List;
 
 /**
- * Describes what a reset, a savepoint or a rescale has done, or would do. Immutable.
+ * Describes what a savepoint, a rollback, a rescale or a reset has done, or would do. Immutable.
  *
- * @param notes what the user has to do or know, such as the targets of sinks that have to be emptied
+ * @param notes what the user has to do or know
  * @param hasChanges false if there is nothing to do
  */
 public record ResetReport(List<Step> steps, List<String> notes, boolean hasChanges) {

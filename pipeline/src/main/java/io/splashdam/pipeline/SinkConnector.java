@@ -65,12 +65,6 @@ public interface SinkConnector {
         return Optional.empty();
     }
 
-    /** Returns what the user has to do before the target receives the results of a reset, without a full stop. */
-    default String resetAdvice() {
-        return "its target keeps what it has received; empty it, or it gets these results twice."
-                + " Emptying loses the results whose input is not read again";
-    }
-
     /**
      * Returns the fields of a JSON value that name the row that a record replaces, or an empty list if the key of the record
      * names the row. The result is absent if the target only appends. A return to a savepoint uses it to correct the rows.

@@ -91,11 +91,6 @@ public interface SourceConnector {
         return committed;
     }
 
-    /** Returns what the user has to know before the source starts from its beginning again, without a full stop. */
-    default String resetAdvice() {
-        return "it reads only what its origin still has; all other records of its topic are lost";
-    }
-
     /**
      * Returns a copy of this connector that ends when there is no more input.
      *

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options with which {@code reset}, {@code savepoint} and {@code rescale} find a pipeline or an application. */
+/** The options with which {@code savepoint}, {@code rollback} and {@code rescale} find a pipeline or an application. */
 final class PipelineOptions {
 
     @Mixin
@@ -56,17 +56,22 @@ final class PipelineOptions {
     }
 
     private void onApplication(Terminal terminal, OperationFlags flags) {
-        String embedded = maintenance.log().embedded();
-        String bootstrap = maintenance.log().bootstrap();
-        Path clientFile = maintenance.log().clientFile();
         if (applications.names().size() != 1) {
             throw CommandFailure.usage("FILE or one --application-id is needed", "see --help");
         }
-        if (embedded != null ? bootstrap != null : bootstrap == null && clientFile == null) {
-            throw CommandFailure.usage("exactly one of --embedded DIR and --bootstrap HOST:PORT is needed", "");
-        }
         if (!classpath.isEmpty()) {
             throw CommandFailure.usage("--classpath requires FILE", "name the pipeline file");
+        }
+        onApplication(terminal, maintenance, applications.names().iterator().next(), flags);
+    }
+
+    /** Runs an operation on an application of which only the id is known. */
+    static void onApplication(Terminal terminal, Maintenance maintenance, String id, OperationFlags flags) {
+        String embedded = maintenance.log().embedded();
+        String bootstrap = maintenance.log().bootstrap();
+        Path clientFile = maintenance.log().clientFile();
+        if (embedded != null ? bootstrap != null : bootstrap == null && clientFile == null) {
+            throw CommandFailure.usage("exactly one of --embedded DIR and --bootstrap HOST:PORT is needed", "");
         }
         Path state = CommandKeys.stateDirectory(embedded);
         for (String setting : maintenance.log().settings()) {
@@ -75,7 +80,6 @@ final class PipelineOptions {
             }
             state = Path.of(setting.substring("state.dir=".length()));
         }
-        maintenance.onApplication(
-                terminal, flags, applications.names().iterator().next(), state);
+        maintenance.onApplication(terminal, flags, id, state);
     }
 }

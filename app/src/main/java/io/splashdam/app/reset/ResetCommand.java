@@ -1,50 +1,44 @@
 package io.splashdam.app.reset;
 
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.command.FailureReport;
+import io.splashdam.pipeline.command.Maintenance;
 import io.splashdam.pipeline.command.ResetFlags;
-import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Terminal;
-import java.nio.file.Path;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Option;
 
 /** The command line of {@code splashdam reset}. */
 @Command(
         name = "reset",
         sortOptions = false,
-        customSynopsis = {
-            "splashdam reset FILE [--application-id ID] (--embedded DIR | --bootstrap HOST:PORT) [OPTIONS]",
-            "       splashdam reset --application-id ID (--embedded DIR | --bootstrap HOST:PORT) [OPTIONS]"
-        },
+        customSynopsis = "splashdam reset --application-id ID (--embedded DIR | --bootstrap HOST:PORT) [OPTIONS]",
         description = {
-            "Make a stopped pipeline or application forget its state and process its input again.",
-            "Shows the steps, and takes them with --execute. With FILE, the topics that the applications write are"
-                    + " emptied, and everything that reads them is reset too. Sources keep their positions and topics."
-                    + " Tables and files of sinks are never changed; the notes say what you have to do.",
+            "Make a stopped application forget its state and process its input again.",
+            "Shows the steps, and takes them with --execute. Its outputs keep their records. For a pipeline, use"
+                    + " `splashdam recalculate`.",
             ""
         },
         footerHeading = "%nExamples:%n",
         footer = {
-            "  splashdam reset quakes.properties --embedded data",
-            "  splashdam reset quakes.properties --embedded data --execute",
-            "  splashdam reset quakes.properties --embedded data --to-savepoint before-v2 --execute",
-            "  splashdam reset quakes.properties --bootstrap broker:9092 --application-id daily --execute",
+            "  splashdam reset --application-id pages --embedded data",
+            "  splashdam reset --application-id pages --bootstrap broker:9092 --empty-topic views --execute",
             "  splashdam reset --application-id pages --bootstrap broker:9092 --to-datetime 2026-11-21 -o json"
         })
 public final class ResetCommand implements Callable<Integer> {
     private final Terminal terminal;
 
-    @Parameters(arity = "0..1", paramLabel = "FILE", description = "The pipeline file of `splashdam run`.")
-    private @Nullable Path file;
+    @Option(names = "--application-id", required = true, paramLabel = "ID", description = "The id of the application.")
+    private String id = "";
 
     @Mixin
     private ResetFlags flags = new ResetFlags();
 
     @Mixin
-    private PipelineOptions pipeline = new PipelineOptions();
+    private Maintenance maintenance = new Maintenance();
 
     /** Creates the command. */
     public ResetCommand(Terminal terminal) {
@@ -53,10 +47,11 @@ public final class ResetCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (flags.rereadsSources() && file == null) {
-            throw CommandFailure.usage("--reread-sources requires FILE", "name the pipeline file");
+        try {
+            PipelineOptions.onApplication(terminal, maintenance, id, flags);
+        } catch (PipelineException e) {
+            throw FailureReport.of(e);
         }
-        pipeline.run(terminal, file, flags);
         return ExitCode.OK.number();
     }
 }

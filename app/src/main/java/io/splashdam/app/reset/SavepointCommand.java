@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
                 "splashdam savepoint (FILE | --application-id ID) DIR (--embedded DIR | --bootstrap HOST:PORT) [OPTIONS]",
         description = {
             "Copy the state and the offsets of a stopped pipeline or application to a directory.",
-            "Its producers may go on. `splashdam reset --to-savepoint DIR` returns to this point.",
+            "Its producers may go on. `splashdam rollback` returns to this point.",
             ""
         },
         footerHeading = "%nExamples:%n",

@@ -56,7 +56,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Resets a pipeline: file ─► raw ─► p ─► words ─► p-sum ─► sums ─► table. The first id is a prefix of the second. */
+/**
+ * Starts a pipeline or one of its applications again: file ─► raw ─► p ─► words ─► p-sum ─► sums ─► table. The first id is a
+ * prefix of the second.
+ */
 class ResetIT {
     private static final Map<String, Long> ONCE = Map.of("a", 3L, "b", 2L, "c", 1L);
 
@@ -117,30 +120,24 @@ class ResetIT {
     }
 
     @Test
-    void aPipelineGivesTheResultsOfOneRunAfterEachKindOfReset() throws Exception {
+    void anApplicationStartsAtThePositionOfItsReset() throws Exception {
+        String reset = "reset --application-id p-sum";
         assertThat(run()).isEqualTo(ONCE);
-        assertThat(ok("reset FILE").out()).contains("p-sum-seen-changelog", "empty table sums", "source in");
+        assertThat(ok(reset).out())
+                .contains("p-sum-word-counts-changelog", "its outputs keep their records")
+                .doesNotContain("p-sum-seen-changelog");
         assertThat(run()).as("after a reset without --execute").isEmpty();
 
-        ok("reset FILE --execute");
+        ok(reset + " --empty-topic sums --execute");
         assertThat(run()).isEqualTo(ONCE);
 
-        assertThat(ok("reset FILE --application-id sum --execute").out())
-                .contains("p-sum-word-counts-changelog")
-                .doesNotContain("p-sum-seen-changelog");
-        assertThat(run()).isEqualTo(ONCE);
-
-        Files.writeString(temp.resolve("lines"), "d d\n");
-        ok("reset FILE --reread-sources --execute");
-        assertThat(run()).isEqualTo(Map.of("d", 2L));
-
-        assertThat(ok("reset FILE --to-datetime 2001-02-01T00:00:00Z").out())
+        assertThat(ok(reset + " --to-datetime 2001-02-01T00:00:00Z").out())
                 .contains("reads all of the records in topic");
-        assertThat(ok("reset FILE --to-datetime 2999-02-01T00:00:00Z").out())
+        assertThat(ok(reset + " --to-datetime 2999-02-01T00:00:00Z").out())
                 .contains("reads none of the records in topic");
-        ok("reset FILE --to-latest --keep-topic words --execute");
-        Files.writeString(temp.resolve("lines"), "d\n", StandardOpenOption.APPEND);
-        assertThat(run()).isEqualTo(Map.of("d", 1L));
+        ok(reset + " --to-latest --execute");
+        Files.writeString(temp.resolve("lines"), "a\n", StandardOpenOption.APPEND);
+        assertThat(run()).isEqualTo(Map.of("a", 1L));
     }
 
     @Test
@@ -156,23 +153,26 @@ class ResetIT {
             ok("groups --reset-offsets --type share --group workers --topic sums --to-latest --execute");
             ok("groups --reset-offsets --type share --group of-input --topic raw --to-latest --execute");
 
-            assertThat(ok("reset FILE").out()).contains(note).doesNotContain("of-input");
+            assertThat(ok("reset --application-id p-sum --empty-topic sums").out())
+                    .contains(note)
+                    .doesNotContain("of-input");
         }
         place = embedded;
 
-        assertThat(ok("reset FILE").out()).contains(note).doesNotContain("of-input");
-        assertThat(ok("reset FILE --to-savepoint " + temp.resolve("saved")).out())
+        assertThat(ok("reset --application-id p-sum --empty-topic sums").out())
+                .contains(note)
+                .doesNotContain("of-input");
+        assertThat(ok("rollback FILE " + temp.resolve("saved")).out())
                 .contains("share group workers also reads the outputs");
 
         List<String> before = consumeSums("--from-beginning");
-        ok("reset FILE --execute --to-savepoint " + temp.resolve("saved"));
+        ok("rollback FILE " + temp.resolve("saved") + " --execute");
         run();
         List<String> appended = new ArrayList<>(consumeSums("--from-beginning"));
         before.forEach(appended::remove);
         assertThat(consumeSums("--share", "workers")).isNotEmpty().containsExactlyInAnyOrderElementsOf(appended);
 
-        ok("reset FILE --execute");
-        run();
+        recalculate("--all --allow topic.sums");
         assertThat(consumeSums("--share", "workers"))
                 .isNotEmpty()
                 .containsExactlyInAnyOrderElementsOf(consumeSums("--from-beginning"));
@@ -197,7 +197,7 @@ class ResetIT {
         ok("savepoint " + target + " " + temp.resolve("saved"));
         Files.writeString(temp.resolve("lines"), "a d\n", StandardOpenOption.APPEND);
         run();
-        assertThat(ok("reset " + target + " --execute -o json --to-savepoint " + temp.resolve("saved"))
+        assertThat(ok("rollback " + target + " " + temp.resolve("saved") + " --execute -o json")
                         .out())
                 .contains("correct output");
         assertThat(ok("rescale FILE --tasks 6 --application-id sum").err()).contains("add --execute");
@@ -205,74 +205,16 @@ class ResetIT {
         assertThat(run()).isEqualTo(Map.of("a", 4L, "d", 1L));
     }
 
-    /** Each change of the file causes a message that recommends this reset. */
+    /** Each change of the file causes a message that recommends a recalculation. */
     @ParameterizedTest
     @Tag("soak")
-    @CsvSource({
-        "app.sum., app.total., ''",
-        "app.split.application.id=p, '', ''",
-        "words.partitions=3, words.partitions=5, ''",
-        "source.in., source.renamed., ' --reread-sources'"
-    })
-    void theResetThatAMessageRecommendsGivesTheResultsOfOneRun(String from, String to, String option) throws Exception {
+    @CsvSource({"app.sum., app.total.", "app.split.application.id=p, ''", "words.partitions=3, words.partitions=5"})
+    void theCommandThatAMessageRecommendsGivesTheResultsOfOneRun(String from, String to) throws Exception {
         run();
         edit(from, to);
-        CommandRun changed = command("run FILE --exit-at-end");
-        // A renamed source only logs its advice.
-        assertThat(changed.err().contains("`splashdam reset --execute`"))
-                .as(changed.err())
-                .isEqualTo(option.isEmpty());
+        assertThat(command("run FILE --exit-at-end").err()).contains("`splashdam recalculate FILE`");
 
-        ok("reset FILE --execute" + option);
-        assertThat(run()).isEqualTo(ONCE);
-    }
-
-    /** A second source writes to the topic between the applications. */
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void anOutputThatAlsoHasInputIsEmptiedOrKept(boolean isEmptied) throws Exception {
-        Path more = Files.writeString(temp.resolve("more"), "{\"word\":\"z\"}\n");
-        edit(
-                "source.in.type",
-                String.join("\nsource.more.", "", "type=file", "path=" + more, "format=json", "key=word", "topic=words")
-                        + "\nsource.in.type");
-        Map<String, Long> first = run();
-        assertThat(first).containsAllEntriesOf(ONCE).containsEntry("z", 1L);
-        assertThat(command("reset FILE --execute").err())
-                .contains(
-                        "--empty-topic words, which loses",
-                        "--keep-topic words, whose readers then get the results twice");
-
-        ok("reset FILE --execute " + (isEmptied ? "--empty-topic" : "--keep-topic") + " words");
-
-        assertThat(run()).isEqualTo(isEmptied ? first : Map.of("a", 6L, "b", 4L, "c", 2L, "z", 1L));
-    }
-
-    @Test
-    void theNotesOnDirectoriesGiveTheResultsOfOneRun() throws Exception {
-        Path in = Files.createDirectory(temp.resolve("in"));
-        Path out = temp.resolve("out");
-        Files.move(temp.resolve("lines"), in.resolve("lines"));
-        edit("type=file", "type=directory\nsource.in.format=text\nsource.in.settle.ms=0");
-        edit(
-                "path=" + temp.resolve("lines"),
-                "directory=" + in + "\nsink.copy.type=file\nsink.copy.topics=raw\nsink.copy.directory=" + out);
-        run();
-
-        assertThat(ok("reset FILE --reread-sources --execute").out())
-                .contains(
-                        "back into " + in + ", or their records are lost", "rename directory " + out, "Emptying loses");
-        Files.move(in.resolve("done/lines"), in.resolve("lines"));
-        Files.move(out, temp.resolve("old"));
-
-        assertThat(run()).isEqualTo(ONCE);
-        try (var files = Files.newDirectoryStream(out, "raw-*")) {
-            List<String> lines = new ArrayList<>();
-            for (Path file : files) {
-                lines.addAll(Files.readAllLines(file));
-            }
-            assertThat(lines).containsExactly("a b c", "a b", "a");
-        }
+        assertThat(recalculate("")).isEqualTo(ONCE);
     }
 
     /** The table is ahead of the backup, and has a row whose records have expired. */
@@ -315,8 +257,8 @@ class ResetIT {
     void storesFromBeforeTheResetAreNotUsed() throws Exception {
         String other = " --set state.dir=" + temp.resolve("other");
         run(other);
-        Files.writeString(temp.resolve("lines"), "d e f g h i j k l m n o p\n");
-        ok("reset FILE --reread-sources --execute");
+        ok("reset --application-id p-sum --to-latest --execute");
+        Files.writeString(temp.resolve("lines"), "d e f g h i j k l m n o p\n", StandardOpenOption.APPEND);
         run();
         Files.writeString(temp.resolve("lines"), "a d\n", StandardOpenOption.APPEND);
 
@@ -324,16 +266,14 @@ class ResetIT {
     }
 
     @Test
-    void aResetGivesRepartitionedStateTheTasksOfItsGrownInput() throws Exception {
+    void aRecalculationGivesRepartitionedStateTheTasksOfItsGrownInput() throws Exception {
         run();
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
             Broker.of(splashdam).client().growTopic("raw", 5);
         }
         assertThat(run()).as("results of a run without new input").isEmpty();
 
-        ok("reset FILE --execute");
-
-        assertThat(run()).isEqualTo(ONCE);
+        assertThat(recalculate("--all")).isEqualTo(ONCE);
     }
 
     @Test
@@ -342,16 +282,18 @@ class ResetIT {
         String embedded = place;
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"), Map.of("delete.topic.enable", "false"))) {
             place = "--bootstrap " + splashdam.listen(0) + " --set state.dir=" + temp.resolve("none");
-            assertThat(command("reset FILE --execute").err()).contains("cannot start until");
+            assertThat(command("reset --application-id p-sum --empty-topic sums --execute")
+                            .err())
+                    .contains("cannot start until");
         }
         place = embedded;
         // A crash could have left only some of the topics.
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
-            List.of("sums", "p-sum-store-definitions", "p-sum-seen-changelog").forEach(splashdam.client()::deleteTopic);
+            List.of("sums", "p-sum-store-definitions").forEach(splashdam.client()::deleteTopic);
         }
 
         assertThat(command("run FILE --exit-at-end").err()).contains("has not finished", "splashdam reset");
-        ok("reset FILE --application-id sum --execute");
+        ok("reset --application-id p-sum --execute");
         assertThat(run()).isEqualTo(ONCE);
     }
 
@@ -359,9 +301,11 @@ class ResetIT {
     @Tag("soak")
     void aRunningApplicationOrConnectorIsRefused() throws Exception {
         run();
+        ok("savepoint FILE " + temp.resolve("saved"));
         try (Splashdam splashdam =
                 Splashdam.open(temp.resolve("data"), Map.of("group.initial.rebalance.delay.ms", "0"))) {
-            assertThat(command("reset FILE --execute").exitCode()).isEqualTo(5);
+            assertThat(command("reset --application-id p-sum --execute").exitCode())
+                    .isEqualTo(5);
             String bootstrap = splashdam.listen(0);
             place = "--bootstrap " + bootstrap + " --set state.dir=" + temp.resolve("none");
             for (LogClient log :
@@ -379,7 +323,7 @@ class ResetIT {
                 }
                 log.close();
             }
-            ok("reset FILE --execute");
+            ok("rollback FILE " + temp.resolve("saved") + " --execute");
         }
     }
 
@@ -417,7 +361,7 @@ class ResetIT {
                         Map.of(new TopicPartition("words", 0), new OffsetAndMetadata(99)), member.groupMetadata());
             }
 
-            assertThat(ok("reset FILE --execute").out()).contains("p-sum-words-repartition");
+            assertThat(ok("reset --application-id p-sum --execute").out()).contains("p-sum-word-counts-changelog");
             assertThatThrownBy(producer::commitTransaction).isInstanceOf(KafkaException.class);
             producer.close(Duration.ZERO);
             assertThat(run()).isEqualTo(ONCE);
@@ -437,21 +381,27 @@ class ResetIT {
                 admin.alterConsumerGroupOffsets("p-2", offsets).all().get();
                 producer.initTransactions();
 
-                assertThat(ok("reset FILE --execute").out()).contains("p-db-changelog may belong to");
+                assertThat(run()).isEqualTo(ONCE);
+                assertThat(recalculate("--all")).isEqualTo(ONCE);
 
                 producer.beginTransaction();
                 producer.send(new ProducerRecord<>("p-db-changelog", "key", "value"));
                 producer.commitTransaction();
+                assertThat(admin.listConsumerGroupOffsets("p-2")
+                                .partitionsToOffsetAndMetadata()
+                                .get())
+                        .containsOnlyKeys(offsets.keySet());
             }
         }
     }
 
     private void assertRefused(String message) {
+        String rollback = "rollback FILE " + temp.resolve("saved");
         // The first command loads Kafka's clients, which is slow on a busy machine.
         await().pollDelay(Duration.ZERO)
                 .atMost(Duration.ofMinutes(1))
-                .until(() -> ok("reset FILE").out().contains(message));
-        CommandRun refused = command("reset FILE --execute --timeout-ms 400");
+                .until(() -> ok(rollback).out().contains(message));
+        CommandRun refused = command(rollback + " --execute --timeout-ms 400");
         assertThat(refused.err()).contains(message);
         assertThat(refused.exitCode()).isEqualTo(5);
     }
@@ -471,6 +421,13 @@ class ResetIT {
     private Map<String, Long> run(String... options) throws SQLException {
         sql("DELETE FROM sums");
         ok("run FILE --exit-at-end" + String.join("", options));
+        return rows();
+    }
+
+    /** Does the same with a recalculation. */
+    private Map<String, Long> recalculate(String options) throws SQLException {
+        sql("DELETE FROM sums");
+        ok(("recalculate FILE " + options).trim());
         return rows();
     }
 

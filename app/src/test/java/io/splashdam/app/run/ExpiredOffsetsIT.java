@@ -98,22 +98,6 @@ class ExpiredOffsetsIT {
     }
 
     @Test
-    void serverThatIsEmptiedAfterAResetGetsEachResultOnce() throws Exception {
-        String embedded = "--embedded=" + temp.resolve("data");
-        CommandRun.of("run", file, embedded, "--exit-at-end");
-        assertThat(received).hasSize(10);
-        assertThat(CommandRun.of("reset", file, embedded, "--execute").out())
-                .contains("empty it, or it gets these results twice", "Emptying loses");
-
-        received.clear();
-        Files.move(temp.resolve("out"), temp.resolve("old"));
-
-        assertThat(CommandRun.of("run", file, embedded, "--exit-at-end").exitCode())
-                .isZero();
-        assertThat(received).isEqualTo(Files.readAllLines(temp.resolve("in.json")));
-    }
-
-    @Test
     @Tag("soak")
     void runningConnectorsOutlastTheirTransactionalIds() throws Exception {
         try (Splashdam broker = Splashdam.inMemory(Map.of(

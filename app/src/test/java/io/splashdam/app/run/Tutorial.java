@@ -106,7 +106,7 @@ public final class Tutorial {
         deleteReports.accept(699L);
         Files.writeString(file, right);
         compile();
-        assertThat(awaitExit(startAny("reset" + pipeline + " --to-savepoint saved --execute"), 0))
+        assertThat(awaitExit(startAny("rollback quakes.properties saved " + place + " --execute"), 0))
                 .contains("correct output", "sink periods");
         assertThat(awaitExit(startAny("rescale" + pipeline + " --tasks 12 --execute"), 0))
                 .contains("from 4 to 12");

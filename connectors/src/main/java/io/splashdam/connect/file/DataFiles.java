@@ -171,11 +171,6 @@ public record DataFiles(
     }
 
     @Override
-    public String resetAdvice() {
-        return "it reads its files again; the records of deleted files are lost";
-    }
-
-    @Override
     public boolean hasTextKeys() {
         return true;
     }

@@ -118,13 +118,6 @@ public record DirectoryWatch(
     }
 
     @Override
-    public String resetAdvice() {
-        return done == null
-                ? "it has deleted the files that it has read, so their records are lost"
-                : "move the files in " + done + " back into " + directory + ", or their records are lost";
-    }
-
-    @Override
     public Source open(Map<String, String> committed) throws IOException {
         if (!Files.isDirectory(directory)) {
             throw new IOException("there is no directory " + directory + "; create it, or name another one");

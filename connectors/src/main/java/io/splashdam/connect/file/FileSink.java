@@ -164,12 +164,6 @@ public record FileSink(
     }
 
     @Override
-    public String resetAdvice() {
-        return "rename directory " + directory + " or empty it, or the sink refuses to start."
-                + " Deleting it loses the results whose input is not read again";
-    }
-
-    @Override
     public Sink open(Context context) throws IOException {
         Replacement.Request request = context.replacement();
         return request == null

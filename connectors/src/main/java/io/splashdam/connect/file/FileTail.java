@@ -90,11 +90,6 @@ public record FileTail(
     }
 
     @Override
-    public String resetAdvice() {
-        return "it reads the active file again, but not the rotated ones, whose records are lost";
-    }
-
-    @Override
     public Source open(Map<String, String> committed) throws IOException {
         return new TailSource(this, committed);
     }

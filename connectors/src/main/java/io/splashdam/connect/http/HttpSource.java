@@ -94,9 +94,4 @@ public final class HttpSource implements SourceConnector {
     public String fingerprint() {
         return key == null ? "http requests" : "http requests, key=" + key;
     }
-
-    @Override
-    public String resetAdvice() {
-        return "it cannot receive its requests again, so all records of its topic are lost";
-    }
 }

@@ -147,13 +147,6 @@ public record JdbcSink(
     }
 
     @Override
-    public String resetAdvice() {
-        return "empty table " + table
-                + "; otherwise old rows remain, and a sink that does not replace rows refuses to start."
-                + " Emptying loses the rows of other writers, and those whose input is not read again";
-    }
-
-    @Override
     public Sink open(Context context) throws IOException {
         Replacement.Request request = context.replacement();
         return request == null ? JdbcSinkWriter.open(this, context) : TableReplacement.open(this, request, context);

@@ -121,7 +121,7 @@ final class JdbcSinkWriter implements Sink {
 
     /** Reports a topic that has another id than its offsets, and fails if the sink appends to a table that has rows. */
     private void acceptNewTopic(String topic) throws IOException, SQLException {
-        String message = "Topic " + topic + " was deleted and created again, or reset; " + id
+        String message = "Topic " + topic + " was deleted and created again, or recalculated; " + id
                 + " writes it from its beginning to table " + sink.table();
         if (!catalog().hasRows()) {
             log.info("{}", message);
@@ -129,7 +129,7 @@ final class JdbcSinkWriter implements Sink {
             log.warn("{}. Existing rows remain unless their keys are written again", message);
         } else {
             throw new IOException("table " + sink.table() + " has rows of an earlier topic " + topic + ", which was"
-                    + " deleted or reset, and they could remain or be inserted twice; empty the table, which loses"
+                    + " deleted or recalculated, and they could remain or be inserted twice; empty the table, which loses"
                     + " all rows that the new topic does not have, or keep its rows with "
                     + claims.statementToForget(id) + " AND topic = '" + topic + "'");
         }

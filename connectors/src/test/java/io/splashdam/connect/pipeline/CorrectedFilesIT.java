@@ -100,7 +100,7 @@ class CorrectedFilesIT extends SavedStateFixture {
     }
 
     private String returnTo(String name) {
-        String report = call(version(""), pipeline -> pipeline.returnToSavepoint(temp.resolve(name)));
+        String report = call(version(""), pipeline -> pipeline.rollback(temp.resolve(name)));
         // The notes of the report are logged as warnings.
         events.list.clear();
         return report;
@@ -197,7 +197,7 @@ class CorrectedFilesIT extends SavedStateFixture {
         call(right, pipeline -> pipeline.savepoint(temp.resolve("saved")));
         run(withoutSink("wrong "), 5);
 
-        assertThat(call(right, pipeline -> pipeline.returnToSavepoint(temp.resolve("saved"))))
+        assertThat(call(right, pipeline -> pipeline.rollback(temp.resolve("saved"))))
                 .contains("correct output out", "5 unread ones", "it skips those that it has not written yet");
         run(right, 0);
 

@@ -3,7 +3,6 @@ package io.splashdam.connect.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.connect.file.FileTail;
@@ -14,11 +13,9 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.PipelinePlan;
 import io.splashdam.pipeline.PipelineSummary;
-import io.splashdam.pipeline.ResetOptions;
-import io.splashdam.pipeline.ResetReport;
+import io.splashdam.pipeline.RecalculateOptions;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KeyValue;
-import io.splashdam.streams.LogCapture;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
@@ -158,19 +155,16 @@ class JavaPipelineIT {
             assertThat(written()).containsExactlyInAnyOrderElementsOf(HOURS);
             assertThat(pipeline.app("locate").store("shops").get("1")).isEqualTo(new Shop("1", "Oslo"));
             assertThat(pipeline.app("hours").store("totals").get("Bern")).isEqualTo(60L);
-            assertFails(pipeline::reset, Reason.CONFLICT, "is running");
+            assertFails(() -> pipeline.recalculate(new RecalculateOptions().all()), Reason.CONFLICT, "is running");
         }
         try (Pipeline pipeline = sales.build(log)) {
-            assertThat(pipeline.reset(new ResetOptions().dryRun()).hasChanges()).isTrue();
             assertThat(pipeline.plan().states())
                     .allMatch(state -> state.outcome().equals("kept"));
 
-            ResetReport report = pipeline.reset(new ResetOptions().application("hours"));
-            assertThat(report.notes()).anyMatch(note -> note.startsWith("sink hours-sink: "));
-            Files.move(temp.resolve("out"), temp.resolve("old"));
+            assertThat(pipeline.recalculate(new RecalculateOptions().all()).parts())
+                    .contains("app.locate", "app.hours", "sink.hours-sink");
 
-            PipelineSummary summary = pipeline.runToEnd();
-            assertThat(summary.application("locate").read()).isZero();
+            assertThat(pipeline.runToEnd().application("hours").read()).isEqualTo(120);
             assertThat(written()).containsExactlyInAnyOrderElementsOf(HOURS);
             assertThat(pipeline.app("hours").store("totals").get("Bern")).isEqualTo(60L);
         }
@@ -178,8 +172,8 @@ class JavaPipelineIT {
 
     @ParameterizedTest
     @CsvSource({"false, 3, 0", "false, 4, 0", "true, 4, 30"})
-    void oldOrdersJoinTheSameRowsInTheFirstRunAndAfterAReset(boolean hasTimes, int partitions, int beforeTheMove)
-            throws Exception {
+    void oldOrdersJoinTheSameRowsInTheFirstRunAndAfterARecalculation(
+            boolean hasTimes, int partitions, int beforeTheMove) throws Exception {
         record Site(String city, long minute) {}
         Files.writeString(temp.resolve("shops.csv"), "id,city,minute\n0,Bern,0\n1,Oslo,0\n0,Rome,60\n");
         var sites = hasTimes
@@ -199,7 +193,7 @@ class JavaPipelineIT {
 
         for (int run = 0; run < 2; run++) {
             try (Pipeline pipeline = sales.build(Embedded.on(splashdam))) {
-                pipeline.reset();
+                pipeline.recalculate(new RecalculateOptions().all());
                 pipeline.runToEnd();
             }
             List<String> cities = new ArrayList<>();
@@ -333,7 +327,7 @@ class JavaPipelineIT {
     }
 
     @Test
-    void aChangedTopologyIsRefusedUntilItIsReset() throws Exception {
+    void aChangedTopologyIsRefusedUntilItIsRecalculated() throws Exception {
         try (Pipeline pipeline = sales().build(Embedded.on(splashdam))) {
             pipeline.runToEnd();
         }
@@ -343,23 +337,9 @@ class JavaPipelineIT {
         try (Pipeline pipeline =
                 Pipeline.builder("sales").application("hours", latest).build(Embedded.on(splashdam))) {
             assertThat(pipeline.plan().refusal()).hasMessageContaining("does not match its state");
-            pipeline.reset();
+            pipeline.recalculate();
             pipeline.runToEnd();
             assertThat(pipeline.app().store("totals").get("Bern")).isEqualTo("Bern".repeat(45));
-        }
-    }
-
-    @Test
-    void resetWarnsOfDeletedInput() throws Exception {
-        Pipeline pipeline = sales().build(Embedded.on(splashdam));
-        try (pipeline) {
-            pipeline.runToEnd();
-        }
-        Broker.of(splashdam).client().deleteRecordsBefore("orders", 0, 1).join();
-
-        try (var log = new LogCapture()) {
-            pipeline.reset();
-            assertThat(log.text()).containsPattern("WARN.*topic orders no longer has its records");
         }
     }
 
@@ -371,9 +351,8 @@ class JavaPipelineIT {
             assertFails(failed::runToEnd, Reason.INCOMPLETE, "sales-hours");
         }
         assertThat(failed.summary().application("hours").dropped()).isPositive();
-        failed.reset();
-        Files.move(temp.resolve("out"), temp.resolve("old"));
         try (Pipeline pipeline = sales().build(Embedded.on(splashdam))) {
+            pipeline.recalculate();
             assertThat(pipeline.runToEnd().application("hours").dropped()).isZero();
         }
     }

@@ -6,8 +6,7 @@ import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
-import io.splashdam.pipeline.ResetOptions;
-import io.splashdam.pipeline.ResetReport;
+import io.splashdam.pipeline.RecalculateOptions;
 import io.splashdam.pipeline.Source;
 import io.splashdam.pipeline.SourceConnector;
 import io.splashdam.pipeline.SourceOutput;
@@ -133,10 +132,11 @@ abstract class LoadFixture {
                 file, IntStream.range(0, 10 * day).mapToObj(id -> id + "," + at).toList(), StandardOpenOption.APPEND);
     }
 
-    ResetReport reset(PipelineBuilder definition, ResetOptions options) throws Exception {
+    /** Lets the next run replay the log. */
+    void recalculate(PipelineBuilder definition) throws Exception {
         try (var log = Splashdam.open(directory.resolve("data"));
                 var pipeline = definition.build(Embedded.on(log))) {
-            return pipeline.reset(options);
+            pipeline.recalculate(new RecalculateOptions().all());
         }
     }
 }

@@ -13,6 +13,7 @@ import io.splashdam.pipeline.PausedPart;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.RecalculateOptions;
 import io.splashdam.pipeline.RejectedRecords;
 import io.splashdam.pipeline.RetriableFailure;
 import io.splashdam.pipeline.Sink;
@@ -253,16 +254,16 @@ class PausedPartsIT {
             pipeline.skip(awaitPaused(pipeline));
             awaitRow("all", "2");
         }
-        assertThat(sumAfterAReset()).isEqualTo("2");
+        assertThat(sumAfterARecalculation()).isEqualTo("2");
 
         functionFailure = null;
-        assertThat(sumAfterAReset()).isEqualTo("15");
+        assertThat(sumAfterARecalculation()).isEqualTo("15");
     }
 
-    private String sumAfterAReset() throws InterruptedException {
+    private String sumAfterARecalculation() throws InterruptedException {
         table.clear();
         try (Pipeline pipeline = shop("a").build(Embedded.on(splashdam))) {
-            pipeline.reset();
+            pipeline.recalculate(new RecalculateOptions().all().allow("sink.table"));
             pipeline.runToEnd();
         }
         return table.get("all");

@@ -182,9 +182,9 @@ class RandomReturnsIT extends SavedStateFixture {
 
     private void returnTo(String name) {
         PipelineBuilder definition = version(false, Interruption.never());
-        Consumer<Pipeline> command = pipeline -> pipeline.returnToSavepoint(temp.resolve(name));
+        Consumer<Pipeline> command = pipeline -> pipeline.rollback(temp.resolve(name));
         if (Kill.after(random.nextInt(80), definition, Embedded.on(broker), command)) {
-            assertThat(call(definition, pipeline -> pipeline.returnToSavepoint(temp.resolve(name))))
+            assertThat(call(definition, pipeline -> pipeline.rollback(temp.resolve(name))))
                     .doesNotContain("sink rows keeps", "sink updates keeps");
         }
     }

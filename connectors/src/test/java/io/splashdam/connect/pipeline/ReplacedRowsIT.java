@@ -175,7 +175,7 @@ class ReplacedRowsIT extends SavedStateFixture {
         call(version.apply(""), pipeline -> pipeline.savepoint(temp.resolve("saved")));
         PipelineBuilder wrong = version.apply("-wrong");
         run(hasSinkSeenWrongVersion ? wrong : wrong.withoutConnectors(), "b", 2);
-        call(version.apply(""), pipeline -> pipeline.returnToSavepoint(temp.resolve("saved")));
+        call(version.apply(""), pipeline -> pipeline.rollback(temp.resolve("saved")));
 
         runToEnd(version.apply("-repaired"));
 

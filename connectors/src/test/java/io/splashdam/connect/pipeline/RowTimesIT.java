@@ -7,13 +7,10 @@ import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
-import io.splashdam.pipeline.ResetOptions;
 import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicWriter;
-import io.splashdam.streams.engine.log.CompactedTopic;
-import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.KStream;
@@ -81,7 +78,7 @@ class RowTimesIT extends LoadFixture {
 
         expectMatches(ORDERS / 100, definition);
 
-        reset(definition, new ResetOptions());
+        recalculate(definition);
         expectMatches(ORDERS / 100, definition, true);
     }
 
@@ -218,13 +215,13 @@ class RowTimesIT extends LoadFixture {
                 }
             }
             if (first == 2 * ORDERS) {
-                reset(definition, new ResetOptions());
-                reset(definition, new ResetOptions());
+                recalculate(definition);
+                recalculate(definition);
             }
             expectMatches((first == 2 * ORDERS ? 2 : 1) * ORDERS / 100, definition);
         }
 
-        reset(definition, new ResetOptions());
+        recalculate(definition);
         expectMatches(starts * ORDERS / 100, definition, true);
     }
 
@@ -233,40 +230,6 @@ class RowTimesIT extends LoadFixture {
     @Tag("soak")
     void otherRowsOfAStartPrecedeTheUnreadEvents(String way, boolean hasOrders, int starts) throws Exception {
         rowsOfAStartPrecedeTheUnreadEvents(way, hasOrders, starts);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"direct, shops", "two joins, owners shops"})
-    void resetSaysHowOldEventsGetACorrectedTable(String way, String topics) throws Exception {
-        Path orders = Files.writeString(directory.resolve("orders.csv"), "id,at,note\n");
-        Path shops = Files.writeString(directory.resolve("shops.csv"), "id,at,note\n");
-        append(orders, ORDERS, 100);
-        append(shops, ORDERS, 200);
-        PipelineBuilder definition = Pipeline.builder("books")
-                .source("orders", FileTail.of(orders).as(CsvLines.of("id")))
-                .source("shops", FileTail.of(shops).as(CsvLines.of("id")))
-                .source("owners", FileTail.of(shops).as(CsvLines.of("id")))
-                .application(
-                        "match",
-                        builder -> builder.withTypes(Event.class).stream(
-                                        "orders", Consumed.of(Event.class).withEventTime(Event::at))
-                                .join(shops(builder, way), (order, shop) -> order)
-                                .to("matches"));
-        expectMatches(ORDERS / 200, definition, true);
-        append(shops, ORDERS + 100, 200);
-
-        assertThat(reset(definition, new ResetOptions()).notes())
-                .singleElement()
-                .asString()
-                .contains(
-                        "add " + topics.replaceAll("\\w+", "ResetOptions.emptyTopic(\"$0\")") + " (",
-                        "source shops: it reads the active file again");
-        expectMatches(ORDERS / 200, definition, true);
-
-        var options = new ResetOptions();
-        List.of(topics.split(" ")).forEach(options::emptyTopic);
-        assertThat(reset(definition, options).notes()).noneMatch(note -> note.contains("old events"));
-        expectMatches(ORDERS / 100, definition, true);
     }
 
     /** The second start finds new shops, and orders for them that are older than those of the first start. */
@@ -331,7 +294,7 @@ class RowTimesIT extends LoadFixture {
             assertThat(pipeline.summary().application("match").written()).isEqualTo(10 + 20 + 30);
         }
 
-        reset(definition, new ResetOptions());
+        recalculate(definition);
         expectMatches(10 + 20 + 30, definition);
     }
 
@@ -366,37 +329,7 @@ class RowTimesIT extends LoadFixture {
         }
         expectMatches(20, definition);
 
-        reset(definition, new ResetOptions());
-        expectMatches(20, definition);
-    }
-
-    /** Version 0.2.0 has not recorded the time of the owners, and they do not change after the upgrade. */
-    @Test
-    void rowsOfAStartFollowRowsWhoseTimeIsNotRecorded() throws Exception {
-        Path shops = Files.writeString(directory.resolve("shops.csv"), "id,at\n");
-        Path owners = Files.writeString(directory.resolve("owners.csv"), "id,at\n");
-        PipelineBuilder definition = Pipeline.builder("books")
-                .source("shops", FileTail.of(shops).as(CsvLines.of("id")))
-                .source("owners", FileTail.of(owners).as(CsvLines.of("id")))
-                .topic("orders", 3)
-                .application(
-                        "match",
-                        builder -> builder.withTypes(Event.class).stream("orders", Consumed.of(Event.class))
-                                .join(shops(builder, "two joins"), (order, shop) -> order)
-                                .to("matches"));
-        appendDay(owners, 2);
-        appendDay(shops, 1);
-        expectMatches(0, definition);
-        appendDay(shops, 2);
-        try (var log = Splashdam.open(directory.resolve("data"));
-                var logClient = Embedded.on(log).unwrap(LogClient.class);
-                var writer = TopicWriter.of(log, "orders", Serdes.String(), Serdes.String())) {
-            CompactedTopic.write(logClient, "books", "books-connect-offsets", Map.of("\trows\towners", ""), 0);
-            for (int id = 0; id < 20; id++) {
-                var unused = writer.write(String.valueOf(id), "{\"at\":null}", System.currentTimeMillis());
-            }
-        }
-
+        recalculate(definition);
         expectMatches(20, definition);
     }
 

@@ -7,7 +7,6 @@ import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
-import io.splashdam.pipeline.ResetOptions;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.KStream;
@@ -75,7 +74,7 @@ class RowsBeforeWindowsIT extends LoadFixture {
         append(shops, 0, 50);
         expectMatches(0, definition);
 
-        reset(definition, new ResetOptions());
+        recalculate(definition);
         expectMatches(0, definition);
     }
 

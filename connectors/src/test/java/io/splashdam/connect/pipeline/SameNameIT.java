@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.pipeline.ConnectSettings;
-import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.reset.SavedStateFixture;
 import java.util.List;
@@ -35,7 +34,9 @@ class SameNameIT extends SavedStateFixture {
 
         expect("out", "abc");
         assertThat(values("out")).hasSize(3 * KEYS);
-        assertThat(call(withSink("a"), Pipeline::reset)).contains("p-a.app-all-changelog");
+        recalculate(withSink("a"));
+        run(withSink("a"), "d", 4);
+        expect("out", "abcd");
     }
 
     @Test

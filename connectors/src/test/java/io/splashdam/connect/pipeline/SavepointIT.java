@@ -10,7 +10,7 @@ import io.splashdam.connect.jdbc.JdbcSink;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.ResetReport;
-import io.splashdam.pipeline.ReturnOptions;
+import io.splashdam.pipeline.RollbackOptions;
 import io.splashdam.pipeline.reset.Kill;
 import io.splashdam.pipeline.reset.SavedStateFixture;
 import io.splashdam.streams.KeyValue;
@@ -57,7 +57,7 @@ class SavepointIT extends SavedStateFixture {
     }
 
     private ResetReport restore(Pipeline pipeline) {
-        return pipeline.returnToSavepoint(temp.resolve("saved"));
+        return pipeline.rollback(temp.resolve("saved"));
     }
 
     private void saveAndGoWrong() throws InterruptedException {
@@ -80,12 +80,11 @@ class SavepointIT extends SavedStateFixture {
         deleteInput(KEYS);
         assertThat(call(
                         version(""),
-                        pipeline -> pipeline.returnToSavepoint(temp.resolve("saved"), new ReturnOptions().dryRun())))
+                        pipeline -> pipeline.rollback(temp.resolve("saved"), new RollbackOptions().dryRun())))
                 .contains("correct output out", "skip records between");
         for (int steps = 0; Kill.after(steps, version(""), Embedded.on(broker), this::restore); steps++) {
             if (steps == 10) {
-                assertThatThrownBy(() -> run(version(""), "c", 3))
-                        .hasMessageContaining("repeat `pipeline.returnToSavepoint(");
+                assertThatThrownBy(() -> run(version(""), "c", 3)).hasMessageContaining("repeat `pipeline.rollback(");
             }
         }
         expect("out", "a");
@@ -115,9 +114,9 @@ class SavepointIT extends SavedStateFixture {
     }
 
     @Test
-    void aResetAndARescaleAreUndone() throws Exception {
+    void aRecalculationAndARescaleAreUndone() throws Exception {
         saveAndGoWrong();
-        call(version(""), Pipeline::reset);
+        recalculate(version(""));
         call(version(""), this::restore);
         expect("out", "a");
         call(version(""), pipeline -> pipeline.rescale(3));

@@ -232,20 +232,6 @@ class RecalculationIT {
     }
 
     @Test
-    void resetAfterAnExpiryIsNotSilent() throws Exception {
-        run(program(SPLIT));
-        ShopFiles.expire(splashdam, "orders");
-        try (Pipeline pipeline = build(program(SPLIT))) {
-            pipeline.reset();
-        }
-
-        Shop withoutFiles = SPLIT.withLargeCents(0);
-        assertThat(run(program(withoutFiles)).toString()).contains("after records of topic orders had expired");
-        run(program(SPLIT).recalculateOnChange());
-        expectFresh(SPLIT);
-    }
-
-    @Test
     void onlyCopyOfADeletedFileIsNotLostUnasked() throws Exception {
         run(program(SPLIT));
         input.delete("april");
@@ -436,7 +422,7 @@ class RecalculationIT {
         run(program(SPLIT.withFactor(2)));
 
         try (Pipeline pipeline = build(program(SPLIT))) {
-            pipeline.returnToSavepoint(saved);
+            pipeline.rollback(saved);
         }
 
         // Only a table without a key cannot be corrected row by row.

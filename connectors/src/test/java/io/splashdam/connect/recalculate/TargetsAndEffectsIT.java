@@ -11,12 +11,10 @@ import io.splashdam.connect.jdbc.Database;
 import io.splashdam.connect.jdbc.JdbcSink;
 import io.splashdam.connect.jdbc.JdbcTableSource;
 import io.splashdam.pipeline.ConnectSettings;
-import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.Recalculation;
-import io.splashdam.pipeline.ResetOptions;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.kstream.Consumed;
@@ -70,29 +68,6 @@ class TargetsAndEffectsIT {
         assertThatThrownBy(() -> run(named.apply("letters"))).hasMessageContainingAll("app.letters", "foreach");
 
         assertThat(calls.sum()).isEqualTo(2);
-    }
-
-    @Test
-    void resetThatSkipsInputDoesNotReplaceTheTable() throws Exception {
-        run(program(SHOP));
-
-        change(program(SHOP), pipeline -> pipeline.reset(new ResetOptions().toLatest()));
-
-        assertThat(run(program(SHOP).recalculateOnChange()).differences())
-                .extracting(Difference::part)
-                .containsExactly("sink.revenue-sink");
-        expectFresh(SHOP);
-    }
-
-    @Test
-    void resetCancelsAReplacement() throws Exception {
-        run(program(SHOP));
-        change(program(SHOP.withFactor(2)), Pipeline::recalculate);
-
-        change(program(SHOP), pipeline -> pipeline.reset(new ResetOptions().toLatest()));
-
-        run(program(SHOP));
-        expectFresh(SHOP);
     }
 
     @Test

@@ -29,7 +29,7 @@ import org.apache.kafka.common.errors.ApiException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 
-/** Defines the options that {@code reset}, {@code savepoint} and {@code rescale} share, and opens the log of a stopped pipeline for them. */
+/** Defines the options that {@code savepoint}, {@code rollback}, {@code rescale} and {@code reset} share, and opens the log of a stopped pipeline for them. */
 public final class Maintenance {
     private static final int MIN_CLUSTER_TIMEOUT_MS = 1_000;
 

@@ -66,8 +66,8 @@ public final class ProgramCommands {
                         new Recalculate(),
                         new Accept(),
                         new Print(),
-                        new Reset(),
                         new Savepoint(),
+                        new Rollback(),
                         new Rescale(),
                         new Perf())
                 .forEach(root::addSubcommand);
@@ -323,42 +323,11 @@ public final class ProgramCommands {
     }
 
     @Command(
-            name = "reset",
-            sortOptions = false,
-            description = {
-                "Make the stopped pipeline forget its state and process its input again.",
-                "Shows the steps, and takes them with --execute. The topics that the applications write are emptied.",
-                "Tables and files of sinks are never changed. After an edit, use `recalculate` instead.",
-                ""
-            },
-            footerHeading = "%nExamples:%n",
-            footer = {
-                "  ${ROOT-COMMAND-NAME} reset",
-                "  ${ROOT-COMMAND-NAME} reset --reread-sources --execute",
-                "  ${ROOT-COMMAND-NAME} reset --to-savepoint before-v2 --execute"
-            })
-    private final class Reset extends Subcommand {
-        @Mixin
-        private ApplicationOption applications = new ApplicationOption();
-
-        @Mixin
-        private ResetFlags flags = new ResetFlags();
-
-        @Mixin
-        private Maintenance maintenance = new Maintenance();
-
-        @Override
-        void execute() {
-            maintenance.onPipeline(terminal, flags, program.define(maintenance.log()), applications.names());
-        }
-    }
-
-    @Command(
             name = "savepoint",
             sortOptions = false,
             description = {
                 "Copy the state and the offsets of the stopped pipeline to a directory.",
-                "`reset --to-savepoint DIR` returns to this point.",
+                "`rollback DIR` returns to this point.",
                 ""
             },
             footerHeading = "%nExamples:%n",
@@ -374,6 +343,32 @@ public final class ProgramCommands {
         void execute() {
             maintenance.onPipeline(
                     terminal, new SavepointFlags(directory), program.define(maintenance.log()), Set.of());
+        }
+    }
+
+    @Command(
+            name = "rollback",
+            sortOptions = false,
+            description = {
+                "Return the stopped pipeline to the state and the offsets of a savepoint.",
+                "Shows the steps, and takes them with --execute. No output is emptied.",
+                ""
+            },
+            footerHeading = "%nExamples:%n",
+            footer = {"  ${ROOT-COMMAND-NAME} rollback before-v2 --execute"})
+    private final class Rollback extends Subcommand {
+        @Parameters(paramLabel = "DIR", description = "The directory of the command `savepoint`.")
+        private Path directory = Path.of("");
+
+        @Mixin
+        private RollbackFlags flags = new RollbackFlags();
+
+        @Mixin
+        private Maintenance maintenance = new Maintenance();
+
+        @Override
+        void execute() {
+            maintenance.onPipeline(terminal, flags.to(directory), program.define(maintenance.log()), Set.of());
         }
     }
 

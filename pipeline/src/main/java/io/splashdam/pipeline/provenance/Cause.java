@@ -8,7 +8,7 @@ public enum Cause {
     CHANGED(Kind.MIXED),
     /** Rows have changed after events had been joined with them. This is the normal life of a table, so nothing warns of it. */
     NEWER_ROWS(Kind.MIXED),
-    /** A reset or a return to a savepoint has left it to the user to remove old results from the target of a sink. */
+    /** A return to a savepoint has left it to the user to remove old results from the target of a sink. */
     RESET(Kind.MIXED),
     /** The results include something that a recalculation does not remove, such as the events of a deleted file. */
     KEPT(Kind.MIXED),

@@ -11,16 +11,13 @@ import java.util.function.Predicate;
  * Describes what the results of a source, an application or a sink come from. It is stored as JSON, so the names are part of
  * the format. Immutable.
  *
- * @param fingerprint a hash of the code and the settings of its last start, {@link #UNKNOWN} or {@link #RESET}
+ * @param fingerprint a hash of the code and the settings of its last start, or {@link #UNKNOWN}
  * @param writes the topics that it writes, or the target of a sink
  * @param shared those of its topics that have records of an unknown writer, which nothing can write again
  */
 public record Provenance(String fingerprint, Set<String> writes, Set<String> shared, List<Reason> reasons) {
     /** Counts as equal to every fingerprint. */
     public static final String UNKNOWN = "";
-
-    /** Stands for a part that has no results, and has yet to read its inputs from their beginning. */
-    public static final String RESET = "reset";
 
     public Provenance {
         writes = Collections.unmodifiableSet(new TreeSet<>(writes));

@@ -98,14 +98,6 @@ public record ProvenanceLog(LogClient logClient, String pipelineId) {
         }
     }
 
-    /** Deletes the entries with which some sinks would replace their targets. */
-    public void cancelReplacements(Collection<String> keys) {
-        Map<String, String> deletions = read().replacing();
-        deletions.keySet().retainAll(keys);
-        deletions.replaceAll((key, fingerprint) -> "");
-        write(new Entries(Map.of(), deletions));
-    }
-
     /** Changes the entries of some parts. Parts without an entry are left out. */
     public void update(Collection<String> keys, BiFunction<String, Provenance, Provenance> change) {
         Map<String, Provenance> changed = new TreeMap<>();

@@ -214,10 +214,7 @@ final class RecalculationPlan {
         Optional<InputReview> input = review.input(source);
         if (input.isEmpty()) {
             if (review.hasProgress(source)) {
-                addObstacle(
-                        source.name(),
-                        "its topic may be the only copy of its records; "
-                                + source.stage().advice());
+                addObstacle(source.name(), "its topic may be the only copy of its records");
             }
             return;
         }

@@ -96,9 +96,7 @@ final class Review {
         boolean hasChanged = !before.fingerprint().equals(part.fingerprint())
                 && !before.fingerprint().equals(Provenance.UNKNOWN)
                 && !part.fingerprint().equals(Provenance.UNKNOWN);
-        if (before.fingerprint().equals(Provenance.RESET)) {
-            findExpiredInput(part);
-        } else if (hasChanged && hasResults(part)) {
+        if (hasChanged && hasResults(part)) {
             add(part, part.application() != null ? "its code or settings have changed" : "its settings have changed");
         } else if (isTargetRemoved(part)) {
             add(part, Objects.requireNonNull(part.sink()).system() + " has been removed with its earlier results");

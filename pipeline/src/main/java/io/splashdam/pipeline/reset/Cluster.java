@@ -136,19 +136,6 @@ public record Cluster(LogClient logClient) {
         write(ResetMarker.topicOf(id), 0, entries);
     }
 
-    /** Lets the rows of the next start precede all events, as in a fresh run. */
-    void forgetReachedTimes(String id) {
-        deleteKeys(ResetMarker.topicOf(id), key -> key.startsWith(ResetMarker.REACHED));
-    }
-
-    /** Returns the keys in all partitions of a compacted topic. */
-    public List<String> keys(String topic) {
-        return IntStream.range(0, logClient.partitionCount(topic))
-                .boxed()
-                .flatMap(partition -> CompactedTopic.read(logClient, topic, partition).keySet().stream())
-                .toList();
-    }
-
     /** Writes tombstones for the selected keys of a compacted topic. */
     void deleteKeys(String topic, Predicate<String> isSelected) {
         for (int partition = logClient.partitionCount(topic) - 1; partition >= 0; partition--) {

@@ -8,18 +8,16 @@ import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.TopicDefinition;
 import io.splashdam.pipeline.plugin.PluginDefinition;
 import io.splashdam.pipeline.runtime.TableTopics;
-import io.splashdam.state.remedy.Remedy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Reads the cluster, and lists the steps of a reset. Changes nothing. */
 final class Planner {
@@ -51,37 +49,17 @@ final class Planner {
         Set<String> deleted = new HashSet<>();
         plan.journal().deleted().values().forEach(deleted::addAll);
         scope.emptied().stream().filter(topic -> !deleted.contains(topic)).forEach(this::empty);
-        for (ResetStage stage : scope.reset()) {
-            StageApplication application = stage.application();
-            if (application != null) {
-                setOffsets(stage, application);
-                step(
-                        "delete state",
-                        application.stateDirectory().resolve(stage.id()),
-                        "other machines delete theirs at the next start");
-            } else if (stage.kind() == StageKind.SOURCE) {
-                step("read again", stage, "into " + String.join(", ", stage.writes()));
-                Optional.ofNullable(stage.plugin()).ifPresent(this::noteUndeclaredTopics);
-            } else {
-                describeSink(stage);
-            }
-            if (!stage.advice().isEmpty()) {
-                plan.notes().add(stage + ": " + stage.advice());
-            }
+        for (ResetStage stage : scope.applications()) {
+            StageApplication application = Objects.requireNonNull(stage.application());
+            setOffsets(stage, application);
+            step(
+                    "delete state",
+                    application.stateDirectory().resolve(stage.id()),
+                    "other machines delete theirs at the next start");
+            plan.notes()
+                    .add(stage + ": its outputs keep their records unless you add --empty-topic, so their readers get"
+                            + " the results twice; for an application of a pipeline, use `recalculate` instead");
         }
-        scope.unaffected()
-                .forEach(stage -> step(
-                        "keep",
-                        stage,
-                        switch (stage.kind()) {
-                            case SOURCE -> "position and topic stay; " + Remedy.REREAD_SOURCES + " starts it again";
-                            case APPLICATION -> "offsets, state and outputs stay";
-                            case SINK -> "its position stays, so do not empty its target";
-                        }));
-        scope.writtenAgain()
-                .forEach(topic ->
-                        plan.notes().add("topic " + topic + " keeps its records, and gets the new ones after them"));
-        noteKeptRows();
         noteOtherReaders();
         return plan;
     }
@@ -101,11 +79,7 @@ final class Planner {
             if (operation.emptied().contains(topic)) {
                 found.own().add(topic);
             } else if (!operation.kept().contains(topic) && !hasTopology) {
-                throw new PipelineException(
-                        Reason.INVALID,
-                        doubt + "; name the pipeline file, or add --empty-topic or --keep-topic " + topic);
-            } else {
-                plan.notes().add(doubt + "; it is kept unless you add " + Remedy.emptyTopic(topic));
+                throw new PipelineException(Reason.INVALID, doubt + "; add --empty-topic or --keep-topic " + topic);
             }
         }
         // The user may know better if only the name says that a topic is internal.
@@ -116,7 +90,7 @@ final class Planner {
             if (operation.kept().contains(topic)) {
                 throw new PipelineException(
                         Reason.INVALID,
-                        Remedy.keepTopic(topic) + ": it has the state of " + stage + "; remove the option");
+                        "--keep-topic " + topic + ": it has the state of " + stage + "; remove the option");
             }
             step("delete topic", topic, "internal topic of " + stage.id());
         }
@@ -188,54 +162,6 @@ final class Planner {
             }
         }
         return offsets;
-    }
-
-    /** Kafka Connect records in its status topic which topics a connector has written (KIP-558). */
-    private void noteUndeclaredTopics(PluginDefinition source) {
-        String status = PluginDefinition.groupOfWorkers(source.pipeline()) + "-status";
-        Set<String> keys = topics.contains(status) ? Set.copyOf(cluster.keys(status)) : Set.of();
-        for (String topic : topics) {
-            if (keys.contains("status-topic-" + topic + ":connector-" + source.connector())
-                    && !scope.emptied().contains(topic)) {
-                plan.notes()
-                        .add(source + " has also written topic " + topic
-                                + ", which keeps its records and may get them twice; add it to " + source + ".writes");
-            }
-        }
-    }
-
-    private void describeSink(ResetStage sink) {
-        Set<String> unchanged = new TreeSet<>(sink.reads());
-        unchanged.removeAll(scope.emptied());
-        Set<String> again = new TreeSet<>(sink.reads());
-        again.removeAll(unchanged);
-        step("write again", sink, String.join(", ", again) + "; the reset does not change its target");
-        if (!unchanged.isEmpty()) {
-            plan.notes().add(sink + " does not write " + unchanged + " again; keep these records in its target");
-        }
-    }
-
-    /** Only the user knows whether a later row is a change, or the correction of an error. */
-    private void noteKeptRows() {
-        Set<String> kept = new TreeSet<>();
-        scope.reset().stream()
-                .flatMap(stage -> Stream.ofNullable(stage.application()))
-                .forEach(application -> kept.addAll(application.loadedRows()));
-        kept.removeIf(topic -> scope.emptied().contains(topic) || !topics.contains(topic));
-        if (!kept.isEmpty() && !operation.start().equals(Start.END)) {
-            String losses = scope.all().stream()
-                    .filter(stage -> stage.kind() == StageKind.SOURCE
-                            && stage.writes().stream().anyMatch(kept::contains))
-                    .map(source -> source + ": " + source.advice())
-                    .collect(Collectors.joining("; "));
-            plan.notes()
-                    .add("old events do not see the later rows of " + String.join(", ", kept)
-                            + "; to give them all rows, as after a correction, add "
-                            + kept.stream()
-                                    .map(topic -> Remedy.emptyTopic(topic).toString())
-                                    .collect(Collectors.joining(" "))
-                            + " (" + losses + ")");
-        }
     }
 
     private void noteOtherReaders() {

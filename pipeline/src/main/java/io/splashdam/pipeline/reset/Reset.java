@@ -6,10 +6,8 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.ResetReport;
 import io.splashdam.pipeline.plugin.PluginDefinition;
-import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.Provenance;
 import io.splashdam.pipeline.provenance.ProvenanceLog;
-import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.commit.ProgressTopic;
 import io.splashdam.streams.engine.log.LogClient.Commit;
 import io.splashdam.streams.engine.log.ResetMarker;
@@ -19,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -59,13 +56,13 @@ final class Reset {
                     && !interrupted.emptied().containsKey(topic)
                     && interrupted.deleted().values().stream().noneMatch(own -> own.contains(topic))) {
                 throw new PipelineException(
-                        Reason.NOT_FOUND, Remedy.emptyTopic(topic) + ": there is no such topic; check the name");
+                        Reason.NOT_FOUND, "--empty-topic " + topic + ": there is no such topic; check the name");
             }
         }
         for (String topic : operation.kept()) {
             if (!topics.contains(topic)) {
                 throw new PipelineException(
-                        Reason.NOT_FOUND, Remedy.keepTopic(topic) + ": there is no such topic; check the name");
+                        Reason.NOT_FOUND, "--keep-topic " + topic + ": there is no such topic; check the name");
             }
         }
         this.scope = scope();
@@ -83,16 +80,11 @@ final class Reset {
     private Scope scope() {
         Set<String> emptied = new TreeSet<>(operation.emptied());
         emptied.addAll(interrupted.emptied().keySet());
-        if (operation.rereadsSources()) {
-            stages.stream()
-                    .filter(stage -> stage.kind() == StageKind.SOURCE)
-                    .forEach(source -> emptied.addAll(source.writes()));
-        }
         for (String topic : operation.kept()) {
             if (emptied.contains(topic)) {
                 throw new PipelineException(
                         Reason.INVALID,
-                        Remedy.keepTopic(topic)
+                        "--keep-topic " + topic
                                 + ": another option or an unfinished reset empties it; remove the option");
             }
         }
@@ -103,7 +95,7 @@ final class Reset {
                         || ids.contains(stage.id())
                         || (interrupted.deleted().containsKey(stage.id()) && !canKeepState(cluster.marker(stage.id()))))
                 .toList();
-        return new Scope(stages, selected, emptied, operation.kept());
+        return new Scope(stages, selected, emptied);
     }
 
     /** An unfinished rescale or return to a savepoint can still be completed, with the state. */
@@ -146,11 +138,9 @@ final class Reset {
     }
 
     private void change(Plan plan) {
-        if (operation.isRecalculation()) {
-            plan.offsets().keySet().forEach(cluster::forgetReachedTimes);
-        } else {
-            plan.offsets().keySet().forEach(cluster::keepReachedTimes);
-            forgetProvenance(plan);
+        plan.offsets().keySet().forEach(cluster::keepReachedTimes);
+        if (!operation.isRecalculation()) {
+            forgetDifferences();
         }
         scope.reset().stream()
                 .flatMap(stage -> Stream.ofNullable(stage.plugin()))
@@ -170,29 +160,12 @@ final class Reset {
         });
     }
 
-    /** The user has chosen where the applications start. Only the user knows whether the targets of sinks are emptied. */
-    private void forgetProvenance(Plan plan) {
-        String fingerprint = operation.start().equals(Start.BEGINNING) ? Provenance.RESET : Provenance.UNKNOWN;
-        Map<String, StageKind> kinds =
-                scope.reset().stream().collect(Collectors.toMap(Object::toString, ResetStage::kind));
-        var kept = new io.splashdam.pipeline.provenance.Reason(
-                repeatsAllInput(plan) ? Cause.RESET : Cause.KEPT,
-                "its target still has the results from before a reset, unless it was emptied");
-        var provenanceLog = new ProvenanceLog(cluster.logClient(), request.pipelineId());
-        provenanceLog.cancelReplacements(kinds.keySet());
-        provenanceLog.update(
-                kinds.keySet(),
-                (key, entry) -> kinds.get(key) == StageKind.SINK
-                        ? Provenance.of(Provenance.UNKNOWN, entry.writes()).with(kept)
-                        : Provenance.of(fingerprint, entry.writes()));
-    }
-
-    /** Otherwise the targets of the sinks can be the only copy of some results, and the new results must not replace them. */
-    private boolean repeatsAllInput(Plan plan) {
-        return scope.reset().stream().noneMatch(stage -> stage.kind() == StageKind.SOURCE)
-                && plan.offsets().values().stream()
-                        .flatMap(offsets -> offsets.values().stream())
-                        .allMatch(offset -> offset == 0);
+    /** {@code splashdam run} treats a single application as a pipeline with the same id, and records its differences. */
+    private void forgetDifferences() {
+        new ProvenanceLog(cluster.logClient(), request.pipelineId())
+                .update(
+                        scope.reset().stream().map(Object::toString).toList(),
+                        (key, entry) -> Provenance.of(Provenance.UNKNOWN, entry.writes()));
     }
 
     /** The keys of Kafka Connect's offsets are JSON arrays that begin with the name of the connector. */

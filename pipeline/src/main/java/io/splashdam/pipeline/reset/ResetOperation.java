@@ -1,18 +1,18 @@
 package io.splashdam.pipeline.reset;
 
-import io.splashdam.pipeline.ResetOptions;
 import io.splashdam.pipeline.ResetReport;
 import java.util.Set;
 
 /**
- * Describes a reset. {@link ResetOptions} explains the choices.
+ * Describes a reset. It is a step of a recalculation, or the command for an application without a pipeline.
  *
+ * @param emptied the topics that are deleted and created again
+ * @param kept the topics that are not internal, although their names say so
  * @param isRecalculation true if the reset is a step of a recalculation, which has chosen all applications and topics
  */
 public record ResetOperation(
         Set<String> applications,
         Start start,
-        boolean rereadsSources,
         Set<String> emptied,
         Set<String> kept,
         boolean isDryRun,
@@ -20,7 +20,7 @@ public record ResetOperation(
         implements Operation {
     /** Returns the reset with which a recalculation discards some results. There may be no applications. */
     public static ResetOperation ofRecalculation(Set<String> applications, Set<String> emptied) {
-        return new ResetOperation(applications, Start.BEGINNING, false, emptied, Set.of(), false, true);
+        return new ResetOperation(applications, Start.BEGINNING, emptied, Set.of(), false, true);
     }
 
     @Override

@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * @param id the application id, or the name of a connector
  * @param reads all topics that it reads
  * @param writes the topics that it writes, without the one for dead letters
- * @param advice what the user has to do or know if it is reset; may be empty
  * @param application null for a connector
  * @param plugin null unless it is a connector of Kafka Connect
  */
@@ -32,7 +31,6 @@ public record ResetStage(
         Set<String> reads,
         Set<String> writes,
         @Nullable String deadLetters,
-        String advice,
         @Nullable StageApplication application,
         @Nullable PluginDefinition plugin) {
     public ResetStage(
@@ -41,9 +39,8 @@ public record ResetStage(
             Set<String> reads,
             Set<String> writes,
             @Nullable String deadLetters,
-            String advice,
             @Nullable StageApplication application) {
-        this(kind, id, reads, writes, deadLetters, advice, application, null);
+        this(kind, id, reads, writes, deadLetters, application, null);
     }
 
     /**
@@ -69,9 +66,7 @@ public record ResetStage(
                 reads,
                 Set.of(),
                 null,
-                "without the pipeline file, its outputs keep their records, so their readers get the results twice, and"
-                        + " tables start at the same position as streams; name the file, or add --empty-topic",
-                new StageApplication(Set.of(), Set.of(), Set.of(), null, stateDirectory, true));
+                new StageApplication(Set.of(), Set.of(), null, stateDirectory, true));
     }
 
     /** Adds the outputs that an application with an unknown topology has announced to its readers. */
@@ -85,7 +80,7 @@ public record ResetStage(
                 cluster.logClient(), summary -> summary.id().equals(id));
         Set<String> outputs =
                 announced.stream().flatMap(summary -> summary.topics("outputs")).collect(Collectors.toSet());
-        return new ResetStage(kind, id, reads, outputs, null, advice, application);
+        return new ResetStage(kind, id, reads, outputs, null, application);
     }
 
     /** Returns true for its outputs, and for the topic of its dead letters. */

@@ -1,14 +1,11 @@
 package io.splashdam.pipeline.reset;
 
 import io.splashdam.pipeline.SinkConnector;
-import io.splashdam.pipeline.SourceConnector;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.plugin.PluginDefinition;
-import io.splashdam.pipeline.runtime.LoadPlan;
 import io.splashdam.state.StoreSpec;
-import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.app.FoundSources;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.ExchangeMode;
@@ -24,7 +21,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -41,8 +37,7 @@ public final class ResetStages {
         List<ResetStage> stages = new ArrayList<>();
         parts.connectors().forEach(connector -> stages.add(of(connector)));
         parts.plugins().forEach(plugin -> stages.add(of(plugin, topics)));
-        var load = new LoadPlan(parts, false);
-        parts.applications().forEach(application -> stages.add(of(application, load, topics, logClient)));
+        parts.applications().forEach(application -> stages.add(of(application, topics, logClient)));
         stages.sort(Comparator.comparing(ResetStage::kind));
         return stages;
     }
@@ -89,47 +84,20 @@ public final class ResetStages {
     private static ResetStage of(ConnectorDefinition connector) {
         Set<String> topics = Set.copyOf(connector.topics());
         String letters = connector.settings().deadLetterTopic();
-        SourceConnector source = connector.source();
-        return source != null
-                ? new ResetStage(
-                        StageKind.SOURCE, connector.name(), Set.of(), topics, letters, source.resetAdvice(), null)
-                : new ResetStage(
-                        StageKind.SINK,
-                        connector.name(),
-                        topics,
-                        Set.of(),
-                        letters,
-                        Objects.requireNonNull(connector.sink()).resetAdvice(),
-                        null);
+        return connector.source() != null
+                ? new ResetStage(StageKind.SOURCE, connector.name(), Set.of(), topics, letters, null)
+                : new ResetStage(StageKind.SINK, connector.name(), topics, Set.of(), letters, null);
     }
 
     private static ResetStage of(PluginDefinition plugin, Set<String> existing) {
         Set<String> topics = Set.copyOf(plugin.topicsAmong(existing));
         return plugin.isSource()
-                ? new ResetStage(
-                        StageKind.SOURCE,
-                        plugin.name(),
-                        Set.of(),
-                        topics,
-                        null,
-                        "its offsets are deleted; delete what the plugin keeps elsewhere, such as a replication slot or a schema history."
-                                + " Records that its origin no longer has, such as earlier changes of rows, are lost",
-                        null,
-                        plugin)
+                ? new ResetStage(StageKind.SOURCE, plugin.name(), Set.of(), topics, null, null, plugin)
                 : new ResetStage(
-                        StageKind.SINK,
-                        plugin.name(),
-                        topics,
-                        Set.of(),
-                        plugin.deadLetterTopic(),
-                        "empty its target, including any offsets that the plugin keeps there."
-                                + " This loses the results whose input is not read again",
-                        null,
-                        plugin);
+                        StageKind.SINK, plugin.name(), topics, Set.of(), plugin.deadLetterTopic(), null, plugin);
     }
 
-    private static ResetStage of(
-            PipelineApplication application, LoadPlan load, Set<String> topics, LogClient logClient) {
+    private static ResetStage of(PipelineApplication application, Set<String> topics, LogClient logClient) {
         String id = application.config().applicationId();
         ProcessorTopology topology = application.topology();
         Set<String> internal = new TreeSet<>();
@@ -169,12 +137,7 @@ public final class ResetStages {
                 reads,
                 writes,
                 application.deadLetterTopic(),
-                choosesTopics
-                        ? "the topics that it chooses for each record keep their records unless you add "
-                                + Remedy.emptyTopic("NAME")
-                        : "",
-                new StageApplication(
-                        tables, globals, load.reloadableRows(application), internal, state, choosesTopics));
+                new StageApplication(tables, globals, internal, state, choosesTopics));
     }
 
     private static Stream<String> inputs(SourceNode source, String id, Set<String> topics) {

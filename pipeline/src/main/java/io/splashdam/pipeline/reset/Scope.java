@@ -1,8 +1,5 @@
 package io.splashdam.pipeline.reset;
 
-import io.splashdam.pipeline.PipelineException;
-import io.splashdam.pipeline.PipelineException.Reason;
-import io.splashdam.state.remedy.Remedy;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -14,83 +11,30 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Decides which parts of a pipeline a reset affects. Pure.
- *
- * <p>The outputs of an application that is reset are emptied. Everything that reads or writes an emptied topic is reset
- * too, because it has seen or produced the old records.
+ * Holds the parts of a pipeline that an operation affects: the selected ones, and those that read or write an emptied topic.
+ * Pure.
  */
 public final class Scope {
     private final List<ResetStage> stages;
-    private final Set<String> requested;
-    private final Set<String> kept;
     private final Set<ResetStage> reset;
     private final Set<String> emptied;
 
-    /**
-     * Computes the scope.
-     *
-     * @param requested the topics of {@code --empty-topic}
-     * @param kept the topics of {@code --keep-topic}
-     * @throws PipelineException if an output may also contain input, and the user has not decided about it
-     */
-    Scope(List<ResetStage> stages, Collection<ResetStage> selected, Set<String> requested, Set<String> kept) {
+    Scope(List<ResetStage> stages, Collection<ResetStage> selected, Set<String> emptied) {
         this.stages = stages;
-        this.requested = requested;
-        this.kept = kept;
         this.reset = new HashSet<>(selected);
-        this.emptied = new TreeSet<>(requested);
-        boolean hasGrown = true;
-        while (hasGrown) {
-            hasGrown = addOutputs();
-            for (ResetStage stage : stages) {
-                if (emptied.stream()
-                        .anyMatch(topic ->
-                                stage.reads().contains(topic) || stage.writes().contains(topic))) {
-                    hasGrown |= reset.add(stage);
-                }
-            }
-        }
+        this.emptied = new TreeSet<>(emptied);
+        stages.stream()
+                .filter(stage -> Stream.concat(stage.reads().stream(), stage.writes().stream())
+                        .anyMatch(emptied::contains))
+                .forEach(reset::add);
     }
 
     /** Returns the scope of all applications, in which no topic is emptied. */
     public static Scope ofApplications(List<ResetStage> stages) {
-        Set<String> outputs = new HashSet<>();
-        stages.forEach(stage -> {
-            outputs.addAll(stage.writes());
-            Optional.ofNullable(stage.deadLetters()).ifPresent(outputs::add);
-        });
         return new Scope(
                 stages,
                 stages.stream().filter(stage -> stage.application() != null).toList(),
-                Set.of(),
-                outputs);
-    }
-
-    private boolean addOutputs() {
-        int before = emptied.size();
-        for (ResetStage stage : reset()) {
-            stage.writes().stream()
-                    .filter(topic -> !kept.contains(topic))
-                    .sorted()
-                    .forEach(this::empty);
-            String letters = stage.deadLetters();
-            if (letters != null && !kept.contains(letters) && writers(letters).allMatch(reset::contains)) {
-                emptied.add(letters);
-            }
-        }
-        return emptied.size() > before;
-    }
-
-    private void empty(String topic) {
-        if (!requested.contains(topic) && mayHaveInput(topic)) {
-            throw new PipelineException(
-                    Reason.INVALID,
-                    "topic " + topic + " has results, but may also have the only copy of some input;"
-                            + " add " + Remedy.emptyTopic(topic)
-                            + ", which loses the input that no source reads again, or " + Remedy.keepTopic(topic)
-                            + ", whose readers then get the results twice");
-        }
-        emptied.add(topic);
+                Set.of());
     }
 
     /** Returns true if a source writes the topic, or if it is part of a loop, which something else has to feed. */

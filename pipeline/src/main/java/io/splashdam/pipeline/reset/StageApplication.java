@@ -9,14 +9,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param tables the inputs that are read as tables, which need all their records
  * @param globals the topics of global stores, which have no offsets
- * @param loadedRows the topics of sources whose rows its joins look up, and that precede all events if they are read again
  * @param internalTopics the names that the topology gives its internal topics; null if the topology is unknown
  * @param hasUnknownOutputs true if the topology is unknown, or chooses a topic for each record
  */
 public record StageApplication(
         Set<String> tables,
         Set<String> globals,
-        Set<String> loadedRows,
         @Nullable Set<String> internalTopics,
         Path stateDirectory,
         boolean hasUnknownOutputs) {}

@@ -1,5 +1,5 @@
 /**
- * Resets a pipeline or an application (ADR 70). Used by the caller's thread.
+ * Resets the parts of a recalculation, or an application without a pipeline (ADRs 70 and 211). Used by the caller's thread.
  *
  * <pre>
  *   ResetOperation ─► Scope: what is affected ─► Planner reads the cluster ─► Plan ─► Reset

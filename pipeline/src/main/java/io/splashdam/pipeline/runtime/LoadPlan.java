@@ -1,7 +1,6 @@
 package io.splashdam.pipeline.runtime;
 
 import io.splashdam.pipeline.definition.ConnectorDefinition;
-import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.plugin.PluginDefinition;
 import io.splashdam.pipeline.runtime.RecordPaths.Step;
@@ -177,13 +176,6 @@ public final class LoadPlan {
     /** Returns true if events can be older than the rows that are loaded before them. */
     boolean hasOldEvents() {
         return !timed.isEmpty() || !copies.isEmpty();
-    }
-
-    /** Returns the {@link #rows} of sources that an application looks up, and that precede all events if they are loaded again. */
-    public Set<String> reloadableRows(PipelineApplication app) {
-        Set<String> own = new TreeSet<>(rows);
-        own.removeIf(topic -> ofPlugins.contains(topic) || !paths.isLookedUpBy(topic, app));
-        return own.stream().filter(topic -> canMark(topic, own)).collect(Collectors.toSet());
     }
 
     /** Groups topics so that the rows of a table are written before the records that look them up. */

@@ -188,13 +188,6 @@ final class RecordPaths {
         return passed(byTopic).stream().anyMatch(step -> step.mayJoin() && affected.contains(step));
     }
 
-    /** Returns true if an application joins other records with a table that depends on a topic, and that is not global. */
-    boolean isLookedUpBy(String table, PipelineApplication app) {
-        Set<Step> passed = passed(table);
-        return affected(table).stream()
-                .anyMatch(step -> step.app.equals(app) && step.mayJoin() && !passed.contains(step));
-    }
-
     /** Returns the other inputs of the pipeline on which the joins and processors that a topic passes depend. */
     List<Step> lookedUp(String topic) {
         List<Step> joins = passed(topic).stream().filter(Step::mayJoin).toList();

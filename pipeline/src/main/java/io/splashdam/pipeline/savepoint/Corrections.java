@@ -56,7 +56,7 @@ final class Corrections {
     /**
      * Returns a list of the rows that cannot be corrected, or an empty text.
      *
-     * @param isSameTopic false if the topic has been created again, as by a reset
+     * @param isSameTopic false if the topic has been created again, as by a recalculation
      */
     String write(boolean isSameTopic, long savedAtMs) {
         List<Long> savedEnds = output.ends();

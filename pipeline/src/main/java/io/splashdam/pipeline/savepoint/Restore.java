@@ -56,7 +56,7 @@ final class Restore {
 
     private final Cluster cluster;
     private final Request request;
-    private final ReturnOperation operation;
+    private final RollbackOperation operation;
     private final Scope scope;
     private final Copier copier;
     private final Manifest manifest;
@@ -69,7 +69,7 @@ final class Restore {
     /** The sinks whose targets can keep results of the undone version. */
     private final Set<String> uncorrected = new TreeSet<>();
 
-    Restore(Request request, ReturnOperation operation) {
+    Restore(Request request, RollbackOperation operation) {
         Path directory = operation.directory();
         if (!Files.isDirectory(directory)) {
             throw new PipelineException(
@@ -101,7 +101,7 @@ final class Restore {
         try (Stopped stopped = new Stopped(request, scope.applications())) {
             if (operation.isDryRun()) {
                 plan();
-                stopped.running().forEach(name -> report.note(name + " is running; stop it before the reset"));
+                stopped.running().forEach(name -> report.note(name + " is running; stop it before the rollback"));
             } else {
                 stopped.await();
                 stopped.fence();
@@ -169,7 +169,7 @@ final class Restore {
                     Reason.INVALID,
                     "topic " + topic + " has results since the savepoint, but may also have input; add "
                             + Remedy.skipTopic(topic) + ", which loses that input, or "
-                            + Remedy.keepTopicOnReturn(topic) + ", whose readers then get the results twice");
+                            + Remedy.keepTopic(topic) + ", whose readers then get the results twice");
         }
         changed.put(topic, output);
         if (output.content() != null) {
@@ -188,7 +188,7 @@ final class Restore {
                 scope.unaffected().stream().anyMatch(sink -> sink.reads().contains(topic));
         if (output.content() != null || output.unread() != null || hasSink) {
             report.note("what other producers have written to topic " + topic
-                    + " since the savepoint is undone too, unless you add " + Remedy.keepTopicOnReturn(topic));
+                    + " since the savepoint is undone too, unless you add " + Remedy.keepTopic(topic));
         }
     }
 
@@ -245,8 +245,7 @@ final class Restore {
                         .orElse("")
                 : "topic " + topic + " has been deleted since the savepoint, or is in another cluster";
         if (!problem.isEmpty()) {
-            throw new PipelineException(
-                    Reason.CONFLICT, problem + "; use a later savepoint, or " + Remedy.RESET_AND_LOSSES);
+            throw new PipelineException(Reason.CONFLICT, problem + "; use a later savepoint, or " + Remedy.START_AGAIN);
         }
     }
 

@@ -149,11 +149,10 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
             log.warn(
                     "Source {} has no position and starts from its beginning, but topic {} is not empty. If the source"
                             + " or its pipeline was renamed, the topic gets its records twice; in that case use"
-                            + " {}, which loses the records that the sources cannot"
-                            + " read again",
+                            + " {}",
                     name,
                     topic,
-                    Remedy.RESET_SOURCES.toString());
+                    Remedy.reread(name).toString());
         }
         topicId = logClient.topicId(topic);
         Map<String, String> valid = offsets.validFor(topic, topicId, committed);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
-import io.splashdam.pipeline.ResetOptions;
 import io.splashdam.pipeline.reset.Kill;
 import io.splashdam.pipeline.reset.SavedStateFixture;
 import io.splashdam.streams.embedded.Embedded;
@@ -19,20 +18,18 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows the remedies that messages name for a program and for Java. {@code ResetIT} in {@code app} does so for the tool. */
 class RemediesIT extends SavedStateFixture {
     private String address = "";
 
     @Test
-    void aProgramIsToldItsOwnReset() throws Exception {
+    void aProgramIsToldItsOwnCommand() throws Exception {
         run(windows(1), "a", 1);
         assertThat(execute(windows(2), "run", 5))
-                .contains("this program's `reset --execute`")
+                .contains("this program's `recalculate`")
                 .doesNotContain("splashdam reset");
-        execute(windows(2), "reset --execute", 0);
+        execute(windows(2), "recalculate", 0);
         execute(windows(2), "run", 0);
     }
 
@@ -41,22 +38,11 @@ class RemediesIT extends SavedStateFixture {
         run(windows(1), "a", 1);
         execute(windows(2), "plan", 5);
         assertThatThrownBy(() -> run(windows(2), "b", 2))
-                .hasMessageContainingAll("`pipeline.reset()`", "splashdam reset --application-id ID");
-        call(windows(2), Pipeline::reset);
+                .hasMessageContainingAll("`pipeline.recalculate()`", "splashdam reset --application-id ID");
+        try (Pipeline pipeline = windows(2).build(Embedded.on(broker))) {
+            assertThat(pipeline.recalculate().parts()).containsExactly("app.a");
+        }
         run(windows(2), "c", 3);
-    }
-
-    @Test
-    void anOptionIsAFlagOrAMethod() {
-        PipelineBuilder loop =
-                pipeline(builder -> in(builder).filter((key, value) -> false).to("in"));
-        assertThatThrownBy(() -> call(loop, Pipeline::reset))
-                .hasMessageContaining("add ResetOptions.emptyTopic(\"in\")")
-                .hasMessageNotContaining("--");
-        assertThat(call(loop, pipeline -> pipeline.reset(new ResetOptions().emptyTopic("in"))))
-                .contains("empty topic in");
-        assertThat(execute(loop, "reset --execute", 2)).contains("add --empty-topic in");
-        execute(loop, "reset --execute --empty-topic in", 0);
     }
 
     @Test
@@ -105,8 +91,7 @@ class RemediesIT extends SavedStateFixture {
                 pipeline(builder -> in(builder).deduplicate(Duration.ofDays(1)).to("out"));
 
         assertThat(execute(unique, "run", 0)).doesNotContain("--close-windows");
-        execute(unique, "reset --execute", 0);
-        assertThat(execute(windows(1), "run", 0)).contains("--close-windows");
+        assertThat(execute(windows(1), "recalculate", 0)).contains("--close-windows");
     }
 
     @Test
@@ -114,22 +99,11 @@ class RemediesIT extends SavedStateFixture {
         assertThat(execute(
                         windows(1),
                         3,
-                        "reset",
+                        "rollback",
+                        "saved",
                         "--embedded",
                         temp.resolve("none").toString()))
                 .contains("run this program once", "--bootstrap");
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "--skip-topic t",
-                "--to-savepoint s --empty-topic t",
-                "--to-savepoint s --reread-sources",
-                "--to-savepoint s --application-id a"
-            })
-    void flagsWithoutEffectAreRefused(String flags) {
-        assertThat(execute(windows(1), "reset " + flags, 2)).contains("has no effect for");
     }
 
     private String threads(PipelineBuilder definition) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.RecalculateOptions;
 import io.splashdam.pipeline.ResetReport;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
@@ -89,6 +90,13 @@ public abstract class SavedStateFixture {
     protected String call(PipelineBuilder definition, Function<Pipeline, ResetReport> command) {
         try (Pipeline pipeline = definition.build(Embedded.on(broker))) {
             return command.apply(pipeline).toString();
+        }
+    }
+
+    /** Lets the next run begin with empty state. */
+    protected void recalculate(PipelineBuilder definition) {
+        try (Pipeline pipeline = definition.build(Embedded.on(broker))) {
+            pipeline.recalculate(new RecalculateOptions().all());
         }
     }
 

@@ -1,7 +1,6 @@
 package io.splashdam.pipeline.reset;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -12,41 +11,30 @@ import org.junit.jupiter.api.Test;
 /** Checks which topics and stages a reset claims. */
 class ScopeTest {
     private static final ResetStage SOURCE =
-            new ResetStage(StageKind.SOURCE, "in", Set.of(), Set.of("raw"), "bad", "", null);
+            new ResetStage(StageKind.SOURCE, "in", Set.of(), Set.of("raw"), "bad", null);
     private static final ResetStage CLEAN = application("clean", "raw", "mid");
     private static final ResetStage SUM = application("sum", "mid", "sums");
     private static final ResetStage ARCHIVE =
-            new ResetStage(StageKind.SINK, "archive", Set.of("raw"), Set.of(), null, "", null);
+            new ResetStage(StageKind.SINK, "archive", Set.of("raw"), Set.of(), null, null);
     private static final List<ResetStage> ALL = List.of(SOURCE, CLEAN, SUM, ARCHIVE);
 
     @Test
-    void everythingDownstreamIsReset() {
-        Scope scope = new Scope(ALL, List.of(CLEAN), Set.of(), Set.of());
+    void anEmptiedTopicResetsItsWritersAndReaders() {
+        Scope scope = new Scope(ALL, List.of(SUM), Set.of("mid", "sums"));
 
         assertThat(scope.reset()).containsExactly(CLEAN, SUM);
-        assertThat(scope.emptied()).containsExactly("mid", "sums");
         assertThat(scope.writtenAgain())
                 .as("dead letters that the source writes too")
                 .containsExactly("bad");
     }
 
     @Test
-    void anEmptiedTopicResetsItsWritersAndReaders() {
-        assertThat(new Scope(ALL, List.of(SUM), Set.of("mid"), Set.of()).reset())
-                .containsExactly(CLEAN, SUM);
-        assertThat(new Scope(ALL, List.of(), Set.of("raw"), Set.of()).emptied())
-                .containsExactly("bad", "mid", "raw", "sums");
-    }
+    void theTopicsOfLoopsAndSourcesMayHaveInput() {
+        Scope scope = Scope.ofApplications(List.of(SOURCE, SUM, application("back", "sums", "mid")));
 
-    @Test
-    void aTopicThatMayHaveInputIsNotEmptiedByDefault() {
-        ResetStage back = application("back", "sums", "mid");
-        ResetStage mixed = application("mixed", "other", "raw");
-
-        assertThatThrownBy(() -> new Scope(List.of(SUM, back), List.of(back), Set.of(), Set.of()))
-                .hasMessageContaining("keepTopic(\"mid\")");
-        assertThatThrownBy(() -> new Scope(List.of(SOURCE, mixed), List.of(mixed), Set.of(), Set.of()))
-                .hasMessageContaining("emptyTopic(\"raw\")");
+        assertThat(List.of("raw", "mid", "sums", "other"))
+                .filteredOn(scope::mayHaveInput)
+                .containsExactly("raw", "mid", "sums");
     }
 
     @Test
@@ -93,7 +81,7 @@ class ScopeTest {
     }
 
     private static ResetStage application(String id, String input, String output) {
-        var application = new StageApplication(Set.of(), Set.of(), Set.of(), Set.of(), Path.of("state"), false);
-        return new ResetStage(StageKind.APPLICATION, id, Set.of(input), Set.of(output), "bad", "", application);
+        var application = new StageApplication(Set.of(), Set.of(), Set.of(), Path.of("state"), false);
+        return new ResetStage(StageKind.APPLICATION, id, Set.of(input), Set.of(output), "bad", application);
     }
 }

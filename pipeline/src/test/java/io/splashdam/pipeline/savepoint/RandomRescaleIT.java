@@ -7,7 +7,7 @@ import io.splashdam.broker.process.Soak;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.RescaleOptions;
-import io.splashdam.pipeline.ReturnOptions;
+import io.splashdam.pipeline.RollbackOptions;
 import io.splashdam.pipeline.reset.Kill;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
@@ -162,9 +162,9 @@ class RandomRescaleIT {
         }
         undone.addAll(places.get());
         before.forEach(undone::remove);
-        ReturnOptions back = new ReturnOptions();
+        RollbackOptions back = new RollbackOptions();
         program.topics().stream().filter(topic -> topic.startsWith("own")).forEach(back::skipTopic);
-        repeat(definition, broker, random, pipeline -> pipeline.returnToSavepoint(saved, back));
+        repeat(definition, broker, random, pipeline -> pipeline.rollback(saved, back));
     }
 
     /** Kills a command again and again, each time some steps later, until it finishes. */

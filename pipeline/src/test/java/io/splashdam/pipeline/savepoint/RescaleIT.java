@@ -86,7 +86,7 @@ class RescaleIT extends SavedStateFixture {
         run(withUnnamedStore(2), "c", 3);
         expect("out", "abc");
 
-        call(withUnnamedStore(1), pipeline -> pipeline.returnToSavepoint(temp.resolve("saved")));
+        call(withUnnamedStore(1), pipeline -> pipeline.rollback(temp.resolve("saved")));
         run(withUnnamedStore(1), "d", 4);
         expect("out", "abcd");
 
@@ -94,7 +94,7 @@ class RescaleIT extends SavedStateFixture {
         run(withUnnamedStore(3), "e", 5);
         expect("out", "abcde");
 
-        call(withUnnamedStore(3), Pipeline::reset);
+        recalculate(withUnnamedStore(3));
         assertThat(Embedded.on(broker).unwrap(LogClient.class).topics())
                 .noneMatch(topic -> topic.contains("STATE-STORE"));
         run(withUnnamedStore(3), "f", 6);
@@ -172,7 +172,7 @@ class RescaleIT extends SavedStateFixture {
         assertThat(TopicReader.latest(broker, "counts", TEXT, TEXT))
                 .containsEntry("abcd", "" + KEYS)
                 .containsEntry("abc", "0");
-        assertThat(call(definition, Pipeline::reset)).contains("rescale it again");
+        recalculate(definition);
         run(definition, "e", 5);
         expect("out", "abcde");
     }
@@ -317,7 +317,7 @@ class RescaleIT extends SavedStateFixture {
         run(version.apply(4), "c", 3);
         expect("out", "abc");
 
-        call(version.apply(4), Pipeline::reset);
+        recalculate(version.apply(4));
         Function<Duration, PipelineBuilder> delayed =
                 time -> pipeline(builder -> concat(in(builder).delay(time)));
         try (Pipeline pipeline = delayed.apply(Duration.ofMillis(1)).build(Embedded.on(broker))) {

@@ -79,7 +79,7 @@ final class KeyCheck {
     private StateException otherKind(String found) {
         return new StateException("The changelog of store " + store.name() + " contains " + found
                 + ", but the topology now has a " + name(store.shape().kind())
-                + " with this name. Let the store start empty with another name, or use " + Remedy.RESET_AND_LOSSES);
+                + " with this name. Let the store start empty with another name, or use " + Remedy.START_AGAIN);
     }
 
     private static String name(StoreShape.Kind kind) {

@@ -4,30 +4,23 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Holds a part of a message in a form for each {@link Audience}, as in {@code "use " + Remedy.RESET}. The form is chosen when
+ * Holds a part of a message in a form for each {@link Audience}, as in {@code "use " + Remedy.ACCEPT}. The form is chosen when
  * the message is written, so do not keep the text in a constant. Immutable.
  */
 public record Remedy(String tool, String program, String java) {
-    /** Names the reset of a whole pipeline. */
-    public static final Remedy RESET_PIPELINE = command("reset", "reset()");
-
-    /** Names the reset of an application, which may not be a part of a pipeline. */
-    public static final Remedy RESET = RESET_PIPELINE.orWithoutPipeline("reset");
-
-    /** Names the reset together with what it loses. */
-    public static final Remedy RESET_AND_LOSSES =
-            RESET.followedBy(", which deletes all state and results, and reads only the input that retention has kept");
-
-    /** Names the reset after which the sources read their input again. */
-    public static final Remedy RESET_SOURCES =
-            command("reset --reread-sources", "reset(new ResetOptions().rereadSources())");
-
     /** Names the recalculation of the parts whose results differ from those of a fresh run. */
     public static final Remedy RECALCULATE =
             new Remedy("`splashdam recalculate FILE`", "this program's `recalculate`", "`pipeline.recalculate()`");
 
     /** Does the same for an application, which may not be a part of a pipeline. */
-    public static final Remedy RECALCULATE_OR_RESET = RECALCULATE.orWithoutPipeline("reset");
+    public static final Remedy RECALCULATE_OR_RESET = RECALCULATE.orReset();
+
+    /** Names the way to empty state for an application in which nothing may have changed. */
+    public static final Remedy START_AGAIN = new Remedy(
+                    "`splashdam recalculate FILE --all`",
+                    "this program's `recalculate --all`",
+                    "`pipeline.recalculate(new RecalculateOptions().all())`")
+            .orReset();
 
     /** Names the command that keeps such results. */
     public static final Remedy ACCEPT =
@@ -56,8 +49,6 @@ public record Remedy(String tool, String program, String java) {
     /** Precedes {@code key=value}. */
     public static final Remedy SET = new Remedy("", "--set ", "");
 
-    public static final Remedy REREAD_SOURCES = flagOrJava("--reread-sources", "ResetOptions.rereadSources()");
-
     /** Names a recalculation that accepts the obstacles with these names. */
     public static Remedy recalculateAllowing(List<String> names) {
         String flag = "--allow " + String.join(",", names);
@@ -69,10 +60,18 @@ public record Remedy(String tool, String program, String java) {
                 "`pipeline.recalculate(new RecalculateOptions()" + calls + ")`");
     }
 
-    public static Remedy returnToSavepoint(String directory) {
-        String arguments = "reset --to-savepoint " + directory;
-        return command(arguments, "returnToSavepoint(Path.of(" + literal(directory) + "))")
-                .orWithoutPipeline(arguments);
+    /** Names the recalculation in which a source reads its input again. */
+    public static Remedy reread(String source) {
+        return new Remedy(
+                "`splashdam recalculate FILE --reread " + source + "`",
+                "this program's `recalculate --reread " + source + "`",
+                "`pipeline.recalculate(new RecalculateOptions().reread(" + literal(source) + "))`");
+    }
+
+    public static Remedy rollback(String directory) {
+        Remedy remedy = command("rollback " + directory, "rollback(Path.of(" + literal(directory) + "))");
+        return new Remedy("`splashdam rollback FILE " + directory + " --execute`", remedy.program, remedy.java)
+                .inJavaAlso("`splashdam rollback --application-id ID " + directory + " --execute`");
     }
 
     /** @param tasks a number or a placeholder */
@@ -81,20 +80,12 @@ public record Remedy(String tool, String program, String java) {
                 .inJavaAlso("wrap the topology with `new Pipeline(topology, config, connection)`");
     }
 
-    public static Remedy emptyTopic(String topic) {
-        return option("--empty-topic", "ResetOptions.emptyTopic", topic);
-    }
-
     public static Remedy keepTopic(String topic) {
-        return option("--keep-topic", "ResetOptions.keepTopic", topic);
-    }
-
-    public static Remedy keepTopicOnReturn(String topic) {
-        return option("--keep-topic", "ReturnOptions.keepTopic", topic);
+        return option("--keep-topic", "RollbackOptions.keepTopic", topic);
     }
 
     public static Remedy skipTopic(String topic) {
-        return option("--skip-topic", "ReturnOptions.skipTopic", topic);
+        return option("--skip-topic", "RollbackOptions.skipTopic", topic);
     }
 
     public static Remedy keyedStore(String store) {
@@ -144,16 +135,15 @@ public record Remedy(String tool, String program, String java) {
         return flagOrJava(flag + " " + value, method + "(" + literal(value) + ")");
     }
 
-    private Remedy orWithoutPipeline(String arguments) {
-        return inJavaAlso("`splashdam " + arguments + " --application-id ID --execute`");
+    /** A reset has no obstacles that would name its losses, so the message does. */
+    private Remedy orReset() {
+        String reset = "`splashdam reset --application-id ID --execute`, which deletes all state, and reads only the"
+                + " input that retention has kept";
+        return new Remedy(tool + " (without FILE: " + reset + ")", program, java).inJavaAlso(reset);
     }
 
     private Remedy inJavaAlso(String alternative) {
         return new Remedy(tool, program, java + " (without a Pipeline: " + alternative + ")");
-    }
-
-    private Remedy followedBy(String text) {
-        return new Remedy(tool + text, program + text, java + text);
     }
 
     private static String literal(String text) {

@@ -191,19 +191,19 @@ public final class RocksBackend implements StateBackend {
                 && (!spec.isLogged() || spec.shape().isExpiring())) {
             throw new StateException("Store " + spec.name() + " in " + directory + " has used topic "
                     + stored.sourceTopic() + " as its changelog, but the topology no longer does, so the store would"
-                    + " lose its rows. Set topology.optimization to all or reuse.ktable.source.topics again, or reset"
-                    + " the application with " + Remedy.RESET);
+                    + " lose its rows. Set topology.optimization to all or reuse.ktable.source.topics again, or"
+                    + " use " + Remedy.START_AGAIN);
         }
         if (compatibility == StoreFormat.Compatibility.RESTORE_REQUIRED && !spec.isLogged()) {
             throw new StateException("Store " + spec.name() + " in " + directory + " has another retention or layout"
                     + " than in the topology, and no changelog from which it could be built again."
-                    + " Let the store start empty with another name, or use " + Remedy.RESET_AND_LOSSES);
+                    + " Let the store start empty with another name, or use " + Remedy.START_AGAIN);
         }
         if (compatibility == StoreFormat.Compatibility.INCOMPATIBLE) {
             throw new StateException("Store " + spec.name() + " in " + directory + " was " + stored.describe()
                     + ", but the topology now has " + expected.describe()
                     + " with this name. Let the store start empty with another name, or use "
-                    + Remedy.RESET_AND_LOSSES);
+                    + Remedy.START_AGAIN);
         }
         if (expected.losesSourceTopicOf(stored)
                 && spec.shape().equals(StoreShape.KEY_VALUE)

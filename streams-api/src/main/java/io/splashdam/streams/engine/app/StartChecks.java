@@ -120,7 +120,7 @@ public final class StartChecks {
                                     applicationId,
                                     at.getKey(),
                                     keptMs,
-                                    Remedy.RESET_AND_LOSSES));
+                                    Remedy.START_AGAIN));
                 }
             }
         } catch (LogAccessFailure e) {

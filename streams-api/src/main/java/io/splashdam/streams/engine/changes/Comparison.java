@@ -174,7 +174,8 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
             String problem =
                     "has used topic " + before.get(StoreDefinition.INPUTS) + " as its changelog, and would lose"
                             + " its rows. Set topology.optimization to all or reuse.ktable.source.topics again. A table with"
-                            + " versions or a time to live always has its own changelog, and requires " + Remedy.RESET;
+                            + " versions or a time to live always has its own changelog, and requires "
+                            + Remedy.RECALCULATE_OR_RESET;
             return change(store, StateChange.Outcome.CHANGED, problem, "");
         }
         if (!isSame && stored.hasData(storedName)) {

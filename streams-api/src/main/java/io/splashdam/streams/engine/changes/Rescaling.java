@@ -201,7 +201,7 @@ public final class Rescaling {
                                 + task % before
                                 + ". Leave out its " + Remedy.flagOrJava("--keyed-store", "RescaleOptions.keyedStore")
                                 + ", or give its input more partitions and use "
-                                + Remedy.RESET_AND_LOSSES);
+                                + Remedy.START_AGAIN);
             }
             for (; task < count; task += key == null ? before : count) {
                 next.accept(task, offset, row);

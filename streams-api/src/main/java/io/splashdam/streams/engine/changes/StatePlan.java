@@ -100,7 +100,7 @@ public record StatePlan(
                 && present.stream().noneMatch(change -> change.confirmation().isEmpty())) {
             remedies.add("If the new names are intended, keep them, and set " + confirmation(present));
         }
-        remedies.add("To process the input again with empty state, use " + Remedy.RESET_AND_LOSSES + ".");
+        remedies.add("To process the input again with empty state, use " + Remedy.RECALCULATE_OR_RESET + ".");
         return remedies;
     }
 

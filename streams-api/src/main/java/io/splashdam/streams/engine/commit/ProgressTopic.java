@@ -133,7 +133,8 @@ public final class ProgressTopic {
         }
         if (isExactlyOnce) {
             throw new StartFailure("Topic " + topic + " no longer says which records of " + input
-                    + " have been processed; restore that topic, or process the input again with " + Remedy.RESET);
+                    + " have been processed; restore that topic, or process the input again with "
+                    + Remedy.START_AGAIN);
         }
         return committed;
     }

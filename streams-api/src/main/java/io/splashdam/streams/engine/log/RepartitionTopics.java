@@ -102,7 +102,7 @@ public final class RepartitionTopics {
                                                 + present + ")"
                                         : ". If partitions were added to it, give the repartitioning a new name, which"
                                                 + " loses its unread records")
-                                + ". Or use " + Remedy.RESET_AND_LOSSES);
+                                + ". Or use " + Remedy.START_AGAIN);
             }
         });
     }

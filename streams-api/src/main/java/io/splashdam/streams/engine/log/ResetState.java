@@ -8,7 +8,7 @@ import io.splashdam.state.remedy.Remedy;
  * <pre>
  *   done TIME
  *   pending STEPS
- *   pending STEPS \n reset --to-savepoint DIRECTORY
+ *   pending STEPS \n rollback DIRECTORY
  *   pending STEPS \n rescale --tasks NUMBER
  * </pre>
  */
@@ -88,13 +88,13 @@ public sealed interface ResetState {
 
         @Override
         public String remedy() {
-            return Remedy.RESET.toString();
+            return Remedy.RECALCULATE_OR_RESET.toString();
         }
     }
 
     /** A return to a savepoint has not finished. */
     record PendingReturn(String steps, String directory) implements Pending {
-        private static final String PREFIX = "reset --to-savepoint ";
+        private static final String PREFIX = "rollback ";
 
         @Override
         public String encode() {
@@ -108,7 +108,7 @@ public sealed interface ResetState {
 
         @Override
         public String remedy() {
-            return Remedy.returnToSavepoint(directory).toString();
+            return Remedy.rollback(directory).toString();
         }
     }
 

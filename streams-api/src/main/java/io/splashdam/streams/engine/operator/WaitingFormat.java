@@ -135,7 +135,7 @@ public final class WaitingFormat {
         if (codec == null) {
             throw new TopologyException(
                     "a record that waits for mapAsync was stored with a serde that has been removed."
-                            + " Run the previous version until it has caught up, or use " + Remedy.RESET_AND_LOSSES);
+                            + " Run the previous version until it has caught up, or use " + Remedy.START_AGAIN);
         }
         return Field.of(bytes, codec);
     }

@@ -307,7 +307,7 @@ public final class WaitingRecords {
                 return;
             }
             throw new TopologyException("a record of another topology still waits for mapAsync, at " + id
-                    + ". Run the previous version until it has caught up, or use " + Remedy.RESET_AND_LOSSES);
+                    + ". Run the previous version until it has caught up, or use " + Remedy.START_AGAIN);
         }
         place.restoredQueue = queue;
         place.receiver.accept(place.format.read(from));

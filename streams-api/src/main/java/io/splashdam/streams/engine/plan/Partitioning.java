@@ -175,7 +175,7 @@ final class Partitioning {
         draft.addConflict("Store " + group.topology().storeLabel(store.name())
                 + " has its keys in the partitions of its producers,"
                 + " but now shares its tasks with a repartitioned input, so its entries would not be found. Give it a new name"
-                + ", so that it starts empty or is filled from its table, or use " + Remedy.RESET_AND_LOSSES);
+                + ", so that it starts empty or is filled from its table, or use " + Remedy.START_AGAIN);
     }
 
     private boolean hasMisplacedEntries(StoreSpec store) {

@@ -39,6 +39,6 @@ public record TaskCountChange(int before, int now, boolean hasOwnChangelog) {
         return new StartFailure(
                 StartFailure.Kind.MISCONFIGURED_INTERNAL_TOPIC,
                 "A topic has another number of partitions, so the keys of store " + store + " " + problem() + ". "
-                        + remedy() + " To start again, use " + Remedy.RESET_AND_LOSSES);
+                        + remedy() + " To start again, use " + Remedy.START_AGAIN);
     }
 }

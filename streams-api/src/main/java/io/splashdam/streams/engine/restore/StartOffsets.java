@@ -73,7 +73,7 @@ public final class StartOffsets {
     /** Throws a {@link StartFailure} if a partition must not be read without a committed offset. */
     public void checkUncommitted(TopicPartition partition) {
         if (!Profile.isKafkaStreams()) {
-            known.expectNew(partition, "Or use " + Remedy.RESET_AND_LOSSES);
+            known.expectNew(partition, "Or use " + Remedy.START_AGAIN);
         }
         expectReset(partition, "has committed no offset of " + partition);
     }
@@ -212,7 +212,7 @@ public final class StartOffsets {
         return new StartFailure("Group " + config.applicationId() + " has no committed offset for any of " + inputs
                 + ", but its stores are not empty. The offsets may have expired, or have been deleted with their topics."
                 + " Set each offset to the first unprocessed record with `splashdam groups --reset-offsets`, or use "
-                + Remedy.RESET_AND_LOSSES);
+                + Remedy.START_AGAIN);
     }
 
     private static boolean hasState(Task task) {

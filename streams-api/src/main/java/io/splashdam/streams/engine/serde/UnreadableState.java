@@ -15,7 +15,7 @@ public final class UnreadableState extends SerializationException {
         super(
                 "The store " + store + " contains an entry that its serde cannot read (" + cause
                         + "). If the class of its entries has changed, let the serde read the old format too, or process"
-                        + " the input again after " + Remedy.RESET_AND_LOSSES,
+                        + " the input again with " + Remedy.START_AGAIN,
                 cause);
     }
 }

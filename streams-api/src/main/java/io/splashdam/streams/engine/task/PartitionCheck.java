@@ -71,7 +71,7 @@ interface PartitionCheck {
             }
             return "A record is in partition " + read + " of topic " + topic + ", but operator " + join
                     + " joins it with repartitioned records, and those with its key go to partition " + expected
-                    + ". " + remedy + " Then process the input again with " + Remedy.RESET;
+                    + ". " + remedy + " Then process the input again with " + Remedy.START_AGAIN;
         }
     }
 }

@@ -192,7 +192,7 @@ class KafkaClusterIT {
             assertThat(app.failure())
                     .isInstanceOf(StartFailure.class)
                     .hasMessageStartingWith("Group word-count has no committed offset for any of ")
-                    .hasMessageEndingWith("`splashdam groups --reset-offsets`, or use " + Remedy.RESET_AND_LOSSES);
+                    .hasMessageEndingWith("`splashdam groups --reset-offsets`, or use " + Remedy.START_AGAIN);
         }
     }
 

@@ -12,9 +12,7 @@ class ResetStateTest {
         expect("", new ResetState.Untouched());
         expect("done 2026-11-21T10:15:30.120Z", new ResetState.Done("2026-11-21T10:15:30.120Z"));
         expect("pending " + STEPS, new ResetState.PendingReset(STEPS));
-        expect(
-                "pending " + STEPS + "\nreset --to-savepoint before v2",
-                new ResetState.PendingReturn(STEPS, "before v2"));
+        expect("pending " + STEPS + "\nrollback before v2", new ResetState.PendingReturn(STEPS, "before v2"));
         expect("pending " + STEPS + "\nrescale --tasks 12", new ResetState.PendingRescale(STEPS, 12));
     }
 

@@ -184,7 +184,7 @@ class FirstPipelineIT {
         program.compile(source -> source.replace(".main(args);", ".main(args); System.out.println(\"afterwards\");"));
 
         assertThat(program.run("--help").out()).contains("Revenue serve").doesNotContain("afterwards");
-        assertThat(program.run("--embedded", "other", "reset").exitCode()).isEqualTo(2);
+        assertThat(program.run("--embedded", "other", "recalculate").exitCode()).isEqualTo(2);
         Run unreachable = program.run("--bootstrap", "127.0.0.1:1");
         assertThat(unreachable.exitCode()).isEqualTo(4);
         assertThat(unreachable.out() + unreachable.err()).hasLineCount(1);
@@ -227,7 +227,7 @@ class FirstPipelineIT {
     }
 
     @Test
-    void stateIsSavedRescaledAndResetWithoutAFile() throws Exception {
+    void stateIsSavedRescaledAndRecalculatedWithoutAFile() throws Exception {
         assertThat(program.run().exitCode()).isZero();
         assertThat(program.run("savepoint", "saved").out()).contains("revenue-daily-sums-changelog");
         assertThat(program.run("rescale", "--tasks", "2", "--execute").exitCode())
@@ -235,7 +235,7 @@ class FirstPipelineIT {
         assertThat(program.run("plan").out()).contains("its stores have 2", "kept");
 
         program.compile(source -> source.replace("order.cents()", "2 * order.cents()"));
-        assertThat(program.run("reset", "--execute").exitCode()).isZero();
+        assertThat(program.run("recalculate").exitCode()).isZero();
         assertThat(program.run().exitCode()).isZero();
 
         assertThat(program.rows())

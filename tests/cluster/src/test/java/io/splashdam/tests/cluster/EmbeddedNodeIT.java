@@ -14,6 +14,7 @@ import io.splashdam.broker.process.FreePorts;
 import io.splashdam.connect.file.FileTail;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.RecalculateOptions;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
@@ -90,7 +91,7 @@ class EmbeddedNodeIT {
 
     @Test
     @Tag("soak")
-    void aPipelineRunsAndIsResetInsideANode() throws Exception {
+    void aPipelineRunsAndIsRecalculatedInsideANode() throws Exception {
         var text = Consumed.with(Serdes.String(), Serdes.String());
         PipelineBuilder words = Pipeline.builder("words")
                 .source("lines", FileTail.of(Files.writeString(directory.resolve("lines"), "a\nb\na\n")))
@@ -106,7 +107,7 @@ class EmbeddedNodeIT {
         try (Splashdam node = node(1).quorum(quorum).open()) {
             for (int run = 0; run < 2; run++) {
                 try (Pipeline pipeline = words.build(Embedded.on(node))) {
-                    pipeline.reset();
+                    pipeline.recalculate(new RecalculateOptions().all());
                     assertThat(pipeline.runToEnd().application("count").read()).isEqualTo(3);
                     assertThat(pipeline.app("count").store("n").get("a")).isEqualTo(2L);
                 }

@@ -96,7 +96,7 @@ class ReleasedDataIT {
     void pipelineReturnsToItsSavepoint(Path release) throws Exception {
         unpack(release.resolve(ReleasedShop.ARCHIVE));
 
-        ReleasedPipeline.complete(directory, UnaryOperator.identity(), "reset", "--to-savepoint=saved", "--execute");
+        ReleasedPipeline.complete(directory, UnaryOperator.identity(), "rollback", "saved", "--execute");
 
         ReleasedShop.verify(directory);
     }

@@ -107,7 +107,7 @@ public record BufferedChange(
             // Reported below.
         }
         throw new StateException("Store " + store + " holds records in the format of an earlier snapshot of Splashdam,"
-                + " or of Kafka Streams before 2.6. Use " + Remedy.RESET_AND_LOSSES);
+                + " or of Kafka Streams before 2.6. Use " + Remedy.START_AGAIN);
     }
 
     private static BufferedChange read(ByteBuffer from) {
