@@ -52,6 +52,7 @@ final class ClassText {
         addMembersOfSealedType();
         addFields();
         addMethods();
+        addAdoptedMethods();
         return text.toString();
     }
 
@@ -78,18 +79,39 @@ final class ClassText {
     }
 
     private void addMethods() {
-        Set<String> inherited = methodsOfLibraries();
-        List<MethodNode> methods = new ArrayList<>(type.methods);
-        // The sort is stable, so overloads keep the order of the source code.
-        methods.sort((one, other) -> one.name.compareTo(other.name));
-        for (MethodNode method : methods) {
+        Set<String> inherited = methodsOfLibraries(type);
+        for (MethodNode method : sortedMethods(type)) {
             boolean isOverride = isOfObjects(method) && inherited.contains(method.name);
             if (isOverride || isCalledBySerdes(method)) {
-                Body body = code.method(method);
-                body.isFunction |= isOverride;
-                text.append(' ').append(method.name).append('=').append(body.number);
+                addMethod(method, isOverride);
             }
         }
+    }
+
+    /** A method of a superclass can implement an interface that only this class declares. */
+    private void addAdoptedMethods() {
+        for (ClassNode parent : classes.hierarchy(type.superName)) {
+            Set<String> adopted = methodsOfLibraries(type);
+            adopted.removeAll(methodsOfLibraries(parent));
+            for (MethodNode method : sortedMethods(parent)) {
+                if (isOfObjects(method) && adopted.contains(method.name)) {
+                    addMethod(method, true);
+                }
+            }
+        }
+    }
+
+    private void addMethod(MethodNode method, boolean isFunction) {
+        Body body = code.method(method);
+        body.isFunction |= isFunction;
+        text.append(' ').append(method.name).append('=').append(body.number);
+    }
+
+    /** The sort is stable, so overloads keep the order of the source code. */
+    private static List<MethodNode> sortedMethods(ClassNode owner) {
+        List<MethodNode> methods = new ArrayList<>(owner.methods);
+        methods.sort((one, other) -> one.name.compareTo(other.name));
+        return methods;
     }
 
     private static boolean isOfObjects(MethodNode method) {
@@ -111,10 +133,10 @@ final class ClassText {
         return isProperty && isOfObjects(method);
     }
 
-    /** Returns the names of the methods that the class inherits from the JDK, from Splashdam or from other libraries. */
-    private Set<String> methodsOfLibraries() {
+    /** Returns the names of the methods that a class inherits from the JDK, from Splashdam or from other libraries. */
+    private Set<String> methodsOfLibraries(ClassNode heir) {
         Set<String> names = new HashSet<>();
-        for (ClassNode each : classes.hierarchy(type.name)) {
+        for (ClassNode each : classes.hierarchy(heir.name)) {
             for (String parent : UserClasses.supertypes(each)) {
                 if (classes.find(parent) == null) {
                     addMethodNames(classes.load(parent), names);

@@ -183,10 +183,7 @@ final class InstructionText {
         if (value instanceof Type type) {
             return code.descriptor(type.getDescriptor());
         } else if (value instanceof Handle handle) {
-            // The generated methods of a record have handles of its fields, which the class describes.
-            return handle.getTag() <= Opcodes.H_PUTSTATIC
-                    ? handle.getName()
-                    : code.call(code.newFunction(), handle.getOwner(), handle.getName(), handle.getDesc());
+            return handle(handle);
         } else if (value instanceof ConstantDynamic dynamic) {
             StringBuilder parts = new StringBuilder(dynamic.getName());
             for (int i = 0; i < dynamic.getBootstrapMethodArgumentCount(); i++) {
@@ -195,5 +192,17 @@ final class InstructionText {
             return parts.toString();
         }
         return PlainValues.quoted(value);
+    }
+
+    private String handle(Handle handle) {
+        // The generated methods of a record have handles of its fields, which the class describes.
+        if (handle.getTag() <= Opcodes.H_PUTSTATIC) {
+            return handle.getName();
+        }
+        if (handle.getTag() == Opcodes.H_NEWINVOKESPECIAL) {
+            // Like the instruction NEW, this creates an object whose methods others call through its interfaces.
+            var unused = code.type(handle.getOwner());
+        }
+        return code.call(code.newFunction(), handle.getOwner(), handle.getName(), handle.getDesc());
     }
 }

@@ -157,6 +157,23 @@ class CodeFingerprintTest {
     }
 
     @Test
+    void codeBehindMethodHandlesAndInterfacesCounts(@TempDir Path other) throws Exception {
+        String handles;
+        try (InputStream in = CodeFingerprintTest.class.getResourceAsStream("Handles.txt")) {
+            handles = new String(in.readAllBytes(), UTF_8);
+        }
+        String unchanged = handles.replace("FACTOR", "7");
+        compile(other, Map.of("first", unchanged, "same", unchanged, "edited", handles.replace("FACTOR", "8")));
+        Map<String, String> first = hashes(other, "first");
+
+        Map<String, String> unnoticed = hashes(other, "edited");
+        unnoticed.entrySet().retainAll(first.entrySet());
+
+        assertThat(unnoticed.keySet()).isEmpty();
+        assertThat(hashes(other, "same")).isEqualTo(first);
+    }
+
+    @Test
     void debugInformationIsIgnored(@TempDir Path other) throws Exception {
         compile(other, Map.of("original", program), "-g", "-parameters");
 
