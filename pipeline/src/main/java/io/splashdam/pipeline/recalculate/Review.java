@@ -119,9 +119,7 @@ final class Review {
         boolean hasChanged = !before.fingerprint().equals(part.fingerprint())
                 && !before.fingerprint().equals(Provenance.UNKNOWN)
                 && !part.fingerprint().equals(Provenance.UNKNOWN);
-        if (before.fingerprint().equals(Provenance.RESET)) {
-            findExpiredInput(part);
-        } else if (hasChanged && hasResults(part)) {
+        if (hasChanged && hasResults(part)) {
             addChange(part);
         } else if (isTargetRemoved(part)) {
             add(part, Objects.requireNonNull(part.sink()).system() + " has been removed with its earlier results");
