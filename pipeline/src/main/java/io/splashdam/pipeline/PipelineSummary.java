@@ -1,5 +1,6 @@
 package io.splashdam.pipeline;
 
+import java.util.stream.Stream;
 import io.splashdam.streams.KafkaStreams;
 import java.util.List;
 import java.util.Map;
@@ -111,8 +112,12 @@ public record PipelineSummary(
             return "";
         }
         return "recalculated " + String.join(", ", recalculation.parts())
-                + recalculation.differences().stream()
-                        .map(each -> "\n  " + each.part() + ": " + each.reason())
+                + Stream.concat(
+                                recalculation.differences().stream().map(each -> each.part() + ": " + each.reason()),
+                                recalculation.steps().stream()
+                                        .filter(step -> step.name().startsWith("source."))
+                                        .map(step -> step.name() + " has read " + step.detail()))
+                        .map(line -> "\n  " + line)
                         .collect(Collectors.joining())
                 + "\n";
     }

@@ -11,7 +11,7 @@ import java.util.Set;
 /** Lets a recalculation die before one of its changes of the log. All its later changes fail too. */
 final class DyingLog {
     private static final Set<String> CHANGES =
-            Set.of("transaction", "createTopicIfAbsent", "deleteTopics", "createTopic", "setOffsets", "fence");
+            Set.of("transaction", "createTopicIfAbsent", "deleteTopics", "createTopic", "setOffsets", "fence", "deleteRecords");
 
     private int changesLeft;
 

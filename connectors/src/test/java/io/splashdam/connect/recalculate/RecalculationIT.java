@@ -46,38 +46,28 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Edits a pipeline after its first run, as in the examples of ADR 184. */
 @Timeout(120)
-class RecalculationIT {
+class RecalculationIT extends ShopFixture {
     private static final Shop SPLIT = Shop.FIRST.withSplit(true).withLargeCents(600);
 
-    private final Splashdam splashdam = Splashdam.inMemory();
-    private ShopFiles input;
+    
 
     @BeforeEach
-    void write(@TempDir Path directory) throws IOException {
-        input = new ShopFiles(directory);
+    void write() throws IOException {
         input.add("march", "s1", 0, 1200);
         input.add("march", "s2", 2, 500);
         input.add("march", "s3", 30, 800);
         input.add("april", "s1", 800, 300);
     }
 
-    @AfterEach
-    void close() {
-        splashdam.close();
-    }
-
     @Test
-    void editedFileIsRefusedUntilItIsRecalculated() throws Exception {
+    void runFollowsAnEditedMirror() throws Exception {
         run(program(SPLIT));
-        ShopFiles.Results before = input.found(SPLIT);
+
         input.correct("march", 1, 650);
+        input.delete("april");
+        input.deleted.clear();
 
-        assertThat(failure(program(SPLIT)))
-                .hasMessageContainingAll("march.csv", "pipeline.recalculate()", "pipeline.accept()");
-        assertThat(input.found(SPLIT)).isEqualTo(before);
-
-        assertThat(recalculate(program(SPLIT), new RecalculateOptions()).differences())
-                .isEmpty();
+        assertThat(run(program(SPLIT)).toString()).contains("march.csv", "april.csv", "2 records gone, 1 new");
         expectFresh(SPLIT);
     }
 
@@ -126,18 +116,20 @@ class RecalculationIT {
     }
 
     @Test
-    void changedFormulaWarnsOnceAndStaysMixedUntilItIsAccepted() throws Exception {
+    void changedFormulaAppliesFromNowOn() throws Exception {
         run(program(SPLIT));
         ShopFiles.Results before = input.found(SPLIT);
         PipelineBuilder doubled = program(SPLIT.withFactor(2));
 
         try (LogCapture log = new LogCapture()) {
-            run(doubled);
             assertThat(run(doubled).toString())
-                    .contains("app.sales is mixed: its code or settings have changed (affects app.daily, sink.");
-            assertThat(log.text()).containsOnlyOnce("is mixed");
+                    .contains("app.sales: its code or settings have changed, and apply from this run on");
+            assertThat(run(doubled).differences()).isEmpty();
+            assertThat(log.text()).doesNotContain("have changed");
         }
+
         try (Pipeline pipeline = build(doubled)) {
+            assertThat(pipeline.plan().toString()).contains("have changed, and apply since the start at 20");
             pipeline.accept();
         }
 
@@ -205,19 +197,19 @@ class RecalculationIT {
     }
 
     @Test
-    void editedTableIsMixedWithoutAWarning() throws Exception {
+    void changedRowOfAMirrorAppliesFromNowOnInAServiceUntilTheNextRun() throws Exception {
         run(program(SPLIT));
+        ShopFiles.Results before = input.found(SPLIT);
         input.cities.put("s2", "Bodo");
         input.writeShops();
 
-        try (LogCapture log = new LogCapture()) {
-            assertThat(run(program(SPLIT)).differences())
-                    .extracting(Difference::part)
-                    .containsExactly("source.shops");
-            assertThat(log.text()).doesNotContain("mixed");
+        try (Pipeline service = build(program(SPLIT).recalculateOnChange())) {
+            service.start();
+            assertThat(service.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
         }
+        assertThat(input.found(SPLIT)).isEqualTo(before);
 
-        run(program(SPLIT).recalculateOnChange());
+        run(program(SPLIT));
         expectFresh(SPLIT);
     }
 
@@ -229,41 +221,6 @@ class RecalculationIT {
         run(program(SPLIT.withWindowHours(6)).recalculateOnChange());
 
         expectFresh(SPLIT.withWindowHours(6));
-    }
-
-    @Test
-    void onlyCopyOfADeletedFileIsNotLostUnasked() throws Exception {
-        run(program(SPLIT));
-        input.delete("april");
-        run(program(SPLIT.withFactor(2)).recalculateOnChange());
-        expectFresh(SPLIT.withFactor(2));
-        input.correct("march", 0, 1300);
-        PipelineBuilder program = program(SPLIT.withFactor(2)).recalculateOnChange();
-
-        try (Pipeline pipeline = build(program)) {
-            assertThat(pipeline.plan().recalculation().obstacles())
-                    .singleElement()
-                    .asString()
-                    .contains("april.csv");
-        }
-        assertThat(failure(program)).hasMessageContaining("new RecalculateOptions().allow(\"source.orders\")");
-
-        recalculate(program, new RecalculateOptions().allow("source.orders"));
-        input.deleted.clear();
-        expectFresh(SPLIT.withFactor(2));
-    }
-
-    @Test
-    void recordsOfADeletedFileCanBeRemoved() throws Exception {
-        run(program(SPLIT));
-        input.delete("april");
-
-        assertThatThrownBy(() -> recalculate(program(SPLIT), new RecalculateOptions()))
-                .hasMessageContaining("april.csv");
-        recalculate(program(SPLIT), new RecalculateOptions().allow("source.orders"));
-
-        input.deleted.clear();
-        expectFresh(SPLIT);
     }
 
     @Test
@@ -434,35 +391,5 @@ class RecalculationIT {
         expectFresh(SPLIT);
         run(program(SPLIT.withWindowHours(6)).recalculateOnChange());
         expectFresh(SPLIT.withWindowHours(6));
-    }
-
-    private PipelineBuilder program(Shop shop) {
-        return shop.pipeline(input.directory);
-    }
-
-    private Pipeline build(PipelineBuilder program) {
-        return program.build(Embedded.on(splashdam));
-    }
-
-    private PipelineSummary run(PipelineBuilder program) throws InterruptedException {
-        try (Pipeline pipeline = build(program)) {
-            return pipeline.runToEndKeepingWindows();
-        }
-    }
-
-    private PipelineSummary recalculate(PipelineBuilder program, RecalculateOptions options)
-            throws InterruptedException {
-        try (Pipeline pipeline = build(program)) {
-            pipeline.recalculate(options);
-            return pipeline.runToEndKeepingWindows();
-        }
-    }
-
-    private PipelineException failure(PipelineBuilder program) {
-        return assertThrows(PipelineException.class, () -> run(program));
-    }
-
-    private void expectFresh(Shop shop) throws IOException, SQLException {
-        assertThat(input.found(shop)).isEqualTo(input.expected(shop));
     }
 }

@@ -1,5 +1,6 @@
 package io.splashdam.connect.recalculate;
 
+import io.splashdam.pipeline.SourceConnector;
 import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.connect.format.CsvLines;
@@ -62,14 +63,28 @@ record Shop(int factor, int largeCents, int windowHours, boolean isSplit, String
         return new Shop(factor, largeCents, windowHours, isSplit, name, other);
     }
 
+    /** Returns the program that mirrors both inputs. */
     PipelineBuilder pipeline(Path directory) {
+        return pipeline(
+                directory,
+                DataFiles.mirror(directory.resolve("shops.csv")).as(CsvLines.of("id")),
+                DataFiles.mirror(directory.resolve("orders") + "/*.csv").as(CsvLines.of("shop")));
+    }
+
+    /** Returns the program whose inputs are feeds. */
+    PipelineBuilder fed(Path directory) {
+        return pipeline(
+                directory,
+                DataFiles.feed(directory.resolve("shops.csv")).as(CsvLines.of("id")),
+                DataFiles.feed(directory.resolve("orders") + "/*.csv").as(CsvLines.of("shop")));
+    }
+
+    PipelineBuilder pipeline(Path directory, SourceConnector shops, SourceConnector orders) {
         Database database = Database.at("jdbc:sqlite:" + directory.resolve("shop.db"));
         PipelineBuilder pipeline = Pipeline.builder("shop")
                 .set("state.dir", directory.resolve("state").toString())
-                .source("shops", DataFiles.feed(directory.resolve("shops.csv")).as(CsvLines.of("id")))
-                .source(
-                        "orders",
-                        DataFiles.feed(directory.resolve("orders") + "/*.csv").as(CsvLines.of("shop")))
+                .source("shops", shops)
+                .source("orders", orders)
                 .topic("orders", partitions)
                 .sink(
                         "revenue",
@@ -104,7 +119,7 @@ record Shop(int factor, int largeCents, int windowHours, boolean isSplit, String
         }
     }
 
-    private static KStream<String, Sale> sales(StreamsBuilder builder, int times) {
+    static KStream<String, Sale> sales(StreamsBuilder builder, int times) {
         builder.withTypes(Shop.class);
         var shops = builder.table("shops", Consumed.of(Branch.class));
         return builder.stream("orders", Consumed.of(Order.class).withEventTime(Order::placed))

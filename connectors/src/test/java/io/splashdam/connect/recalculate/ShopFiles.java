@@ -32,7 +32,7 @@ final class ShopFiles {
     final Map<String, String> cities = new TreeMap<>(Map.of("s1", "Oslo", "s2", "Bergen", "s3", "Oslo"));
     final Map<String, List<Line>> files = new TreeMap<>();
 
-    /** The orders of deleted files, which still count. */
+    /** The orders that count although no file has them. */
     final List<Line> deleted = new ArrayList<>();
 
     private int nextId = 1000;
@@ -67,6 +67,13 @@ final class ShopFiles {
     void add(String file, String shop, long hoursAfterOpening, Object cents) throws IOException {
         var line = new Line("o" + nextId++, shop, OPENING.plus(Duration.ofHours(hoursAfterOpening)), cents.toString());
         files.computeIfAbsent(file, any -> new ArrayList<>()).add(line);
+        write(file);
+    }
+
+    void addMany(String file, int count) throws IOException {
+        for (int i = 0; i < count; i++) {
+            files.computeIfAbsent(file, any -> new ArrayList<>()).add(new Line("o" + nextId++, "s1", OPENING, "100"));
+        }
         write(file);
     }
 

@@ -1,0 +1,395 @@
+package io.splashdam.connect.recalculate;
+
+import java.util.ArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.CompletableFuture;
+import java.sql.Connection;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.connect.format.CsvLines;
+import io.splashdam.connect.file.DataFiles;
+import io.splashdam.connect.jdbc.Database;
+import java.time.Duration;
+import io.splashdam.streams.embedded.Embedded;
+import java.nio.file.Files;
+import java.util.function.Function;
+import java.io.IOException;
+import io.splashdam.connect.jdbc.JdbcSink;
+import io.splashdam.connect.jdbc.JdbcSource;
+import io.splashdam.connect.jdbc.JdbcTableSource;
+import java.util.List;
+import io.splashdam.streams.LogConnection;
+import java.util.Map;
+import io.splashdam.pipeline.Pipeline;
+import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.PipelineSummary;
+import io.splashdam.pipeline.RecalculateOptions;
+import java.sql.SQLException;
+import org.apache.kafka.common.serialization.Serdes;
+import io.splashdam.broker.process.Soak;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import io.splashdam.streams.embedded.TopicWriter;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.splashdam.connect.recalculate.ShopFiles.Line;
+import io.splashdam.pipeline.Difference;
+
+/** Lets files and tables forget, and checks that the log remembers (ADR 210). */
+@Timeout(180)
+class HistoryIT extends ShopFixture {
+
+    private static final Shop SHOP = Shop.FIRST.withPartitions(4);
+
+    @Test
+    void rollingExportKeepsItsFirstDay() throws Exception {
+        exportDays(0, 3);
+        run(fed(SHOP).recalculateOnChange());
+
+        roll(3);
+        PipelineSummary summary = run(fed(SHOP).recalculateOnChange());
+
+        assertThat(summary.application("daily").read()).isEqualTo(2);
+        expectFresh(SHOP);
+        run(fed(SHOP.withFactor(2)).recalculateOnChange());
+        expectFresh(SHOP.withFactor(2));
+    }
+
+    @Test
+    void emptyExportDeletesNothing() throws Exception {
+        exportDays(0, 3);
+        run(fed(SHOP).recalculateOnChange());
+
+        input.deleted.addAll(input.files.put("export", new ArrayList<>()));
+        input.write("export");
+        run(fed(SHOP).recalculateOnChange());
+
+        expectFresh(SHOP);
+    }
+
+    @Test
+    void emptyOrShrunkMirrorNeedsAPermission() throws Exception {
+        input.addMany("first", 200);
+        input.addMany("second", 200);
+        run(program(SHOP));
+
+        input.delete("second");
+        assertThat(failure(program(SHOP))).hasMessageContainingAll("200 would be lost", ".allow(\"source.orders\")");
+        expectFresh(SHOP);
+        recalculate(program(SHOP), new RecalculateOptions().allow("source.orders"));
+
+        input.deleted.clear();
+        expectFresh(SHOP);
+        input.deleted.addAll(input.files.put("first", new ArrayList<>()));
+        input.write("first");
+        assertThat(failure(program(SHOP).recalculateOnChange())).hasMessageContaining("it has 0 records instead of 200");
+        expectFresh(SHOP);
+    }
+
+    @Test
+    void exportWithNewNamesAndACorrectionCountsOnce() throws Exception {
+        exportDays(0, 3);
+        run(program(SHOP).recalculateOnChange());
+
+        input.rename("export", "part-7f3a");
+        input.correct("part-7f3a", 2, 999);
+
+        assertThat(run(program(SHOP).recalculateOnChange()).toString()).contains("1 record gone, 1 new");
+        expectFresh(SHOP);
+    }
+
+    @Test
+    void changedAndDeletedRowsOfADatabaseLeaveThePastAlone() throws Exception {
+        execute("CREATE TABLE shops (id TEXT PRIMARY KEY, city TEXT)", "INSERT INTO shops VALUES ('s1', 'Oslo'), ('s2', 'Bergen')");
+        exportDays(0, 1);
+        run(withDatabaseOfShops(SHOP));
+
+        execute("UPDATE shops SET city = 'Bodo' WHERE id = 's1'", "DELETE FROM shops WHERE id = 's2'");
+        exportDays(1, 2);
+        PipelineSummary summary = run(withDatabaseOfShops(SHOP));
+
+        assertThat(revenue()).containsExactly("Bergen,200", "Bodo,101", "Oslo,100");
+        assertThat(summary.toString()).contains("source.shops: its new and changed rows apply from now on", "reread(\"shops\")");
+        try (Pipeline service = build(withDatabaseOfShops(SHOP))) {
+            service.start();
+            assertThat(service.summary().recalculation().parts()).isEmpty();
+        }
+        run(withDatabaseOfShops(SHOP.withFactor(2)));
+        assertThat(revenue()).containsExactly("Bergen,400", "Bodo,202", "Oslo,200");
+    }
+
+    @Test
+    void rowsThatAreReadAgainApplyToAllEventsAndDeletedRowsStay() throws Exception {
+        execute("CREATE TABLE shops (id TEXT PRIMARY KEY, city TEXT)", "INSERT INTO shops VALUES ('s1', 'Olso'), ('s2', 'Bergen')");
+        exportDays(0, 1);
+        run(withDatabaseOfShops(SHOP));
+        execute("UPDATE shops SET city = 'Oslo' WHERE id = 's1'", "DELETE FROM shops WHERE id = 's2'");
+        exportDays(1, 2);
+        run(withDatabaseOfShops(SHOP));
+
+        assertThatThrownBy(() -> recalculate(withDatabaseOfShops(SHOP), new RecalculateOptions().reread("shops")))
+                .hasMessageContainingAll("1 earlier version of its rows", ".reread(\"shops\").allow(\"source.shops\")");
+        recalculate(withDatabaseOfShops(SHOP), new RecalculateOptions().reread("shops").allow("source.shops"));
+
+        assertThat(revenue()).containsExactly("Bergen,200", "Oslo,100", "Oslo,101");
+    }
+
+    @Test
+    void newShopWithoutOrdersRecalculatesNothing() throws Exception {
+        exportDays(0, 3);
+        run(program(SHOP).recalculateOnChange());
+
+        input.cities.put("s4", "Bodo");
+        input.writeShops();
+
+        assertThat(run(program(SHOP).recalculateOnChange()).recalculation().parts()).isEmpty();
+        input.add("export", "s9", 80, 100);
+        assertThat(run(program(SHOP).recalculateOnChange()).recalculation().parts()).isEmpty();
+        assertThat(run(program(SHOP).recalculateOnChange()).recalculation().parts()).isEmpty();
+        input.cities.put("s9", "Tromso");
+        input.writeShops();
+        assertThat(run(program(SHOP)).recalculation().parts()).contains("app.daily");
+        expectFresh(SHOP);
+    }
+
+    @Test
+    void newShopAfterAnArchivedFileIsNoObstacle() throws Exception {
+        input.add("old", "s1", 0, 100);
+        input.add("new", "s2", 30, 100);
+        run(fed(SHOP).recalculateOnChange());
+
+        input.delete("old");
+        input.cities.put("s4", "Bodo");
+        input.writeShops();
+
+        assertThat(run(fed(SHOP).recalculateOnChange()).recalculation().parts()).isEmpty();
+        expectFresh(SHOP);
+    }
+
+    @Test
+    void columnOfAMirrorThatNothingReadsMayChange() throws Exception {
+        exportDays(0, 3);
+        Files.writeString(input.directory.resolve("shops.csv"), "id,city,phone\ns1,Oslo,1\ns2,Bergen,2\n");
+        run(program(SHOP));
+
+        Files.writeString(input.directory.resolve("shops.csv"), "id,city,phone\ns1,Oslo,3\ns2,Bergen,2\n");
+
+        assertThat(run(program(SHOP).recalculateOnChange()).recalculation().parts()).isEmpty();
+    }
+
+    @Test
+    void correctedFileKeepsTheOrdersOfAProducer() throws Exception {
+        exportDays(0, 3);
+        run(program(SHOP).recalculateOnChange());
+        produce(1000);
+        run(program(SHOP).recalculateOnChange());
+
+        input.correct("export", 1, 999);
+        PipelineSummary summary = run(program(SHOP).recalculateOnChange());
+
+        expectFresh(SHOP);
+        assertThat(summary.toString()).contains("1000 other records of topic orders kept");
+        run(program(SHOP.withFactor(2)).recalculateOnChange());
+        expectFresh(SHOP.withFactor(2));
+    }
+
+    @Test
+    void producerOnAClusterLosesNothingWhileItsTopicIsRewritten() throws Exception {
+        String bootstrap = splashdam.listen(0);
+        exportDays(0, 3);
+        run(program(SHOP));
+        produce(10);
+        input.correct("export", 1, 999);
+
+        var isDone = new AtomicBoolean();
+        CompletableFuture<Void> producer = CompletableFuture.runAsync(() -> {
+            while (!isDone.get()) {
+                produce(1);
+            }
+        });
+        try (Pipeline pipeline = program(SHOP).build(LogConnection.to(bootstrap, Map.of()))) {
+            pipeline.recalculate();
+        } finally {
+            isDone.set(true);
+            producer.join();
+        }
+
+        try (Pipeline pipeline = program(SHOP).build(LogConnection.to(bootstrap, Map.of()))) {
+            pipeline.runToEndKeepingWindows();
+        }
+        expectFresh(SHOP);
+    }
+
+    @Test
+    void rewriteOfATopicCanBeKilledBeforeEachStep() throws Exception {
+        exportDays(0, 3);
+        run(program(SHOP));
+        produce(10);
+
+        boolean isKilled = true;
+        for (int changes = 0; isKilled; changes += 2) {
+            input.correct("export", 1, 1000 + changes);
+            try (Pipeline pipeline = program(SHOP).build(DyingLog.after(changes, Embedded.on(splashdam)))) {
+                pipeline.recalculate();
+                isKilled = false;
+                assertThat(changes).isGreaterThan(10);
+            } catch (DyingLog.Killed e) {
+                assertThat(changes).isLessThan(100);
+            }
+            run(program(SHOP));
+            expectFresh(SHOP);
+        }
+    }
+
+    @Test
+    void feedThatIsReadAgainKeepsArchivedAndForgottenRecords() throws Exception {
+        input.add("archived", "s1", 0, 50);
+        exportDays(0, 3);
+        run(fed(SHOP));
+        input.delete("archived");
+
+        roll(3);
+        input.correct("export", 2, 999);
+
+        assertThat(failure(fed(SHOP).recalculateOnChange())).hasMessageContainingAll("999", ".reread(\"orders\")", "accept()");
+        recalculate(fed(SHOP), new RecalculateOptions().reread("orders"));
+        expectFresh(SHOP);
+        roll(4);
+        run(fed(SHOP));
+        expectFresh(SHOP);
+    }
+
+    @Test
+    void formulaBehindATableThatForgetsIsCorrectedFromTheLog() throws Exception {
+        execute("CREATE TABLE orders (id INTEGER PRIMARY KEY, cents INT)");
+        for (int day = 0; day < 6; day++) {
+            execute("DELETE FROM orders", "INSERT INTO orders VALUES (%d, 100), (%d, 100)".formatted(2 * day, 2 * day + 1));
+            run(taxes(10));
+        }
+
+        run(taxes(25));
+
+        assertThat(input.rows("taxes", "cents")).hasSize(12).containsOnly("25");
+        execute("UPDATE orders SET cents = 200 WHERE id = 11");
+        recalculate(taxes(25), new RecalculateOptions().reread("orders").allow("source.orders"));
+        assertThat(input.rows("taxes", "cents")).hasSize(12).containsOnlyOnce("50");
+    }
+
+    @Test
+    void renamedSourceContinues() throws Exception {
+        Function<String, PipelineBuilder> named = name -> Pipeline.builder("copy")
+                .source(name, "orders", DataFiles.feed(input.directory.resolve("orders")).as(CsvLines.of("shop")))
+                .sink("orders", JdbcSink.into(database(), "copies").creatingTable());
+        exportDays(0, 1);
+        run(named.apply("files"));
+
+        exportDays(1, 2);
+        run(named.apply("exports"));
+        exportDays(2, 3);
+        run(named.apply("files"));
+
+        assertThat(input.rows("copies", "id")).hasSize(6).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void renamedTopicOfAFeedDoesNotCostItsHistoryUnasked() throws Exception {
+        Function<String, PipelineBuilder> through = topic -> Pipeline.builder("copy")
+                .source(topic, DataFiles.feed(input.directory.resolve("orders")).as(CsvLines.of("shop")))
+                .application("copy", builder -> builder.withTypes().stream(topic, Consumed.of(String.class)).to("copies"))
+                .sink("copies", JdbcSink.into(database(), "copies").creatingTable())
+                .recalculateOnChange();
+        exportDays(0, 3);
+        run(through.apply("orders"));
+        roll(3);
+
+        assertThat(failure(through.apply("sales"))).hasMessageContaining("topic.orders: nothing reads it any longer");
+        assertThat(input.rows("copies", "id")).hasSize(6);
+    }
+
+    @Test
+    @Tag("scaled")
+    void eachNightReadsOnlyItsOwnInput() throws Exception {
+        exportDays(0, 3);
+        run(fed(SHOP).recalculateOnChange());
+        List<String> expected = new ArrayList<>(revenue());
+
+        int nights = Soak.size(100);
+        for (int day = 3; day < nights + 3; day++) {
+            input.cities.put("s2", "City" + day);
+            input.writeShops();
+            roll(day);
+            PipelineSummary summary = run(fed(SHOP).recalculateOnChange());
+
+            assertThat(summary.application("daily").read()).isEqualTo(3);
+            assertThat(summary.recalculation().parts()).isEmpty();
+            assertThat(summary.differences()).extracting(Difference::kind).containsOnly(Difference.Kind.CHANGED);
+            expected.addAll(List.of("Oslo," + (100 + day), "City" + day + "," + (200 + day)));
+        }
+
+        assertThat(revenue()).containsExactlyInAnyOrderElementsOf(expected);
+        recalculate(fed(SHOP), new RecalculateOptions().all());
+        assertThat(revenue()).containsExactlyInAnyOrderElementsOf(expected);
+    }
+
+    /** Appends two orders for each day. */
+    private void exportDays(int from, int end) throws IOException {
+        for (int day = from; day < end; day++) {
+            input.add("export", "s1", 24L * day, 100 + day);
+            input.add("export", "s2", 24L * day + 1, 200 + day);
+        }
+    }
+
+    /** Lets the export forget its first day, and adds another one. */
+    private void roll(int newDay) throws IOException {
+        List<Line> firstDay = input.files.get("export").subList(0, 2);
+        input.deleted.addAll(firstDay);
+        firstDay.clear();
+        exportDays(newDay, newDay + 1);
+    }
+
+    private void produce(int count) {
+        try (var writer = TopicWriter.of(splashdam, "orders", Serdes.String(), Serdes.String())) {
+            for (int i = 0; i < count; i++) {
+                var order = new Line("p", "s1", ShopFiles.OPENING.plus(Duration.ofHours(50)), "7");
+                String json = "{\"id\":\"p\",\"placed\":\"" + order.placed() + "\",\"cents\":7}";
+                var unused = writer.write("s1", json, System.currentTimeMillis());
+                input.deleted.add(order);
+            }
+        }
+    }
+
+    private PipelineBuilder withDatabaseOfShops(Shop shop) {
+        var orders = DataFiles.feed(input.directory.resolve("orders")).as(CsvLines.of("shop"));
+        return shop.pipeline(input.directory, JdbcTableSource.of(database(), "shops"), orders)
+                .recalculateOnChange();
+    }
+
+    record Amount(long cents) {}
+
+    private PipelineBuilder taxes(int percent) {
+        return Pipeline.builder("taxes")
+                .source("orders", JdbcSource.of(database(), "orders", "id"))
+                .application("tax", builder -> builder.withTypes(Amount.class).stream("orders", Consumed.of(Amount.class))
+                        .mapValues(order -> new Amount(order.cents() * percent / 100))
+                        .to("taxes"))
+                .sink("taxes", JdbcSink.into(database(), "taxes").creatingTable(), Amount.class)
+                .recalculateOnChange();
+    }
+
+    private List<String> revenue() throws SQLException {
+        return input.rows("revenue", "city, cents");
+    }
+
+    private Database database() {
+        return Database.at("jdbc:sqlite:" + input.directory.resolve("shop.db"));
+    }
+
+    private void execute(String... statements) throws SQLException {
+        try (Connection database = input.connect()) {
+            for (String sql : statements) {
+                database.createStatement().execute(sql);
+            }
+        }
+    }
+}
