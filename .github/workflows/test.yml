@@ -54,9 +54,6 @@ jobs:
       LANG: C.UTF-8
     steps:
       - uses: actions/checkout@v5
-        with:
-          # The tests of upgrades build an earlier release.
-          fetch-depth: 0
       - uses: actions/setup-java@v5
         with:
           distribution: temurin

@@ -391,7 +391,7 @@ class BackupIT {
         writeOneRecord();
         assertThat(backup().exitCode()).isZero();
         Path manifest = target().resolve("manifest");
-        Files.writeString(manifest, Files.readString(manifest).replace("splashdam-backup 1", "splashdam-backup 3"));
+        Files.writeString(manifest, Files.readString(manifest).replace("splashdam-backup 2", "splashdam-backup 3"));
 
         CommandRun restore = restore();
 

@@ -145,9 +145,9 @@ class CommittedTimesIT {
         assertWindows("100", "200");
     }
 
-    /** The data of {@code ReleasedDataIT} lacks these entries. Another name would lose them in an upgrade. */
+    /** The names are part of the stored format. */
     @Test
-    void entriesHaveTheReleasedNames() throws Exception {
+    void entriesHaveTheirStoredNames() throws Exception {
         rig.lines.writeByKey("payments", "k", "payment", 100);
 
         rig.start(

@@ -70,7 +70,7 @@ final class NetworkBrokers implements Brokers, AutoCloseable {
                 .orElseThrow(() -> new CommandFailure(
                         ExitCode.FAILED,
                         "broker " + broker + " does not support backups",
-                        "all brokers must run Splashdam 0.2 or newer"))
+                        "all brokers must run Splashdam"))
                 .data();
         if (error == Errors.NONE) {
             return result;

@@ -53,7 +53,7 @@ final class TableClaims {
         return name;
     }
 
-    /** Returns the table that the offsets of the sink belong to. Version 0.2.0 has not recorded it. */
+    /** Returns the table that the offsets of the sink belong to. */
     Optional<Identity> written() throws SQLException {
         return session.rows("SELECT topic, topic_id FROM " + offsetTable + ofSink(WRITES), id).stream()
                 .map(row -> new Identity(row.get(0).substring(PREFIX.length()), row.get(1)))

@@ -135,8 +135,7 @@ final class TableOwnership {
         }
         if (!isCreatedBySink && !sink.ownsTable()) {
             return Optional.of(new Obstacle(
-                    "there is no record that this sink has created it"
-                            + (sink.createsTable() ? " (version 0.2.0 kept none)" : ""),
+                    "there is no record that this sink has created it",
                     "if all its rows are results of this sink, declare that with table.owned=true"
                             + Remedy.inJava("JdbcSink.owningTable")));
         }

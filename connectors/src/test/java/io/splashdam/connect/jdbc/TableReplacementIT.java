@@ -107,7 +107,7 @@ class TableReplacementIT {
         sql("DROP TABLE totals", BY_HAND);
         expect(creating(), Kind.EMPTY);
         sql("INSERT INTO totals VALUES (7, 7)");
-        expect(creating(), Kind.FOREIGN, "0.2.0", "table.owned=true");
+        expect(creating(), Kind.FOREIGN, "no record", "table.owned=true");
         expect(
                 ReplacedTable.of(JdbcSink.into(database, "totals", List.of("id", "n"))),
                 Kind.IMPOSSIBLE,

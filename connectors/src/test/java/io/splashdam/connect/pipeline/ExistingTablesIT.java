@@ -124,7 +124,6 @@ class ExistingTablesIT {
                         Instant.parse("2026-01-01T00:00:00Z")));
     }
 
-    /** Version 0.2.0 could read such a column only into a number. */
     @Test
     void aBooleanOfSqliteFitsANumberAndABoolean() throws Exception {
         try (Connection connection = DriverManager.getConnection(url())) {

@@ -11,6 +11,8 @@ import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicWriter;
+import io.splashdam.streams.engine.log.CompactedTopic;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.KStream;
@@ -330,6 +332,36 @@ class RowTimesIT extends LoadFixture {
         expectMatches(20, definition);
 
         recalculate(definition);
+        expectMatches(20, definition);
+    }
+
+    /** The time of the owners is not recorded, and they do not change. */
+    @Test
+    void rowsOfAStartFollowRowsWhoseTimeIsNotRecorded() throws Exception {
+        Path shops = Files.writeString(directory.resolve("shops.csv"), "id,at\n");
+        Path owners = Files.writeString(directory.resolve("owners.csv"), "id,at\n");
+        PipelineBuilder definition = Pipeline.builder("books")
+                .source("shops", FileTail.of(shops).as(CsvLines.of("id")))
+                .source("owners", FileTail.of(owners).as(CsvLines.of("id")))
+                .topic("orders", 3)
+                .application(
+                        "match",
+                        builder -> builder.withTypes(Event.class).stream("orders", Consumed.of(Event.class))
+                                .join(shops(builder, "two joins"), (order, shop) -> order)
+                                .to("matches"));
+        appendDay(owners, 2);
+        appendDay(shops, 1);
+        expectMatches(0, definition);
+        appendDay(shops, 2);
+        try (var log = Splashdam.open(directory.resolve("data"));
+                var logClient = Embedded.on(log).unwrap(LogClient.class);
+                var writer = TopicWriter.of(log, "orders", Serdes.String(), Serdes.String())) {
+            CompactedTopic.write(logClient, "books", "books-connect-offsets", Map.of("\trows\towners", ""), 0);
+            for (int id = 0; id < 20; id++) {
+                var unused = writer.write(String.valueOf(id), "{\"at\":null}", System.currentTimeMillis());
+            }
+        }
+
         expectMatches(20, definition);
     }
 

@@ -95,7 +95,7 @@ class SavepointIT extends SavedStateFixture {
     @Test
     void timesInTheFutureAreRestoredOverTcp() throws Exception {
         long futureMs = System.currentTimeMillis() + 7_200_000;
-        // The changelog has the settings of an earlier version.
+        // The changelog has the settings that Kafka Streams would give it.
         broker.client().createTopic("p-a-all-changelog", 1, Map.of("cleanup.policy", "compact"));
         PipelineBuilder definition =
                 pipeline(builder -> concat(in(builder))).topic("out", 2, Map.of("cleanup.policy", "compact"));

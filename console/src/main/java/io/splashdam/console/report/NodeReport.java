@@ -5,7 +5,6 @@ import io.splashdam.broker.console.ConnectorReport;
 import io.splashdam.broker.console.InstanceReport;
 import io.splashdam.broker.log.disk.DiskSpace;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * Describes one node at one moment.
@@ -54,12 +53,7 @@ public record NodeReport(
      * @param offsets the committed offsets, or the start offsets of a share group
      * @param deliveries what else is known about the offsets of a share group, in the same order; otherwise empty
      */
-    public record Group(String id, String type, String state, List<Position> offsets, List<Deliveries> deliveries) {
-        /** Accepts the report of a node of Splashdam 0.2.0, which has no deliveries. */
-        public Group {
-            deliveries = Objects.requireNonNullElse(deliveries, List.of());
-        }
-    }
+    public record Group(String id, String type, String state, List<Position> offsets, List<Deliveries> deliveries) {}
 
     /**
      * Describes a partition of a share group.

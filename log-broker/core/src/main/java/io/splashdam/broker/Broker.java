@@ -51,7 +51,6 @@ import io.splashdam.broker.peer.ControlPlane;
 import io.splashdam.broker.peer.Peers;
 import io.splashdam.broker.quota.ClientQuotas;
 import io.splashdam.broker.replica.LocalStorage;
-import io.splashdam.broker.replica.Replicas;
 import io.splashdam.broker.ring.Ring;
 import io.splashdam.broker.share.SharePartitions;
 import io.splashdam.broker.supervision.Supervisor;
@@ -131,7 +130,6 @@ public final class Broker implements AutoCloseable {
         image = loaded.image();
         startup.applyMetadata(image, security, monitoring);
         recoveryReport = startup.recoverLogs(directory, loaded);
-        Replicas.raiseFormat(directory, image);
         monitoring.onRecovered(recoveryReport, descriptors);
 
         quotas = new ClientQuotas(config().quota(), () -> image.security(), () -> System.nanoTime() / 1_000_000);
@@ -147,7 +145,7 @@ public final class Broker implements AutoCloseable {
         coordinators.start(startup.expiryClock()::read).forEach(supervisor::add);
         shares = startup.createSharePartitions(this::image, coordinators, monitoring);
 
-        shareActivation = new ShareGroupActivation(this::image, controller, topics, peers);
+        shareActivation = new ShareGroupActivation(this::image, topics);
         ClusterClient clusterClient = startup.createClusterClient(loaded, this::image);
         client = startup.createClient(this::image, ring, topics, coordinators, security, clusterClient);
         UnreadOffsets unread = new UnreadOffsets(this::image, groups(), peers);

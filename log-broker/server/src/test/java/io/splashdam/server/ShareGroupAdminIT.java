@@ -139,17 +139,6 @@ class ShareGroupAdminIT {
                 .isEqualTo(ShareState.UNKNOWN);
     }
 
-    @Test
-    void firstShareGroupRaisesTheFormatOfTheDirectory() throws Exception {
-        Path identity = directory.resolve("splashdam.properties");
-        assertThat(offsets()).isEmpty();
-        assertThat(identity).content().contains("format.version=2");
-
-        reset(0);
-
-        assertThat(identity).content().contains("format.version=3");
-    }
-
     private void reset(long offset) throws Exception {
         admin.alterShareGroupOffsets(GROUP, Map.of(JOBS, offset)).all().get();
     }

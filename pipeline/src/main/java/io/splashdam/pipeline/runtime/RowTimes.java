@@ -78,7 +78,7 @@ final class RowTimes {
         if (recordedMs != LoadHeader.NONE) {
             return recordedMs;
         }
-        // Plugins and version 0.2.0 record nothing. The times of their rows are known when these have been processed.
+        // Plugins record nothing, for example. The times of such rows are known when these have been processed.
         return hasUnread(Set.of(topic)) ? LoadHeader.NONE : nextMs(List.of(topic), ResetMarker::committedMs);
     }
 

@@ -67,7 +67,7 @@ record Copier(Cluster cluster, Archive archive, Consumer<String> progress) {
     void install(String id, Manifest.Application saved, Map<TopicPartition, Commit> offsets) {
         cluster.delete(saved.topics().keySet());
         saved.topics().forEach((name, internal) -> {
-            // An embedded application of an earlier version may have stored times that the saved settings refuse.
+            // If Kafka Streams or a user has created the topic, its settings may refuse the stored times.
             Journal.Topic topic = internal.topic();
             Map<String, String> settings = EventTimeTopics.settings(topic.config());
             cluster.create(name, new Journal.Topic(topic.partitions(), topic.replicationFactor(), settings));

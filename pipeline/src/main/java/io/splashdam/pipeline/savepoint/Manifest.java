@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
  * Lists the content of an {@link Archive}. It is stored as JSON, so the names are part of the format.
  *
  * @param topicIds of the inputs and the outputs
- * @param provenance what the results of each application come from; null if an earlier version has written the archive
+ * @param provenance what the results of each application come from
  */
 record Manifest(
         long timeMs,
         Map<String, Application> applications,
         Map<String, Output> outputs,
         Map<String, String> topicIds,
-        @Nullable Map<String, Provenance> provenance) {
+        Map<String, Provenance> provenance) {
     /**
      * @param definitions the entries of the store definitions
      * @param topics the changelogs, and the unread parts of the repartition topics
@@ -51,7 +51,7 @@ record Manifest(
      * @param unread null unless an application of the pipeline reads the topic
      * @param keyFields the fields of a value by which the sinks replace rows; empty for the key of a record, or else null
      * @param hasExpired true if the sinks may have rows that are older than the content
-     * @param returns the earlier returns of each partition; null in a savepoint of 0.2.0
+     * @param returns the earlier returns of each partition
      */
     record Output(
             List<Long> ends,
@@ -59,14 +59,14 @@ record Manifest(
             @Nullable Part unread,
             @Nullable List<String> keyFields,
             boolean hasExpired,
-            @Nullable List<List<Withdrawal.Return>> returns) {
+            List<List<Withdrawal.Return>> returns) {
         /** Returns the end offset of a partition, which is 0 if the partition was added later. */
         long end(int partition) {
             return partition < ends.size() ? ends.get(partition) : 0;
         }
 
         List<Withdrawal.Return> returnsIn(int partition) {
-            return returns == null || partition >= returns.size() ? List.of() : returns.get(partition);
+            return partition >= returns.size() ? List.of() : returns.get(partition);
         }
     }
 

@@ -375,7 +375,7 @@ final class Restore {
     /** An output that has been created again, as by a recalculation, lacks the results from before the savepoint. */
     private void restoreProvenance() {
         var provenanceLog = new ProvenanceLog(cluster.logClient(), request.pipelineId());
-        Optional.ofNullable(manifest.provenance()).ifPresent(provenanceLog::write);
+        provenanceLog.write(manifest.provenance());
         var undone = new io.splashdam.pipeline.provenance.Reason(
                 Cause.STALE,
                 "its target still has results that a return to a savepoint has undone, unless they were removed");

@@ -75,7 +75,7 @@ final class Savepoint {
                 new ProvenanceLog(cluster.logClient(), pipelineId).read().parts();
         entries.keySet()
                 .retainAll(scope.applications().stream().map(Object::toString).toList());
-        Objects.requireNonNull(manifest.provenance()).putAll(entries);
+        manifest.provenance().putAll(entries);
     }
 
     private Manifest save(Map<String, List<String>> tables, Withdrawal withdrawal) {

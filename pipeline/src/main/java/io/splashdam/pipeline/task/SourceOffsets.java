@@ -248,7 +248,7 @@ public final class SourceOffsets {
                 restoredIds.add(key.substring(1));
             }
         });
-        // Rows of version 0.2.0 count from the time at which they were read, at the latest.
+        // Rows without a recorded time count from the time at which they were read, at the latest.
         newestRowMs = recordedRowMs == LoadHeader.NONE && !offsets.isEmpty() ? nowMs : recordedRowMs;
         hasRows = false;
         return offsets;

@@ -22,9 +22,7 @@ import org.jspecify.annotations.Nullable;
  * offsets are in the topic of the pipeline's {@link ResetMarker}. Immutable.
  *
  * <pre>
- *   key: returns/TOPIC_ID/PARTITION                   value: FROM:UNDONE_END:END for each {@link Return}, with blanks between
- *   key: withdrawn/TOPIC_ID/PARTITION/FIRST_OFFSET    value: the end offset. Only 0.2.0 has written these keys, and
- *                                                     a sink skips their records only if its target rejects them
+ *   key: returns/TOPIC_ID/PARTITION    value: FROM:UNDONE_END:END for each {@link Return}, with blanks between
  * </pre>
  */
 public final class Withdrawal {
@@ -117,26 +115,14 @@ public final class Withdrawal {
 
     /** Returns the offset after the corrections of the last return, or 0. */
     long end(String topicId, int partition) {
-        return allReturnsIn(topicId, partition).mapToLong(Return::end).reduce(0, Math::max);
+        return returnsIn(topicId, partition).mapToLong(Return::end).reduce(0, Math::max);
     }
 
     /** Returns true for an undone result, and for a tombstone of a return. */
     boolean includes(SinkRecord record) {
         return find(record.headers()).isPresent()
-                || allReturnsIn(record.topicId(), record.partition().partition())
+                || returnsIn(record.topicId(), record.partition().partition())
                         .anyMatch(each -> record.offset() >= each.from && record.offset() < each.undoneEnd);
-    }
-
-    /** Includes the returns of 0.2.0. */
-    private Stream<Return> allReturnsIn(String topicId, int partition) {
-        String prefix = "withdrawn/" + topicId + "/" + partition + "/";
-        Stream<Return> old = entries.entrySet().stream()
-                .filter(entry -> entry.getKey().startsWith(prefix))
-                .map(entry -> {
-                    long end = Long.parseLong(entry.getValue());
-                    return new Return(Long.parseLong(entry.getKey().substring(prefix.length())), end, end);
-                });
-        return Stream.concat(old, returnsIn(topicId, partition));
     }
 
     private static String key(String topicId, int partition) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** A task reads its positions before it opens its source or sink. */
 class NewerPositionsIT {
-    private static final String[] REFUSAL = {"format version 3", "reads up to 2", "use the newer version"};
+    private static final String[] REFUSAL = {"format version 4", "reads up to 3", "use the newer version"};
 
     private final Splashdam broker = Splashdam.inMemory();
     private final LogClient log = Embedded.on(broker).unwrap(LogClient.class);
@@ -34,7 +34,7 @@ class NewerPositionsIT {
     void sourceRefusesThem() throws Exception {
         SourceOffsets.createTopic(log, "app");
         try (var producer = new KafkaProducer<>(client, new StringSerializer(), new StringSerializer())) {
-            producer.send(new ProducerRecord<>(SourceOffsets.topicOf("app"), "@format", "3"))
+            producer.send(new ProducerRecord<>(SourceOffsets.topicOf("app"), "@format", "4"))
                     .get();
         }
 
@@ -46,7 +46,7 @@ class NewerPositionsIT {
     void sinkRefusesThem() throws Exception {
         broker.client().createTopic("orders", 1, Map.of());
         var offset =
-                new OffsetAndMetadata(0, CommitMetadata.NONE.with("@format", 3).encode());
+                new OffsetAndMetadata(0, CommitMetadata.NONE.with("@format", 4).encode());
         try (Admin admin = Admin.create(client)) {
             admin.alterConsumerGroupOffsets("app-out", Map.of(new TopicPartition("orders", 0), offset))
                     .all()

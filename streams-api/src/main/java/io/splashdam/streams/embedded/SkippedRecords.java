@@ -8,8 +8,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Logs records that were skipped because they are malformed. The broker rejects such batches. A partition can still
- * contain some that an earlier version accepted, or that were copied from an Apache Kafka broker, which accepts several
- * kinds.
+ * contain some that were copied from an Apache Kafka broker, which accepts several kinds.
  */
 final class SkippedRecords {
     private static final Logger log = LoggerFactory.getLogger(SkippedRecords.class);

@@ -130,7 +130,7 @@ class BatchDecoderTest {
         }
     }
 
-    /** The broker rejects such batches, but an earlier version may have accepted them. */
+    /** The broker rejects such batches, but Apache Kafka may have accepted them. */
     @ParameterizedTest
     @EnumSource(Compression.class)
     void recordsThatCannotBeReadAreSkipped(Compression compression) {

@@ -40,8 +40,7 @@ public record Manifest(List<BackupFile> files) {
 
     /** Returns the content of the file. */
     public byte[] encode() {
-        int version = files.stream().anyMatch(BackupFile::isContinuation) ? FormatVersion.BACKUP.current() : 1;
-        StringBuilder text = new StringBuilder(MAGIC + version).append('\n');
+        StringBuilder text = new StringBuilder(MAGIC + FormatVersion.BACKUP.current()).append('\n');
         for (BackupFile file : files) {
             text.append(Integer.toHexString(file.crc())).append(' ').append(file.bytes());
             text.append(' ').append(file.path()).append('\n');

@@ -2,7 +2,6 @@ package io.splashdam.broker.console;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 
 /**
  * Describes a connector in one process at one moment, with the conventions of {@link InstanceReport}.
@@ -35,11 +34,6 @@ public record ConnectorReport(
         String position,
         List<InstanceReport.Input> inputs,
         String error) {
-    /** Completes the report of a node with an earlier version, which has no {@code rowConflict}. */
-    public ConnectorReport {
-        rowConflict = Objects.requireNonNullElse(rowConflict, "");
-    }
-
     /** Describes input that a connector or an application has missed, without a final period. */
     public static String describeMissed(long offsets) {
         return String.format(

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  * @param timeMs when the counters were read. Only differences within an instance are meaningful
  * @param threads the threads that run operators
  * @param settings a few settings without secrets, such as the guarantee and the dead letter topic. Also contains the
- *     {@link #differences}, because older nodes could not read a report with a further component
+ *     {@link #differences}
  * @param failure why the instance has stopped or is paused, or empty
  * @param operators by the names of their nodes
  * @param steps the totals of the calls of the DSL. They contain keys of records
@@ -42,11 +42,6 @@ public record InstanceReport(
 
     private static final String DIFFERENCE = "results.differ.";
     private static final int MAX_DIFFERENCES = 10;
-
-    /** The report of an older node has no steps. */
-    public InstanceReport {
-        steps = Objects.requireNonNullElse(steps, List.of());
-    }
 
     /** Returns the entries of {@link #settings} that contain the first ten of some {@link #differences}. */
     public static Map<String, String> entriesOf(List<String> differences) {

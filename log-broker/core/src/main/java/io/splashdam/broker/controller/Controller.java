@@ -62,11 +62,6 @@ public interface Controller {
      */
     CompletableFuture<Outcome> setTransactionVersion(int level, FeatureChange how, boolean validateOnly);
 
-    /** Raises the feature {@code share.version} to 1. A single node always has that level. */
-    default CompletableFuture<Outcome> enableShareGroups() {
-        return CompletableFuture.completedFuture(new Outcome(ErrorCode.NONE, "", null));
-    }
-
     /**
      * Adds partitions to a topic.
      *

@@ -5,17 +5,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The version of each container of stored data. docs/internals/formats.md lists what each version covers, and when it is raised. */
 public enum FormatVersion {
-    /**
-     * Format 1 was never released. Its single nodes hashed group ids differently from Kafka (ADR 24). Format 3 has share
-     * groups. A directory without them is written as format 2.
-     */
     DATA_DIRECTORY(3, "or another directory"),
-    /** Format 2 stores a segment in several files. A backup without such a segment is written as format 1. */
     BACKUP(2, "or another backup"),
-    SAVEPOINT(1, "or another savepoint"),
+    SAVEPOINT(2, "or another savepoint"),
     STATE_DIRECTORY(1, "or another state.dir"),
     /** Covers the internal topics and the offsets of an application or pipeline, and the positions of its connectors. */
-    APPLICATION(2, "or another id for the application or pipeline"),
+    APPLICATION(3, "or another id for the application or pipeline"),
     HANDLED_DEAD_LETTERS(1, "for example in the console of an updated node");
 
     /** The key of the entry that holds the version, in containers that consist of entries. */
@@ -29,7 +24,7 @@ public enum FormatVersion {
         this.otherRemedy = otherRemedy;
     }
 
-    /** Returns the version that this release writes. */
+    /** Returns the version that this release reads and writes. */
     public int current() {
         return current;
     }
@@ -38,14 +33,17 @@ public enum FormatVersion {
      * Fails unless this release can read a container.
      *
      * @param container the subject of the message
-     * @param found the stored version, or null if the container has none, which means its first version
+     * @param found the stored version, or null if the container has none
      * @param failure creates the exception from its message
      */
     public <E extends Exception> void check(String container, @Nullable String found, Function<String, E> failure)
             throws E {
-        if (found != null && !(found.matches("[0-9]{1,9}") && Integer.parseInt(found) <= current)) {
-            throw failure.apply(container + " has format version " + found + ", but this version of Splashdam reads up"
-                    + " to " + current + ": use the newer version that wrote it, " + otherRemedy);
+        if (found == null || found.equals(String.valueOf(current))) {
+            return;
         }
+        boolean isOlder = found.matches("[0-9]{1,9}") && Integer.parseInt(found) < current;
+        throw failure.apply(container + " has format version " + found + ", but this version of Splashdam reads "
+                + (isOlder ? "only " + current + ": use the older" : "up to " + current + ": use the newer")
+                + " version that wrote it, " + otherRemedy);
     }
 }

@@ -65,11 +65,6 @@ public interface Peers extends TransactionPeers, SharePeers, AutoCloseable {
         return CompletableFuture.completedFuture(Long.MAX_VALUE);
     }
 
-    /** Returns whether a broker has the APIs of share consumers. */
-    default CompletableFuture<Boolean> servesShareGroups(int brokerId) {
-        return CompletableFuture.completedFuture(true);
-    }
-
     /** Returns the requests of the in-process client. */
     BrokerRequests clientRequests();
 

@@ -126,13 +126,6 @@ public final class Replicas implements MetadataListener {
         return state.replicas().contains(nodeId) || state.eligibleLeaders().contains(nodeId);
     }
 
-    /** Stores the format that an image requires. Share groups write no record before their topic is published. */
-    public static void raiseFormat(LogDirectory directory, ClusterImage image) throws IOException {
-        if (image.topic(ClusterImage.SHARE_STATE_TOPIC) != null) {
-            directory.raiseFormatForShareGroups();
-        }
-    }
-
     @Override
     public void onImage(ClusterImage image) throws IOException {
         TopicChanges changes = TopicChanges.between(published, image);
@@ -141,7 +134,6 @@ public final class Replicas implements MetadataListener {
         isUpToDate = false;
         reconfigure(changes.changed(), image);
         try {
-            raiseFormat(directory, image);
             // Deletions come first, because a new topic may need the directory of a deleted one.
             deleteUnassigned(affected, changes.deleted(), image);
             addPartitions(topics, image);

@@ -1,6 +1,7 @@
 package io.splashdam.kraft.formation;
 
 import io.splashdam.broker.config.Endpoint;
+import io.splashdam.broker.failure.FormatVersion;
 import io.splashdam.broker.log.directory.DirectoryFormat;
 import io.splashdam.kraft.storage.Fields;
 import java.util.Map;
@@ -43,7 +44,7 @@ public record NodeIdentity(
 
     Fields toFields() {
         return new Fields()
-                .with(DirectoryFormat.KEY, DirectoryFormat.WITHOUT_SHARE_GROUPS)
+                .with(DirectoryFormat.KEY, FormatVersion.DATA_DIRECTORY.current())
                 .with("node.id", nodeId)
                 .with("directory.id", directoryId)
                 .with("cluster.id", clusterId)

@@ -105,8 +105,8 @@ class QuorumDirectoryTest {
     void damagedVersionIsRepaired() throws Exception {
         Path file = root.resolve(QuorumDirectory.IDENTITY);
         String sound = Files.readString(file);
-        assertThat(sound).contains("format.version=2");
-        Files.writeString(file, sound.replace("format.version=2", "format.version=4"));
+        assertThat(sound).contains("format.version=3");
+        Files.writeString(file, sound.replace("format.version=3", "format.version=4"));
 
         assertThat(load(1)).isEqualTo(MEMBER);
 

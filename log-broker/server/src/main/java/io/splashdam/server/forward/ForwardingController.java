@@ -3,7 +3,6 @@ package io.splashdam.server.forward;
 import io.splashdam.broker.access.Caller;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
-import io.splashdam.broker.cluster.Features;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.TransactionVersion;
 import io.splashdam.broker.controller.ConfigUpdate;
@@ -18,7 +17,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
@@ -176,21 +174,6 @@ public final class ForwardingController implements Controller {
 
     @Override
     public CompletableFuture<Outcome> setTransactionVersion(int level, FeatureChange how, boolean validateOnly) {
-        return setFeature(
-                TransactionVersion.FEATURE,
-                level,
-                how,
-                validateOnly,
-                image -> image.features().transactionVersion() == level);
-    }
-
-    @Override
-    public CompletableFuture<Outcome> enableShareGroups() {
-        return setFeature(Features.SHARE_VERSION, 1, FeatureChange.UPGRADE, false, ClusterImage::allowsShareGroups);
-    }
-
-    private CompletableFuture<Outcome> setFeature(
-            String feature, int level, FeatureChange how, boolean validateOnly, Predicate<ClusterImage> isSet) {
         byte upgradeType = switch (how) {
             case UPGRADE -> 1;
             case SAFE_DOWNGRADE -> 2;
@@ -200,12 +183,13 @@ public final class ForwardingController implements Controller {
                 new UpdateFeaturesRequestData().setValidateOnly(validateOnly).setTimeoutMs(TIMEOUT_MS);
         request.featureUpdates()
                 .add(new FeatureUpdateKey()
-                        .setFeature(feature)
+                        .setFeature(TransactionVersion.FEATURE)
                         .setMaxVersionLevel((short) level)
                         .setUpgradeType(upgradeType));
         return client.call(request, UPDATE_FEATURES_VERSION, UpdateFeaturesResponseData.class, response -> {
             Outcome outcome = ControllerClient.outcomeOf(response.errorCode(), response.errorMessage());
-            return published.awaitChange(outcome, validateOnly, isSet);
+            return published.awaitChange(
+                    outcome, validateOnly, image -> image.features().transactionVersion() == level);
         });
     }
 

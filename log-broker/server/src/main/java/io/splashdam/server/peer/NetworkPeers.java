@@ -48,14 +48,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.AddPartitionsToTxnResponseData;
-import org.apache.kafka.common.message.ApiVersionsRequestData;
-import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
-import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
@@ -198,14 +195,6 @@ public final class NetworkPeers implements Peers, Supervised {
                 .thenApply(response -> TaggedFields.find(response, READERS_TAG)
                         .map(offset -> ByteBuffer.wrap(offset).getLong())
                         .orElse(Long.MAX_VALUE));
-    }
-
-    @Override
-    public CompletableFuture<Boolean> servesShareGroups(int brokerId) {
-        short apiKey = new ShareGroupHeartbeatRequestData().apiKey();
-        return send(brokerId, new ApiVersionsRequestData(), (short) 0)
-                .thenApply(response ->
-                        ((ApiVersionsResponseData) response).apiKeys().find(apiKey) != null);
     }
 
     @Override

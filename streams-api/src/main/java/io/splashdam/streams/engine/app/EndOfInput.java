@@ -85,7 +85,7 @@ public final class EndOfInput {
                         unawaited.add(node.name());
                     }
                     for (Predicate<TaskId> tasks : inTurns(part.id(), node.name())) {
-                        steps.add(new Step(tasks, node.name(), EndMarks.of(i + 1), awaited.contains(node.name())));
+                        steps.add(new Step(tasks, node.name(), i + 1, awaited.contains(node.name())));
                     }
                 }
             }
@@ -124,7 +124,7 @@ public final class EndOfInput {
                                 app.context().logClient(),
                                 app.context().applicationId(),
                                 app.started().topology().sourceTopics(),
-                                EndMarks.ofAll())) {
+                                EndMarks.ALL)) {
                     break;
                 }
                 pause("the active instance has not ended its input. Each instance has to " + Remedy.CLOSE_WINDOWS);
@@ -144,7 +144,7 @@ public final class EndOfInput {
         }
         boolean hasMarked = onThreads(engine -> {
             // No node has an empty name, so this only commits the marks.
-            boolean isMarked = engine.endInput(layout.tasks(), "", EndMarks.ofAll());
+            boolean isMarked = engine.endInput(layout.tasks(), "", EndMarks.ALL);
             engine.onInputEnded();
             return isMarked;
         });

@@ -52,13 +52,10 @@ final class DeclaredTypes {
                     List.of(Byte.class, Short.class, Integer.class, Long.class, BigInteger.class),
                     List.of(Float.class, Double.class, BigDecimal.class, Instant.class, Duration.class),
                     List.of(LocalTime.class, OffsetDateTime.class, ZonedDateTime.class, Year.class, Month.class),
+                    List.of(ZoneId.class, ZoneOffset.class, OffsetTime.class, MonthDay.class, Period.class),
                     List.of(LocalDate.class, LocalDateTime.class, YearMonth.class, DayOfWeek.class, Ranked.class))
             .flatMap(List::stream)
             .toList();
-
-    /** Also need no declaration, but are named like declared classes, because version 0.2.0 has stored them so. */
-    private static final List<Class<?>> OTHER_TIMES =
-            List.of(ZoneId.class, ZoneOffset.class, OffsetTime.class, MonthDay.class, Period.class);
 
     private final Set<Class<?>> declared = new HashSet<>();
     private final Map<Class<?>, String> names = new HashMap<>();
@@ -70,7 +67,6 @@ final class DeclaredTypes {
         // contain.
         declare(roots, DeclaredTypes::partsOfRecord);
         declare(roots, type -> Stream.concat(partsOfRecord(type), partsOfClass(type)));
-        addNames(Set.copyOf(OTHER_TIMES));
         names.forEach((type, name) -> classes.put(name, type));
     }
 

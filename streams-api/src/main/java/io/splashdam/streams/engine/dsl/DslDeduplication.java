@@ -24,7 +24,6 @@ import java.time.Duration;
 import java.util.AbstractMap.SimpleEntry;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.ToIntFunction;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.Serializer;
@@ -50,10 +49,7 @@ final class DslDeduplication<K, V> {
 
     KStream<K, V> byKey() {
         String node = stream.node;
-        add(
-                stream.hasNewKeys ? repartition("-by-key", node, how.keySerde(), how.valueSerde()) : node,
-                how.keySerde(),
-                false);
+        add(stream.hasNewKeys ? repartition("-by-key", node, how.keySerde(), how.valueSerde()) : node, how.keySerde());
         return new DslStream<>(graph, name, how.keySerde(), how.valueSerde(), false);
     }
 
@@ -68,10 +64,7 @@ final class DslDeduplication<K, V> {
             return List.of(new SimpleEntry<>(id == null ? null : withClasses(id, bytes), RowSerde.single(key, value)));
         }));
         Serde<?> ids = Serdes.ByteArray();
-        add(
-                repartition("-by-id", name + "-id", ids, new RowSerde<>(how.keySerde(), how.valueSerde(), null)),
-                ids,
-                true);
+        add(repartition("-by-id", name + "-id", ids, new RowSerde<>(how.keySerde(), how.valueSerde(), null)), ids);
         graph.addProcessor(name + "-key", name, FlatMap.of((id, rows) -> {
             Ranked<?, ?> row = ((List<Ranked<?, ?>>) rows).get(0);
             return List.of(new SimpleEntry<>(row.key(), row.value()));
@@ -96,12 +89,10 @@ final class DslDeduplication<K, V> {
         return graph.addRepartition(names, parent, keys, values, 0, null).source();
     }
 
-    private void add(String parent, @Nullable Serde<?> keys, boolean isById) {
+    private void add(String parent, @Nullable Serde<?> keys) {
         var store = new StoreSpec(name + "-store", ValueLayout.PLAIN, true, StoreShape.window(2 * periodMs, true));
         graph.builder().addStore(store, new StoreSerdes(keys, Serdes.Long(), 1).withWindows("deduplication", 0));
-        ToIntFunction<byte[]> tagBytes = isById ? id -> PartitionHash.tagBytes(id, 0, id.length) : key -> 0;
-        var operator =
-                OperatorFactory.withoutUserCode(context -> new Deduplicate(context, store.name(), periodMs, tagBytes));
+        var operator = OperatorFactory.withoutUserCode(context -> new Deduplicate(context, store.name(), periodMs));
         graph.addProcessor(name, parent, operator.as(OperatorKind.DEDUPLICATE));
         graph.builder().connect(name, store.name());
         graph.needsTransactions = true;

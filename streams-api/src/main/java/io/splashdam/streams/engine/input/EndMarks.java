@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
  * was notified, in the metadata of each offset of the task. The first record after the end removes it.
  */
 public final class EndMarks {
-    /** All marks are greater, because version 0.2.0 used the lower ones for an end that kept the windows open. */
-    private static final int MAX_OPERATORS = 1_000_000;
+    /** The mark of an elected instance that has notified all operators. Its tasks behind exchanges have no offsets. */
+    public static final int ALL = Integer.MAX_VALUE;
 
     static final String ENTRY = CommitMetadata.OF_INPUT + "end";
 
@@ -35,20 +35,6 @@ public final class EndMarks {
         logClient
                 .committedMetadata(applicationId, inputs)
                 .forEach((input, text) -> marks.put(input, of(CommitMetadata.decode(text))));
-    }
-
-    /**
-     * Returns the mark of an operator.
-     *
-     * @param operator its place in the sub-topology, from 1
-     */
-    public static int of(int operator) {
-        return MAX_OPERATORS + operator;
-    }
-
-    /** Returns the mark of an elected instance that has notified all operators. Its tasks behind exchanges have no offsets. */
-    public static int ofAll() {
-        return of(MAX_OPERATORS);
     }
 
     /** Returns true if all offsets of some topics have reached a mark. */

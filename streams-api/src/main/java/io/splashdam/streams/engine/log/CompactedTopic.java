@@ -24,12 +24,9 @@ public final class CompactedTopic {
     public static Map<String, String> read(LogClient logClient, String topic) {
         Map<String, String> values = read(logClient, topic, 0);
         String version = values.remove(FormatVersion.KEY);
-        FormatVersion.APPLICATION.check("Topic " + topic, version, StartFailure::new);
-        // In format 2, only the definitions always have a version.
-        if (version == null && !values.isEmpty() && topic.endsWith(EngineConfig.definitionsTopic(""))) {
-            throw new StartFailure("Topic " + topic + " has format version 1, which Splashdam no longer reads:"
-                    + " use another id for the application or pipeline");
-        }
+        // Only the definitions always have a version, since format 2.
+        boolean isFirst = version == null && !values.isEmpty() && topic.endsWith(EngineConfig.definitionsTopic(""));
+        FormatVersion.APPLICATION.check("Topic " + topic, isFirst ? "1" : version, StartFailure::new);
         return values;
     }
 
@@ -40,7 +37,7 @@ public final class CompactedTopic {
         // A transaction would fence other instances that start at the same time. They write the same records.
         try (OutputTransaction writer =
                 logClient.transaction(applicationId, "definitions", ProcessingGuarantee.AT_LEAST_ONCE)) {
-            // The version must be stored before anything that an earlier release would misread.
+            // The version must be stored before anything that another version would misread.
             String version = String.valueOf(FormatVersion.APPLICATION.current());
             writer.topic(topic).append(0, row(FormatVersion.KEY, version, nowMs));
             writer.commit();

@@ -20,7 +20,7 @@ public record LoadState(long number, long transactions, boolean isOpen) {
     /** A load is no longer awaited after its source has committed nothing for this time. */
     public static final long MAX_STALL_MS = 300_000;
 
-    /** Precedes the name of the source in a key. Version 0.2.0 ignores such keys. */
+    /** Precedes the name of the source in a key. */
     public static final String KEY_PREFIX = "\tload\t";
 
     private static final Pattern TEXT = Pattern.compile("([0-9]{1,18}) ([0-9]{1,18}) (open|ended)");

@@ -105,7 +105,7 @@ public final class Renewals {
 
     /** Returns true if all instances of an application have been closed. A crashed instance counts until its entry expires. */
     public boolean hasStopped(String applicationId, long nowMs) {
-        // Version 0.2.0 renews only the entry of the application.
+        // No instance has been closed since the last renewal.
         if (timeMs(applicationId + STOPPED) < Math.max(1, timeMs(applicationId))) {
             return false;
         }

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets Jackson convert sealed types without annotations: {@code {"@type":"Deposit","cents":5}}. A key names its class
- * only if a sibling has the same fields, so that all other keys keep the bytes and the partitions of version 0.2.0.
+ * only if a sibling has the same fields, so that all other keys have the bytes and the partitions of plain JSON.
  * Thread-safe.
  */
 // A mapper's introspectors are never serialized.

@@ -125,7 +125,7 @@ class TaggedCodecTest {
         List<Object> keys = List.of(ROUTE, Size.SMALL, basket, history, new Pair<>(EnumSet.allOf(Size.class), null));
         List<Object> values = List.of(new Opened(), history, new Basket(List.of(ROUTE), Set.of(), Map.of(), null));
 
-        // The hashes were computed with the codec of 0.2.0.
+        // Other hashes would move stored keys to other partitions.
         assertThat(Arrays.hashCode(SerdeMismatch.bytes(codec(true, TaggedCodecTest.class), keys)))
                 .isEqualTo(-335091659);
         assertThat(Arrays.hashCode(SerdeMismatch.bytes(codec(false, TaggedCodecTest.class), values)))

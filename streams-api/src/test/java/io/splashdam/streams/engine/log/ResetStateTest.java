@@ -8,7 +8,7 @@ class ResetStateTest {
     private static final String STEPS = "{\"deleted\":{\"a\":[\"a-all-changelog\"]},\"emptied\":{}}";
 
     @Test
-    void theTextsOfVersion020AreReadAndWritten() {
+    void theStoredTextsAreReadAndWritten() {
         expect("", new ResetState.Untouched());
         expect("done 2026-11-21T10:15:30.120Z", new ResetState.Done("2026-11-21T10:15:30.120Z"));
         expect("pending " + STEPS, new ResetState.PendingReset(STEPS));

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class LineageTest {
     /** With another hash, the instances of two releases would wait for each other during an upgrade. */
     @Test
-    void hashIsThatOfReleasedData() {
+    void hashIsPartOfTheStoredFormat() {
         StreamsBuilder builder = new StreamsBuilder();
         builder.stream(Pattern.compile("in.*"), Consumed.as("source").withWatermarks(Watermarks.ascending()))
                 .filter((key, value) -> true)

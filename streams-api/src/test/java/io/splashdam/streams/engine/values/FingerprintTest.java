@@ -15,7 +15,7 @@ class FingerprintTest {
 
     /** Stores contain the hash of this text. */
     @Test
-    void hashIsThatOfEarlierVersions() {
+    void hashIsPartOfTheStoredFormat() {
         var flight = new Flight(Instant.ofEpochMilli(1_500), 17, null, new Gate("A1"), List.of(new Gate("")));
         String text = "Flight(24:1970-01-01T00:00:01.500Z,2:17,,Gate(2:A1),(Gate(0:)))";
         assertThat(Fingerprint.of(flight, Class::getSimpleName))

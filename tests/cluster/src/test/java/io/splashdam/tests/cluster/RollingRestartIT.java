@@ -1,8 +1,6 @@
 package io.splashdam.tests.cluster;
 
-import io.splashdam.app.Main;
 import io.splashdam.tests.cluster.NodeProcess.Roles;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -13,9 +11,6 @@ import org.junit.jupiter.api.condition.OS;
 /** Nodes are restarted under load with other addresses, or as a cluster. Clients have default settings. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "The tests use several loopback addresses.")
 class RollingRestartIT extends ClusterFixture {
-    /** Names the directory of an earlier version, which contains {@code bin/splashdam}. */
-    private static final String OLD = "cluster.old.installation";
-
     @Test
     void advertisedAddressesCanChange() throws Exception {
         startThreeNodesInFirstNetwork();
@@ -26,7 +21,6 @@ class RollingRestartIT extends ClusterFixture {
         load.stopAndVerify();
     }
 
-    /** The single node runs the earlier version, if there is one. */
     @Test
     void killedSingleNodeGrowsIntoAClusterThatSurvivesIt() throws Exception {
         // With seven partitions, a hash that differs from Kafka's would store most keys elsewhere.
@@ -37,11 +31,7 @@ class RollingRestartIT extends ClusterFixture {
                         "offsets.topic.num.partitions=7",
                         "transaction.state.log.num.partitions=7")
                 .node(1);
-        first.runAt(
-                ip(1, 1),
-                command -> System.getProperty(OLD) == null
-                        ? withClusterFlags(command)
-                        : withOldVersion(withClusterFlags(command)));
+        first.runAt(ip(1, 1), command -> withClusterFlags(command));
         // A client that has not refreshed its metadata knows no other broker than the first.
         cluster.useDefaultClients(first.address() + "," + ip(1, 2) + ":9092");
         cluster.start();
@@ -105,14 +95,6 @@ class RollingRestartIT extends ClusterFixture {
 
     private static List<String> withClusterFlags(List<String> command, String... flags) {
         return Stream.concat(command.stream().filter(word -> !word.startsWith("--quorum")), Stream.of(flags))
-                .toList();
-    }
-
-    private static List<String> withOldVersion(List<String> command) {
-        return Stream.concat(
-                        Stream.of(Path.of(System.getProperty(OLD), "bin", "splashdam")
-                                .toString()),
-                        command.stream().skip(command.indexOf(Main.class.getName()) + 1L))
                 .toList();
     }
 }

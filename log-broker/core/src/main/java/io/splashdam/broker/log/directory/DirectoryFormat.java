@@ -11,16 +11,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /** Checks {@code format.version}, which covers all files of a data directory, including {@code quorum/}. */
 public final class DirectoryFormat {
     public static final String KEY = "format.version";
-
-    /** The format of a directory until it has share groups. Splashdam 0.2.0 reads it. */
-    public static final int WITHOUT_SHARE_GROUPS = 2;
-
-    static final int WITH_SHARE_GROUPS = 3;
 
     /** A node that is only a controller does not have the first file, and a single node does not have the others. */
     private static final List<String> FILES =
@@ -30,17 +24,16 @@ public final class DirectoryFormat {
 
     private DirectoryFormat() {}
 
-    /** Fails if a newer release has written the directory. Must be called before anything is repaired or written. */
+    /** Fails if the directory has another format. Must be called before anything is repaired or written. */
     public static void check(Disk disk) throws IOException {
         for (String path : FILES) {
             Matcher version = VERSION.matcher(UTF_8.decode(LogFiles.read(disk, path)));
             if (version.find()) {
                 String found = version.group();
-                // If the checksum is that of a known version, the number is merely damaged. Any other mismatch may be
-                // part of the newer format.
-                boolean isDamaged = IntStream.rangeClosed(WITHOUT_SHARE_GROUPS, FormatVersion.DATA_DIRECTORY.current())
-                        .mapToObj(known -> version.replaceFirst(String.valueOf(known)))
-                        .anyMatch(text -> CheckedText.decode(UTF_8.encode(text)) != null);
+                // If the checksum is that of our version, the number is merely damaged. Any other mismatch may be
+                // part of the other format.
+                String repaired = version.replaceFirst(String.valueOf(FormatVersion.DATA_DIRECTORY.current()));
+                boolean isDamaged = CheckedText.decode(UTF_8.encode(repaired)) != null;
                 if (!isDamaged) {
                     check(disk, found);
                 }

@@ -1,5 +1,6 @@
 package io.splashdam.broker.log.directory;
 
+import io.splashdam.broker.failure.FormatVersion;
 import io.splashdam.broker.log.LogDirectoryConfig;
 import io.splashdam.broker.log.PartitionMetadata;
 import io.splashdam.broker.log.disk.CorruptLogException;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * The file {@code splashdam.properties}: the cluster and node that own a data directory, and its format. It is written
  * before all other files.
  */
-record DirectoryIdentity(int format, String clusterId, int nodeId, long journalId, boolean isReplicated) {
+record DirectoryIdentity(String clusterId, int nodeId, long journalId, boolean isReplicated) {
     static final String FILE = "splashdam.properties";
 
     private static final Logger log = LoggerFactory.getLogger(DirectoryIdentity.class);
@@ -68,13 +69,7 @@ record DirectoryIdentity(int format, String clusterId, int nodeId, long journalI
             clusterId = PartitionMetadata.encode(new UUID(random.nextLong(), random.nextLong()));
         }
         long journalId = JournalScan.findJournalId(disk, random.nextLong());
-        return new DirectoryIdentity(
-                        DirectoryFormat.WITHOUT_SHARE_GROUPS,
-                        clusterId,
-                        config.nodeId(),
-                        journalId,
-                        config.isReplicated())
-                .write(disk);
+        return new DirectoryIdentity(clusterId, config.nodeId(), journalId, config.isReplicated()).write(disk);
     }
 
     private static CorruptLogException damaged(String what) {
@@ -82,14 +77,7 @@ record DirectoryIdentity(int format, String clusterId, int nodeId, long journalI
     }
 
     private DirectoryIdentity replicated() {
-        return new DirectoryIdentity(format, clusterId, nodeId, journalId, true);
-    }
-
-    /** Stores a format unless the directory has that one or a later one, and returns the resulting identity. */
-    DirectoryIdentity raiseFormat(int required, Disk disk) throws IOException {
-        return format >= required
-                ? this
-                : new DirectoryIdentity(required, clusterId, nodeId, journalId, isReplicated).write(disk);
+        return new DirectoryIdentity(clusterId, nodeId, journalId, true);
     }
 
     /** Replaces the file, and returns this object. */
@@ -101,7 +89,7 @@ record DirectoryIdentity(int format, String clusterId, int nodeId, long journalI
 
     private String text() {
         return "# Identifies the owner of this data directory. Do not edit.\n"
-                + "format.version=" + format + "\ncluster.id=" + clusterId
+                + "format.version=" + FormatVersion.DATA_DIRECTORY.current() + "\ncluster.id=" + clusterId
                 + "\nnode.id=" + nodeId + "\njournal.id=" + journalId + "\n"
                 + (isReplicated ? "replicated=true\n" : "");
     }
@@ -109,13 +97,7 @@ record DirectoryIdentity(int format, String clusterId, int nodeId, long journalI
     private static DirectoryIdentity read(Disk disk, String text, LogDirectoryConfig config) throws IOException {
         Properties properties = new Properties();
         properties.load(new StringReader(text));
-        long format = number(properties, DirectoryFormat.KEY);
-        DirectoryFormat.check(disk, String.valueOf(format));
-        // The key marks a directory whose conversion from format 1 was interrupted.
-        if (format < DirectoryFormat.WITHOUT_SHARE_GROUPS || properties.containsKey("misplaced.keys")) {
-            throw new DirectoryUnusableException("data=" + disk + " has data of format.version=1, which no release"
-                    + " of Splashdam reads: use the build that wrote it, or another directory");
-        }
+        DirectoryFormat.check(disk, String.valueOf(number(properties, DirectoryFormat.KEY)));
         int nodeId = (int) number(properties, "node.id");
         if (nodeId != config.nodeId()) {
             throw new DirectoryUnusableException("data=" + disk + " belongs to node.id=" + nodeId
@@ -133,7 +115,7 @@ record DirectoryIdentity(int format, String clusterId, int nodeId, long journalI
             throw new DirectoryUnusableException("data=" + disk + " holds replicas of cluster.id=" + clusterId
                     + ", which a single node cannot serve: choose another directory");
         }
-        return new DirectoryIdentity((int) format, clusterId, nodeId, number(properties, "journal.id"), isReplicated);
+        return new DirectoryIdentity(clusterId, nodeId, number(properties, "journal.id"), isReplicated);
     }
 
     private static long number(Properties properties, String key) throws CorruptLogException {

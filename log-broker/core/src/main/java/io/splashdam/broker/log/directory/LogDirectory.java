@@ -72,7 +72,7 @@ public final class LogDirectory implements AutoCloseable {
     private final Disk disk;
     private final DurabilitySteps durabilitySteps;
     private final AutoCloseable lock;
-    private volatile DirectoryIdentity identity;
+    private final DirectoryIdentity identity;
     private final LogDirectoryConfig config;
     private final InstantSource clock;
     private final DirectoryFailure failure = new DirectoryFailure();
@@ -164,11 +164,6 @@ public final class LogDirectory implements AutoCloseable {
             }
             throw e;
         }
-    }
-
-    /** Makes releases without share groups refuse this directory. Called by the thread that applies the metadata. */
-    public void raiseFormatForShareGroups() throws IOException {
-        identity = identity.raiseFormat(DirectoryFormat.WITH_SHARE_GROUPS, disk);
     }
 
     /** Returns the cluster id that is stored in the directory. */

@@ -215,7 +215,7 @@ class LogCleaningTest {
         logFixture.directory.close();
     }
 
-    /** Earlier versions accepted such batches, and Apache Kafka still accepts some of them. */
+    /** Apache Kafka accepts some of these batches. */
     @ParameterizedTest
     @EnumSource(Compression.class)
     void compactionReplacesABatchThatCannotBeReadByItsReadableRecords(Compression compression) throws IOException {

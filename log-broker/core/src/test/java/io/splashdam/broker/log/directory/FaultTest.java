@@ -12,6 +12,7 @@ import io.splashdam.broker.log.disk.DirectoryUnusableException;
 import io.splashdam.broker.log.disk.FileDisk;
 import io.splashdam.broker.log.segment.LogSlice;
 import io.splashdam.broker.producer.ProducerStates;
+import io.splashdam.broker.record.CheckedText;
 import io.splashdam.broker.simulation.SimulatedDisk;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -119,23 +120,21 @@ class FaultTest {
     void aDirectoryWithANewerFormatIsRejected() throws IOException {
         new LogFixture(new FileDisk(root), LogFixture.FSYNC).directory.close();
         Path identity = root.resolve("splashdam.properties");
-        Files.writeString(identity, Files.readString(identity).replace("format.version=2", "format.version=9"));
+        Files.writeString(identity, Files.readString(identity).replace("format.version=3", "format.version=9"));
         assertThatThrownBy(() -> new LogFixture(new FileDisk(root), LogFixture.FSYNC))
                 .isInstanceOf(DirectoryUnusableException.class)
                 .hasMessageContaining("format version 9");
     }
 
     @Test
-    void aDirectoryWithAnUnreleasedFormatIsRejected() throws IOException {
+    void aDirectoryWithAnOlderFormatIsRejected() throws IOException {
         new LogFixture(new FileDisk(root), LogFixture.FSYNC).directory.close();
-        Path identity = root.resolve("splashdam.properties");
-        String current = Files.readString(identity);
-        for (String format : List.of("format.version=1", "format.version=2\nmisplaced.keys=true")) {
-            Files.writeString(identity, current.replace("format.version=2", format));
-            assertThatThrownBy(() -> new LogFixture(new FileDisk(root), LogFixture.FSYNC))
-                    .isInstanceOf(DirectoryUnusableException.class)
-                    .hasMessageContaining("format.version=1");
-        }
+        Files.write(
+                root.resolve("splashdam.properties"),
+                CheckedText.encode("format.version=2\n").array());
+        assertThatThrownBy(() -> new LogFixture(new FileDisk(root), LogFixture.FSYNC))
+                .isInstanceOf(DirectoryUnusableException.class)
+                .hasMessageContainingAll("format version 2", "reads only 3", "use the older version");
     }
 
     @Test

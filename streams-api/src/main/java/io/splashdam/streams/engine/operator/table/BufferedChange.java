@@ -106,8 +106,8 @@ public record BufferedChange(
         } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
             // Reported below.
         }
-        throw new StateException("Store " + store + " holds records in the format of an earlier snapshot of Splashdam,"
-                + " or of Kafka Streams before 2.6. Use " + Remedy.START_AGAIN);
+        throw new StateException("Store " + store + " holds records in the format of Kafka Streams before 2.6. Use "
+                + Remedy.START_AGAIN);
     }
 
     private static BufferedChange read(ByteBuffer from) {

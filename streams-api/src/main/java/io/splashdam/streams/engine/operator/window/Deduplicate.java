@@ -11,8 +11,6 @@ import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.time.EventClock;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
-import java.util.function.ToIntFunction;
 
 /**
  * Drops a record if its key has been forwarded with a timestamp that is at most a period away (ADR 149). The store has
@@ -25,14 +23,11 @@ public final class Deduplicate implements Operator {
     private final RawWindowStore forwarded;
     private final Codec<?> keys;
     private final long periodMs;
-    private final ToIntFunction<byte[]> tagBytes;
     private final ByteSink buffer = new ByteSink(64);
     private final SlotList found = new SlotList();
     private long watermarkMs = -1;
 
-    /** @param tagBytes returns the size of the beginning of a key that version 0.2.0 has not stored, which may be 0 */
-    public Deduplicate(OperatorContext context, String store, long periodMs, ToIntFunction<byte[]> tagBytes) {
-        this.tagBytes = tagBytes;
+    public Deduplicate(OperatorContext context, String store, long periodMs) {
         this.context = context;
         this.output = context.output();
         this.clock = context.clock();
@@ -57,9 +52,7 @@ public final class Deduplicate implements Operator {
     private boolean isFirst(byte[] key, long timestampMs) {
         forwarded.advance(Math.min(watermarkMs, timestampMs));
         forwarded.advance(clock.after(forwarded.streamTimeMs(), timestampMs));
-        int skipped = tagBytes.applyAsInt(key);
-        if (wasForwarded(key, timestampMs)
-                || (skipped > 0 && wasForwarded(Arrays.copyOfRange(key, skipped, key.length), timestampMs))) {
+        if (wasForwarded(key, timestampMs)) {
             return false;
         }
         byte[] value = ByteBuffer.allocate(Long.BYTES).putLong(timestampMs).array();
