@@ -1,5 +1,6 @@
 package io.splashdam.pipeline;
 
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.KafkaStreams;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.stream.Collectors;
  *     be some seconds old
  * @param recalculation what this run has recalculated. The counts are those since then
  * @param differences why the results differ from those of a fresh run, as far as that was known at the start or the end
+ * @param unsent the sinks and share groups that have skipped the results of old input
  */
 public record PipelineSummary(
         List<Counts> applications,
@@ -23,6 +25,7 @@ public record PipelineSummary(
         List<Waiting> waiting,
         Recalculation recalculation,
         List<Difference> differences,
+        List<Unsent> unsent,
         List<Step> steps) {
     /**
      * Counts the records of an application, without those of its internal topics.
@@ -46,6 +49,20 @@ public record PipelineSummary(
         @Override
         public String toString() {
             return "app." + application + ": " + text;
+        }
+    }
+
+    /**
+     * Counts the results of input that had been processed before a recalculation, or before a sink was added. {@link
+     * RecalculateOptions#resend} sends them.
+     *
+     * @param name {@code sink.NAME}, or {@code group.ID} for a share group
+     */
+    public record Unsent(String name, long records) {
+        /** Returns the line of the summary. */
+        @Override
+        public String toString() {
+            return name + ": " + records + " results of old input not sent; " + Remedy.resend(name) + " sends them";
         }
     }
 
@@ -95,6 +112,7 @@ public record PipelineSummary(
                 + lines(true, "source.%s: %s read, %s rejected\n")
                 + ofApplications
                 + lines(false, "sink.%s: %s written, %s rejected\n")
+                + unsent.stream().map(each -> each + "\n").collect(Collectors.joining())
                 + waiting.stream().map(each -> each + "\n").collect(Collectors.joining())
                 + differences.stream().map(each -> each + "\n").collect(Collectors.joining())
                 + stepTable();

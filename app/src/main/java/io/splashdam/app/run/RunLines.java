@@ -28,6 +28,7 @@ record RunLines(PrintStream out, boolean isEnding) implements RunReport {
             apps.forEach(app -> table.row(app.applicationId(), app.read(), app.written(), app.saved(), app.dropped()));
             table.print(out);
         }
+        result.summary().unsent().forEach(each -> print(each.toString()));
         result.summary().waiting().forEach(each -> print(each.toString()));
         result.summary().differences().forEach(each -> print(each.toString()));
         result.summary().stepTable().lines().forEach(this::print);

@@ -3,6 +3,7 @@ package io.splashdam.pipeline.provenance;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.Optional;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LogClient;
@@ -22,11 +23,13 @@ import java.util.function.BiFunction;
  *   key: source NAME, application ID or sink NAME      value: a {@link Provenance}
  *   key: replace/sink NAME                             value: the fingerprint of a sink that has to replace its target
  *   key: skip/PART/TOPIC_ID/RECORD                     value: the time at which a user has allowed to skip the record
+ *   key: note/NAME                                     value: a record of the package recalculate, as JSON
  * </pre>
  */
 public record ProvenanceLog(LogClient logClient, String pipelineId) {
     private static final String REPLACE = "replace/";
     private static final String SKIP = "skip/";
+    private static final String NOTE = "note/";
     private static final ObjectMapper JSON =
             new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
@@ -47,8 +50,8 @@ public record ProvenanceLog(LogClient logClient, String pipelineId) {
         values().forEach((key, value) -> {
             if (key.startsWith(REPLACE)) {
                 entries.replacing().put(key.substring(REPLACE.length()), value);
-            } else if (!key.startsWith(SKIP)) {
-                entries.parts().put(key, parse(value));
+            } else if (!key.startsWith(SKIP) && !key.startsWith(NOTE)) {
+                entries.parts().put(key, parse(value, Provenance.class));
             }
         });
         return entries;
@@ -70,9 +73,25 @@ public record ProvenanceLog(LogClient logClient, String pipelineId) {
         return values().containsKey(SKIP + partAndRecord);
     }
 
-    private Provenance parse(String json) {
+    /** Returns what {@link #writeNote} has stored. */
+    public <T> Optional<T> note(String name, Class<T> type) {
+        return Optional.ofNullable(values().get(NOTE + name)).map(json -> parse(json, type));
+    }
+
+    public void writeNote(String name, Record note) {
+        Map<String, String> value = Map.of(NOTE + name, JSON.valueToTree(note).toString());
+        CompactedTopic.write(logClient, pipelineId, topic(), value, System.currentTimeMillis());
+    }
+
+    public void deleteNote(String name) {
+        if (values().containsKey(NOTE + name)) {
+            CompactedTopic.write(logClient, pipelineId, topic(), Map.of(NOTE + name, ""), System.currentTimeMillis());
+        }
+    }
+
+    private <T> T parse(String json, Class<T> type) {
         try {
-            return JSON.readValue(json, Provenance.class);
+            return JSON.readValue(json, type);
         } catch (JsonProcessingException e) {
             throw new PipelineException(
                     PipelineException.Reason.CONFLICT,

@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.runtime;
 
+import io.splashdam.streams.engine.log.InputLimit;
 import io.splashdam.pipeline.ConnectRunner;
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.ConnectorStatus;
@@ -45,6 +46,7 @@ public final class PipelineInstance implements AutoCloseable {
 
     private final PipelineParts parts;
     private final LogClient logClient;
+    private final InputLimit limit = new InputLimit();
     private final List<KafkaStreams> apps;
     private final ConnectRunner connectors;
     private final PausedParts paused;
@@ -63,13 +65,13 @@ public final class PipelineInstance implements AutoCloseable {
                 .orElse(logClient);
         this.logClient = shared.withSettings(clientSettings);
         this.apps = parts.applications().stream()
-                .map(each -> new KafkaStreams(each.definition(), each.config(), shared))
+                .map(each -> new KafkaStreams(each.definition(), each.config(), limit.applyTo(shared)))
                 .toList();
         Lifecycle.connect(apps.stream().map(app -> app.unwrap(Lifecycle.class)).toList());
         Map<String, ?> registry = apps.size() == 1 && !clientSettings.containsKey(RegistryClient.URL)
                 ? parts.applications().get(0).config().originals()
                 : clientSettings;
-        this.connectors = new ConnectRunner(parts.id(), this.logClient, registry);
+        this.connectors = new ConnectRunner(parts.id(), limitedLog(), registry);
         this.paused = new PausedParts(parts.id(), this.logClient, InstantSource.system());
     }
 
@@ -202,6 +204,15 @@ public final class PipelineInstance implements AutoCloseable {
 
     public LogClient logClient() {
         return logClient;
+    }
+
+    /** Returns the limit that applies to the applications and connectors. */
+    InputLimit limit() {
+        return limit;
+    }
+
+    LogClient limitedLog() {
+        return limit.applyTo(logClient);
     }
 
     /** Returns the applications, in the order of their definitions. */

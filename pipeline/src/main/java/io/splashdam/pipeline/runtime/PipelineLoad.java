@@ -70,6 +70,20 @@ final class PipelineLoad {
         }
     }
 
+    /** Lets the sources of some topics copy their existing data. The applications stay paused. */
+    static void copyOnly(Set<String> topics, PipelineInstance instance, PipelineRun run, boolean isEnding)
+            throws InterruptedException {
+        PipelineParts parts = run.definition().parts();
+        var plan = new LoadPlan(parts, isEnding);
+        Set<String> own = plan.sourcesOf(topics).stream()
+                .map(ConnectorDefinition::topic)
+                .filter(topic -> !plan.ofPlugins.contains(topic))
+                .collect(Collectors.toSet());
+        if (!own.isEmpty()) {
+            new PipelineLoad(parts, instance, run, plan, isEnding).copy(own);
+        }
+    }
+
     /**
      * Returns the topics that have only a part of the input that exists at this start. Their sources were stopped within a
      * load, or their old records are read again by a new or recalculated application.

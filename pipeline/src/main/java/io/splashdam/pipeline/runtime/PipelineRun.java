@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.runtime;
 
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
@@ -176,6 +177,7 @@ public final class PipelineRun implements AutoCloseable {
             awaitOpen();
             instance.paused().onOpen();
             launcher.onOpen(servers.addresses() + worker);
+            steps.beforeLoad();
             PipelineLoad.run(parts, instance, this, isEnding);
             instance.release();
             if (!isEnding) {
@@ -188,6 +190,26 @@ public final class PipelineRun implements AutoCloseable {
             close();
             throw wasClosed ? closed(e) : failure(e);
         }
+    }
+
+    /** Returns a run of some parts that has not started, and that stops when this one is closed or stopped. */
+    PipelineRun with(PipelineParts some) {
+        boolean wasClosed = isClosed;
+        var other = new PipelineRun(new PipelineDefinition(definition.settings(), some), connection, new Launcher() {
+            @Override
+            public boolean keepsRunning() {
+                return (wasClosed || !isClosed) && launcher.keepsRunning();
+            }
+        });
+        other.leaveFailureToCaller();
+        return other;
+    }
+
+    /** Opens all parts as for a run to the end, but neither servers nor plugins. No record flows. */
+    void openHeld() throws InterruptedException {
+        isStarted = true;
+        instance.startHeld(true);
+        awaitOpen();
     }
 
     private PipelineException closed(@Nullable Throwable cause) {
@@ -232,7 +254,7 @@ public final class PipelineRun implements AutoCloseable {
             instance.startHeld(isEnding);
         } catch (StartFailure e) {
             if (e.kind() == StartFailure.Kind.CHANGED_STATE) {
-                PlanPreview.throwConflicts(parts, instance.previews());
+                PlanPreview.throwConflicts(parts, instance.previews(), Remedy.recalculate(!isEnding));
             }
             throw e;
         }

@@ -29,7 +29,7 @@ final class PlanPreview {
                 .flatMap(plan -> plan.changes().stream().map(change -> state(plan, change)))
                 .toList();
         try {
-            throwConflicts(parts, previews);
+            throwConflicts(parts, previews, Remedy.RECALCULATE);
             previews.forEach(StartPreview::verify);
             return new PipelinePlan(tasks, states, Recalculation.NONE, false, null);
         } catch (StreamsException e) {
@@ -53,10 +53,10 @@ final class PlanPreview {
     }
 
     /** Explains the conflicts of all applications, if there are any, with the keys that the pipeline's file needs. */
-    static void throwConflicts(PipelineParts parts, List<StartPreview> previews) {
+    static void throwConflicts(PipelineParts parts, List<StartPreview> previews, Remedy remedy) {
         List<StatePlan> plans = previews.stream().map(StartPreview::state).toList();
         String recalculate =
-                "To get the results of a fresh run with the new topology, use " + Remedy.RECALCULATE + ".\n";
+                "To get the results of a fresh run with the new topology, use " + remedy + ".\n";
         String conflicts = IntStream.range(0, plans.size())
                 .filter(index -> !plans.get(index).conflicts().isEmpty())
                 .mapToObj(index -> plans.get(index)

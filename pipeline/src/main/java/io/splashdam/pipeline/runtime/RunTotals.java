@@ -51,7 +51,7 @@ final class RunTotals {
                 .flatMap(i -> steps(counts.get(i).name(), apps.get(i).unwrap(Lifecycle.class)))
                 .toList();
         return new PipelineSummary(
-                counts, connectors, losses(apps, connectors), waiting, Recalculation.NONE, List.of(), steps);
+                counts, connectors, losses(apps, connectors), waiting, Recalculation.NONE, List.of(), List.of(), steps);
     }
 
     private static Stream<Step> steps(String name, Lifecycle app) {

@@ -7,4 +7,7 @@ public interface StartSteps {
 
     /** Called when the checks have passed, and before any record flows. */
     void beforeRecords();
+
+    /** Called when all parts are open and held, before the sources load their existing data. */
+    void beforeLoad() throws InterruptedException;
 }

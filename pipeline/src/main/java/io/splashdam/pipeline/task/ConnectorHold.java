@@ -15,6 +15,7 @@ import org.apache.kafka.common.header.Header;
 public final class ConnectorHold {
     private final List<ConnectorTask> tasks = new CopyOnWriteArrayList<>();
     private final Map<String, PendingReplacement> replacements = new HashMap<>();
+    private final Map<String, BooleanSupplier> delays = new HashMap<>();
     private boolean isHeld;
 
     public ConnectorHold() {}
@@ -25,12 +26,20 @@ public final class ConnectorHold {
         if (replacement != null && task instanceof SinkTask sink) {
             sink.setReplacement(replacement);
         }
+        if (task instanceof SinkTask sink) {
+            sink.delayUntil(delays.getOrDefault(task.name, () -> true));
+        }
         tasks.add(task);
     }
 
     /** Lets a sink that is started later replace its target. */
     public synchronized void replace(String name, PendingReplacement replacement) {
         replacements.put(name, replacement);
+    }
+
+    /** Keeps a sink that is started later from opening its target and reading its offsets, until a condition holds. */
+    public synchronized void delay(String name, BooleanSupplier isReady) {
+        delays.put(name, isReady);
     }
 
     /** Lets the connectors that are started later open their systems, but copy nothing until {@link #release}. */

@@ -44,6 +44,7 @@ final class SinkProgress {
     private final Map<TopicPartition, Long> written = new HashMap<>();
 
     private final Map<TopicPartition, Long> firstOffsets = new HashMap<>();
+    private final Map<TopicPartition, OmittedOffsets> omitted = new HashMap<>();
 
     /** Reads the offsets of the group. The transaction of the sink must be open. */
     SinkProgress(String group, List<String> topics, LogClient logClient) {
@@ -73,6 +74,11 @@ final class SinkProgress {
 
     private static boolean hasNoRecords(TopicPartition partition, Sink sink) {
         return sink.storesPositions() && !sink.positions().containsKey(partition);
+    }
+
+    /** Returns the offsets of a partition that the sink does not write. */
+    OmittedOffsets omitted(TopicPartition partition) {
+        return omitted.computeIfAbsent(partition, any -> OmittedOffsets.of(committedMetadata.getOrDefault(partition, "")));
     }
 
     private long entry(TopicPartition partition, String name, long otherwise) {
@@ -184,7 +190,7 @@ final class SinkProgress {
             if (first > 0) {
                 entries.put(FIRST, first);
             }
-            metadata.put(partition, new CommitMetadata(stamp.partitionTimeMs(), entries).encode());
+            metadata.put(partition, omitted(partition).addTo(new CommitMetadata(stamp.partitionTimeMs(), entries)).encode());
         });
         transaction.offsets(offsets);
         transaction.offsetMetadata(metadata);

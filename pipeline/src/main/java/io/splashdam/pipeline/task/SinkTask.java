@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.task;
 
+import java.util.function.BooleanSupplier;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.OffsetRanges;
@@ -91,6 +92,9 @@ public final class SinkTask extends ConnectorTask {
     /** Null if the target need not be replaced. */
     private volatile @Nullable PendingReplacement pendingReplacement;
 
+    /** Returns false while the offsets of the sink may still be changed. */
+    private volatile BooleanSupplier mayOpen = () -> true;
+
     /** Null unless the open sink is replacing its target. */
     private @Nullable SinkReplacement replacement;
 
@@ -174,6 +178,11 @@ public final class SinkTask extends ConnectorTask {
         pendingReplacement = due;
     }
 
+    /** Must be called before the task starts. */
+    void delayUntil(BooleanSupplier isReady) {
+        mayOpen = isReady;
+    }
+
     /** Returns null if the target need not be replaced, or has been replaced. */
     private @Nullable PendingReplacement dueReplacement() {
         PendingReplacement due = pendingReplacement;
@@ -204,7 +213,7 @@ public final class SinkTask extends ConnectorTask {
         afterCorrections.clear();
         replacement = null;
         PendingReplacement due = dueReplacement();
-        if (due != null && !due.isReleased()) {
+        if ((due != null && !due.isReleased()) || !mayOpen.getAsBoolean()) {
             return;
         }
         String deadLetterTopic = settings.deadLetterTopic();
@@ -359,7 +368,8 @@ public final class SinkTask extends ConnectorTask {
     }
 
     private boolean openIfReleased() throws IOException {
-        if (!open(pendingReplacement).isReleased()) {
+        PendingReplacement due = pendingReplacement;
+        if ((due != null && !due.isReleased()) || !mayOpen.getAsBoolean()) {
             return false;
         }
         open();
@@ -397,8 +407,9 @@ public final class SinkTask extends ConnectorTask {
         }
         String topicId = topicIds.getOrDefault(batch.partition().topic(), "");
         OffsetRanges withdrawn = skipped.getOrDefault(batch.partition(), OffsetRanges.NONE);
+        OmittedOffsets omitted = replacement == null ? open(progress).omitted(batch.partition()) : OmittedOffsets.NONE;
         for (int row = 0; row < rows.count() && batch.offset(row) < end; row++) {
-            if (withdrawn.contains(batch.offset(row))) {
+            if (withdrawn.contains(batch.offset(row)) || omitted.contains(batch.offset(row))) {
                 continue;
             }
             pending.add(batch, row, topicId);

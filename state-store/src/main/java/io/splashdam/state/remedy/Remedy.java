@@ -58,6 +58,24 @@ public record Remedy(String tool, String program, String java) {
 
     public static final Remedy REREAD_SOURCES = flagOrJava("--reread-sources", "ResetOptions.rereadSources()");
 
+    /** Names the recalculation for a service, which continues afterwards, or else for a run to the end. */
+    public static Remedy recalculate(boolean isService) {
+        return isService
+                ? new Remedy(
+                        "`splashdam run FILE --recalculate`",
+                        "this program's `serve --recalculate`",
+                        "`pipeline.recalculate()` before `start()`")
+                : RECALCULATE;
+    }
+
+    /** Names the command that sends the results which a sink or a share group has skipped. */
+    public static Remedy resend(String name) {
+        return new Remedy(
+                "`splashdam recalculate FILE --resend " + name + "`",
+                "this program's `recalculate --resend " + name + "`",
+                "`pipeline.recalculate(new RecalculateOptions().resend(" + literal(name) + "))`");
+    }
+
     /** Names a recalculation that accepts the obstacles with these names. */
     public static Remedy recalculateAllowing(List<String> names) {
         String flag = "--allow " + String.join(",", names);

@@ -1,5 +1,10 @@
 package io.splashdam.streams.embedded;
 
+import io.splashdam.broker.coordinator.routing.ShareOffsets;
+import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.coordinator.share.SharePartitionKey;
+import io.splashdam.broker.coordinator.group.share.ShareGroupDescription;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.config.ConfigChange;
@@ -60,10 +65,48 @@ record EmbeddedLogAdmin(Broker broker) implements LogAdmin {
     }
 
     private Set<String> topicsOfShareGroup(String group) {
-        return broker.groups().shares().describe(group).toCompletableFuture().join().sharePartitions().stream()
+        return describeShareGroup(group).sharePartitions().stream()
                 .flatMap(key -> Stream.ofNullable(broker.image().topic(key.topicId())))
                 .map(topic -> topic.name())
                 .collect(Collectors.toSet());
+    }
+
+    @Override
+    public Map<TopicPartition, Long> shareGroupOffsets(String group) {
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        var positions = broker.shareOffsets().of(describeShareGroup(group).sharePartitions());
+        for (ShareOffsets.Position position : positions.toCompletableFuture().join()) {
+            TopicImage topic = broker.image().topic(position.key().topicId());
+            if (topic != null && position.startOffset() >= 0) {
+                offsets.put(new TopicPartition(topic.name(), position.key().partition()), position.startOffset());
+            }
+        }
+        return offsets;
+    }
+
+    @Override
+    public boolean setShareGroupOffsets(String group, Map<TopicPartition, Long> offsets) {
+        Map<SharePartitionKey, Long> byKey = new HashMap<>();
+        offsets.forEach((partition, offset) -> {
+            TopicImage topic = Objects.requireNonNull(broker.image().topic(partition.topic()), partition.topic());
+            byKey.put(new SharePartitionKey(group, topic.id(), partition.partition()), offset);
+        });
+        var changed = broker.groups().shares().alterOffsets(group, byKey);
+        ErrorCode error = changed.toCompletableFuture().join().firstError();
+        if (!error.isNone() && error != ErrorCode.NON_EMPTY_GROUP) {
+            throw new IllegalStateException(
+                    "Expected to set the offsets of share group " + group + ", but got " + error);
+        }
+        return error.isNone();
+    }
+
+    @Override
+    public boolean hasShareMembers(String group) {
+        return !describeShareGroup(group).members().isEmpty();
+    }
+
+    private ShareGroupDescription describeShareGroup(String group) {
+        return broker.groups().shares().describe(group).toCompletableFuture().join();
     }
 
     @Override

@@ -91,6 +91,11 @@ public final class InputContext implements PartitionClock.WallClock {
     }
 
     @Override
+    public boolean isStopped() {
+        return source != null && source.hasInputLimit();
+    }
+
+    @Override
     public boolean isFuture(long timestampMs) {
         return timestampMs - nowMs > maxAheadMs && source != null;
     }

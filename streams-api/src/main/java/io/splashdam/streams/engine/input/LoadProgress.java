@@ -136,6 +136,10 @@ final class LoadProgress {
 
     /** An application that has no permission for the topic of the offsets must still run. */
     private LoadState read(Load load) {
+        if (logClient.hasInputLimit()) {
+            // The rest of the load would be hidden.
+            return new LoadState(load.number(), 0, false);
+        }
         LoadLog loads = logs.computeIfAbsent(load.origin().pipeline(), id -> new LoadLog(logClient, id));
         try {
             loads.refresh();

@@ -264,6 +264,15 @@ public final class RecordDispatcher {
         groups.forEach(ConnectedTasks::refresh);
     }
 
+    public boolean isPaused() {
+        return isPaused;
+    }
+
+    /** Returns true while the input has a limit. */
+    public boolean hasInputLimit() {
+        return context.isStopped();
+    }
+
     /** Advances event time as far as it can without records. Returns true if that has forwarded some. */
     public boolean advanceClocks() {
         boolean hasForwarded = false;
@@ -272,7 +281,9 @@ public final class RecordDispatcher {
             queues.values().forEach(RecordQueue::reportQueued);
         }
         context.arrivals().forEach(each -> each.onWallClock(context.nowMs()));
-        committedTimes.poll(tasks, context.nowMs());
+        if (!context.isStopped()) {
+            committedTimes.poll(tasks, context.nowMs());
+        }
         writerProgress.finish(queues.values());
         for (ConnectedTasks group : groups) {
             GroupClock clock = group.clock();

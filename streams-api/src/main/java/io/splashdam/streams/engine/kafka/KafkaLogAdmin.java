@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.kafka;
 
+import io.splashdam.streams.engine.log.LogAccessFailure;
+import org.apache.kafka.common.errors.GroupNotEmptyException;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.LogAdmin;
 import io.splashdam.streams.engine.log.LogClient.Commit;
@@ -76,6 +78,49 @@ record KafkaLogAdmin(KafkaCluster cluster, SharedAdminClient admin) implements L
                         .flatMap(offsets -> offsets.keySet().stream())
                         .map(partition -> partition.topic())
                         .collect(Collectors.toSet());
+    }
+
+    @Override
+    public Map<TopicPartition, Long> shareGroupOffsets(String group) {
+        var found = admin.call(
+                "reading the offsets of " + group,
+                client -> client.listShareGroupOffsets(Map.of(group, new ListShareGroupOffsetsSpec()))
+                        .partitionsToOffsetInfo(group));
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        found.forEach((partition, position) -> {
+            if (position != null && position.startOffset() >= 0) {
+                offsets.put(KafkaOffsets.fromKafka(partition), position.startOffset());
+            }
+        });
+        return offsets;
+    }
+
+    @Override
+    public boolean setShareGroupOffsets(String group, Map<TopicPartition, Long> offsets) {
+        var all = offsets.entrySet().stream()
+                .collect(Collectors.toMap(each -> KafkaOffsets.toKafka(each.getKey()), Map.Entry::getValue));
+        try {
+            admin.callForTopics(
+                    offsets.keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet()),
+                    "setting the offsets of " + group,
+                    client -> client.alterShareGroupOffsets(group, all).all());
+            return true;
+        } catch (LogAccessFailure e) {
+            if (e.getCause() instanceof GroupNotEmptyException || e.getCause() instanceof AuthorizationException) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    public boolean hasShareMembers(String group) {
+        var found = admin.callOrNull(
+                "describing share group " + group,
+                client -> client.describeShareGroups(List.of(group)).all(),
+                GroupIdNotFoundException.class);
+        return found != null
+                && found.values().stream().anyMatch(each -> !each.members().isEmpty());
     }
 
     @Override

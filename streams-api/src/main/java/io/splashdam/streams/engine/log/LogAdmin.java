@@ -16,6 +16,15 @@ public interface LogAdmin {
     /** Lets a share group read new partitions from their beginning. Returns false if the user may not change the group. */
     boolean startShareGroupAtEarliest(String group);
 
+    /** Returns the start offsets of a share group, as far as they are known. */
+    Map<TopicPartition, Long> shareGroupOffsets(String group);
+
+    /** Sets start offsets of a share group. Returns false if it has members, or the user may not change it. */
+    boolean setShareGroupOffsets(String group, Map<TopicPartition, Long> offsets);
+
+    /** Returns true if a share group has members. */
+    boolean hasShareMembers(String group);
+
     /** Returns true if a consumer group has members. Unlike {@link #groups}, this includes embedded ones. */
     boolean hasMembers(String group);
 

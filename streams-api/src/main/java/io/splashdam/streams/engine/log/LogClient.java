@@ -266,6 +266,11 @@ public interface LogClient extends LogConnection {
         return logEndOffsets(partitions);
     }
 
+    /** Returns true while an {@link InputLimit} is set. */
+    default boolean hasInputLimit() {
+        return false;
+    }
+
     /** Returns false if no broker responds within a few seconds. */
     default boolean isReachable() {
         return true;

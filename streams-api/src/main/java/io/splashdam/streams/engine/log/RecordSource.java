@@ -57,6 +57,11 @@ public interface RecordSource extends AutoCloseable {
         return false;
     }
 
+    /** Returns true while an {@link InputLimit} is set. */
+    default boolean hasInputLimit() {
+        return false;
+    }
+
     /** Pauses these partitions and resumes all others. Records that have already been fetched may still be returned. */
     void pause(Set<TopicPartition> partitions);
 

@@ -449,6 +449,11 @@ public final class StreamThread {
         return await(TaskEngine::endWaits);
     }
 
+    /** Returns a latch that opens when the thread has noticed a {@link #pause}. May be called by any thread. */
+    public CountDownLatch followPause() {
+        return await(current -> current.dispatcher()::isPaused);
+    }
+
     /** Returns such a latch for the dead letters that have been replayed until now. */
     public CountDownLatch followReplays() {
         return await(TaskEngine::checkReplays);

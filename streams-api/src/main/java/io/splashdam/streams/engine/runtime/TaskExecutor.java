@@ -145,8 +145,14 @@ final class TaskExecutor {
         if (isFilling) {
             return false;
         }
-        idlePartitions.forEach(
-                each -> each.advance(registry.queues().values().stream().map(RecordQueue::clock), nowMs));
+        for (IdlePartitions each : idlePartitions) {
+            var clocks = registry.queues().values().stream().map(RecordQueue::clock);
+            if (dispatcher.hasInputLimit()) {
+                each.advanceAtLimit(clocks);
+            } else {
+                each.advance(clocks, nowMs);
+            }
+        }
         renewOffsetsIfDue();
         timeSlice.begin();
         boolean hasPunctuated = false;

@@ -72,6 +72,29 @@ public final class IdlePartitions {
         }
     }
 
+    /** Replaces {@link #advance} while the input has a limit. The partitions follow as soon as they have reached the limit. */
+    public void advanceAtLimit(Stream<PartitionClock> ofThread) {
+        List<PartitionClock> own = ofThread.filter(
+                        input -> byTopic.containsKey(input.partition().topic()))
+                .toList();
+        List<PartitionWatermark> idle = own.stream()
+                .map(PartitionClock::watermark)
+                .filter(PartitionWatermark::isIdle)
+                .toList();
+        if (idle.isEmpty() || !own.stream().allMatch(PartitionClock::isEmpty)) {
+            return;
+        }
+        var all = new CombinedWatermark();
+        readProgress.apply(byTopic.keySet()).forEach((partition, progress) -> {
+            var watermark = new PartitionWatermark(Objects.requireNonNull(byTopic.get(partition.topic())), 0);
+            watermark.onRead(progress.partitionTimeMs, 0);
+            watermark.onLimit(progress::isRead);
+            all.add(watermark);
+        });
+        all.update();
+        idle.forEach(each -> each.follow(all.watermarkMs()));
+    }
+
     private void combine(Map<TopicPartition, Progress> all, Map<TopicPartition, PartitionClock> inputs, long nowMs) {
         all.forEach((partition, progress) -> {
             PartitionWatermark watermark = partitions.computeIfAbsent(partition, any -> {

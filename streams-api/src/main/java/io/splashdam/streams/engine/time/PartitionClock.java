@@ -59,6 +59,11 @@ public final class PartitionClock {
 
     /** Tells the time of the thread that reads the partition. */
     public interface WallClock {
+        /** Returns true while the input has a limit, so that the wall clock does not advance event time. */
+        default boolean isStopped() {
+            return false;
+        }
+
         long nowMs();
 
         /** Returns true for a timestamp that must not advance the time. */
@@ -214,7 +219,9 @@ public final class PartitionClock {
 
     /** Lets the watermark become idle. The end of the partition is checked first, because the remaining records would be late. */
     public void checkIdle(BooleanSupplier isAtEnd) {
-        if (watermark != null) {
+        if (watermark != null && wallClock.isStopped()) {
+            watermark.onLimit(() -> isEmpty() && isAtEnd.getAsBoolean());
+        } else if (watermark != null) {
             watermark.onWallClock(wallClock.nowMs(), () -> isEmpty() && isAtEnd.getAsBoolean());
         }
     }

@@ -19,6 +19,7 @@ final class PartitionWatermark implements WatermarkInput {
 
     private boolean isIdle;
     private boolean isOwnTopic;
+    private boolean isLimited;
 
     PartitionWatermark(Watermarks config, long nowMs) {
         this.config = config;
@@ -44,10 +45,24 @@ final class PartitionWatermark implements WatermarkInput {
      * @param isAtEnd is asked before the partition becomes idle. One with unread records is slow, not idle
      */
     void onWallClock(long nowMs, BooleanSupplier isAtEnd) {
+        if (isLimited) {
+            isLimited = false;
+            onRead(NONE, nowMs);
+        }
         long unusedMs =
                 isOwnTopic && latestMs == NONE && followedMs == NONE ? IdleOperator.IDLE_AFTER_MS : Long.MAX_VALUE;
         isIdle = isIdle || (nowMs - lastReadMs >= Math.min(unusedMs, config.idleAfterMs()) && isAtEnd.getAsBoolean());
         passedMs = isIdle && config.isByWallClock() ? Math.max(0, nowMs - lastReadMs) : 0;
+    }
+
+    /**
+     * Replaces {@link #onWallClock} while the input has a limit. A partition that can become idle does so as soon as it has reached
+     * the limit, so that the results do not depend on the duration of the run.
+     */
+    void onLimit(BooleanSupplier isAtLimit) {
+        isLimited = true;
+        isIdle = config.idleAfterMs() != Watermarks.NEVER && !isOwnTopic && isAtLimit.getAsBoolean();
+        passedMs = 0;
     }
 
     /** Advances to the watermark of the writers, or to that of all partitions if this one is idle. */

@@ -1,0 +1,122 @@
+package io.splashdam.pipeline.recalculate;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.reset.StageKind;
+import io.splashdam.pipeline.task.TopicScan;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.topology.Reachable;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Finds the applications whose results reach some recipients, and how far they have read. Reads the log, and changes nothing. */
+final class Chain {
+    /** In the order of the pipeline. */
+    final List<Part> applications;
+
+    private final Review review;
+    private final List<Recipient> recipients;
+    private final LogClient log;
+
+    Chain(Review review, List<Recipient> recipients) {
+        this.review = review;
+        this.recipients = recipients;
+        this.log = review.request.cluster().logClient();
+        List<Part> last = recipients.stream()
+                .flatMap(recipient -> writersOf(recipient.topics()))
+                .toList();
+        Set<Part> all = Reachable.from(last, each -> writersOf(each.stage().reads()));
+        this.applications = review.parts.stream().filter(all::contains).toList();
+    }
+
+    private Stream<Part> writersOf(Set<String> topics) {
+        return review.parts.stream()
+                .filter(part -> part.application() != null && topics.stream().anyMatch(part.stage()::isWriterOf));
+    }
+
+    static Set<String> ids(Collection<Part> applications) {
+        return applications.stream().map(part -> part.stage().id()).collect(Collectors.toSet());
+    }
+
+    /** Returns the topics that the chain reads, and that only sources and producers write. Global stores have no offsets. */
+    Set<String> inputs() {
+        Set<String> inputs = new TreeSet<>();
+        recipients.forEach(recipient -> inputs.addAll(recipient.topics()));
+        for (Part part : applications) {
+            Set<String> globals =
+                    Objects.requireNonNull(part.stage().application()).globals();
+            part.stage().reads().stream()
+                    .filter(topic -> !globals.contains(topic))
+                    .forEach(inputs::add);
+        }
+        inputs.removeIf(topic -> review.parts.stream()
+                .anyMatch(part -> topic.equals(part.stage().deadLetters())
+                        || (part.application() != null && part.stage().isWriterOf(topic))));
+        return inputs;
+    }
+
+    /** Returns the greatest committed offsets of the inputs. Those that have never been read are missing. */
+    Map<String, List<Long>> processed() {
+        Map<TopicPartition, Long> present = new HashMap<>();
+        applications.forEach(part -> addGreatest(log.latestCommittedOffsets(part.stage().id()), present));
+        recipients.forEach(recipient -> addGreatest(recipient.offsets(log), present));
+        // A renamed application has no offsets of its own.
+        Map<TopicPartition, Long> former = new HashMap<>();
+        review.removed().keySet().stream()
+                .filter(key -> Part.kindOf(key) == StageKind.APPLICATION)
+                .map(key -> Part.groupOf(key, review.request.pipelineId()))
+                .forEach(group -> addGreatest(log.latestCommittedOffsets(group), former));
+
+        Map<String, List<Long>> processed = new TreeMap<>();
+        for (String topic : inputs()) {
+            Stream.of(present, former)
+                    .filter(offsets -> has(offsets, topic))
+                    .findFirst()
+                    .ifPresent(offsets -> processed.put(topic, inOrder(offsets, topic)));
+        }
+        return processed;
+    }
+
+    private static void addGreatest(Map<TopicPartition, Long> offsets, Map<TopicPartition, Long> greatest) {
+        offsets.forEach((partition, offset) -> greatest.merge(partition, offset, Math::max));
+    }
+
+    static boolean has(Map<TopicPartition, Long> offsets, String topic) {
+        return offsets.keySet().stream().anyMatch(partition -> partition.topic().equals(topic));
+    }
+
+    private List<Long> inOrder(Map<TopicPartition, Long> offsets, String topic) {
+        return partitions(log, topic)
+                .map(partition -> offsets.getOrDefault(partition, 0L))
+                .toList();
+    }
+
+    static Stream<TopicPartition> partitions(LogClient log, String topic) {
+        return IntStream.range(0, log.partitionCount(topic)).mapToObj(number -> new TopicPartition(topic, number));
+    }
+
+    /** Returns the last stable offset of each partition. */
+    static List<Long> ends(LogClient log, String topic) {
+        return partitions(log, topic).map(log::endOffset).toList();
+    }
+
+    /** Counts the records from some offsets to some ends. Their difference would include the transaction markers. */
+    static long count(LogClient log, String topic, Map<TopicPartition, Long> from, List<Long> ends) {
+        LongAdder count = new LongAdder();
+        new TopicScan(log, topic)
+                .read(
+                        number -> from.getOrDefault(new TopicPartition(topic, number), 0L),
+                        ends,
+                        (partition, offset, row) -> count.increment());
+        return count.sum();
+    }
+}

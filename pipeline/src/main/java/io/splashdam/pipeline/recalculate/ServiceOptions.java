@@ -1,0 +1,33 @@
+package io.splashdam.pipeline.recalculate;
+
+import io.splashdam.pipeline.provenance.ProvenanceLog;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * Records that {@code serve --recalculate} has done its work, so that a restart with the same command does not repeat it. Any
+ * other start deletes the record. It is stored as JSON.
+ *
+ * @param options the options that ask for work without a change
+ * @param fingerprints those of the parts, by their keys
+ */
+record ServiceOptions(String options, Map<String, String> fingerprints) {
+    private static final String NOTE = "service-options";
+
+    static ServiceOptions of(String options, Review review) {
+        return new ServiceOptions(
+                options, review.parts.stream().collect(Collectors.toMap(Part::key, Part::fingerprint)));
+    }
+
+    boolean isRecorded(ProvenanceLog log) {
+        return log.note(NOTE, ServiceOptions.class).filter(this::equals).isPresent();
+    }
+
+    void record(ProvenanceLog log) {
+        log.writeNote(NOTE, this);
+    }
+
+    static void forget(ProvenanceLog log) {
+        log.deleteNote(NOTE);
+    }
+}
