@@ -126,8 +126,8 @@ public final class Pipeline implements AutoCloseable {
 
     /**
      * Runs all checks, creates the missing topics, and starts all parts. Returns when the stores have been restored,
-     * and the sources of joined tables have filled them. After a recalculation, it also waits
-     * for the results of the existing input.
+     * and the sources of joined tables have filled them. It never recalculates by itself. After {@link #recalculate()}, it
+     * also waits for the results of the existing input, while producers and HTTP sources can write.
      *
      * <p>Once all parts are open, a part that fails is {@linkplain #paused paused}, and the others continue. If this method waits
      * for that part, it returns only after the console or another thread has let the part continue.
@@ -253,7 +253,7 @@ public final class Pipeline implements AutoCloseable {
 
     /** Like {@link #recalculate()}, with options. */
     public Recalculation recalculate(RecalculateOptions options) {
-        return run.recalculate(options.allowed, options.includesAll);
+        return run.recalculate(options.allowed, options.includesAll, options.resent);
     }
 
     /**

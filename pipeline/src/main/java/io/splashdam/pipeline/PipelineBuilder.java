@@ -150,9 +150,9 @@ public final class PipelineBuilder {
     }
 
     /**
-     * Lets each start {@linkplain Pipeline#recalculate() recalculate} the results that an edit of the code or of the files has made
-     * outdated. A run to the end also recalculates once if records were late. Without this call, a changed function applies
-     * only to new records, and the summary reports the results as mixed.
+     * Lets each run to the end {@linkplain Pipeline#recalculate() recalculate} the results that an edit has made outdated, and once
+     * more if records were late. Without this call, a changed function applies only to new records. A service never recalculates
+     * by itself, because that can take days; start it with {@code serve --recalculate}.
      *
      * @param allowed the names of the {@linkplain Recalculation.Obstacle obstacles} to accept each time, such as {@code app.geocode}
      */

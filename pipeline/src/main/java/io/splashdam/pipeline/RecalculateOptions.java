@@ -9,6 +9,7 @@ import java.util.TreeSet;
  */
 public final class RecalculateOptions {
     final Set<String> allowed = new TreeSet<>();
+    final Set<String> resent = new TreeSet<>();
     boolean includesAll;
 
     /** Creates options with which the changed parts are recalculated, and nothing is lost or repeated. */
@@ -17,6 +18,15 @@ public final class RecalculateOptions {
     /** Accepts what the {@linkplain Recalculation.Obstacle obstacles} with this name describe. Repeatable. */
     public RecalculateOptions allow(String name) {
         allowed.add(name);
+        return this;
+    }
+
+    /**
+     * Lets a sink or a share group get the results of old input, which it otherwise {@linkplain PipelineSummary#unsent skips}. This
+     * also sends what it has skipped in an earlier run. Repeatable.
+     */
+    public RecalculateOptions resend(String name) {
+        resent.add(name);
         return this;
     }
 

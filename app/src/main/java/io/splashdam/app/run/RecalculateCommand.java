@@ -1,5 +1,6 @@
 package io.splashdam.app.run;
 
+import io.splashdam.pipeline.command.CloseWindowsOption;
 import io.splashdam.pipeline.command.RecalculateFlags;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Terminal;
@@ -22,13 +23,16 @@ import picocli.CommandLine.Mixin;
         footerHeading = "%nExamples:%n",
         footer = {
             "  splashdam recalculate quakes.properties --embedded data",
-            "  splashdam recalculate --all --allow sink.alerts --bootstrap broker:9092 quakes.properties"
+            "  splashdam recalculate --all --resend alerts --bootstrap broker:9092 quakes.properties"
         })
 public final class RecalculateCommand implements Callable<Integer> {
     private final Terminal terminal;
 
     @Mixin
     private RecalculateFlags flags = new RecalculateFlags();
+
+    @Mixin
+    private CloseWindowsOption windows = new CloseWindowsOption();
 
     @Mixin
     private FileOptions pipeline = new FileOptions();
@@ -40,7 +44,7 @@ public final class RecalculateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        pipeline.run(terminal, runner -> runner.recalculate(flags, new RunLines(terminal.out(), true)));
+        pipeline.run(terminal, runner -> runner.recalculate(flags, windows.goal(), new RunLines(terminal.out(), true)));
         return ExitCode.OK.number();
     }
 }

@@ -1,5 +1,6 @@
 package io.splashdam.app.run;
 
+import io.splashdam.pipeline.command.RecalculateOption;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.command.CommandKeys;
 import io.splashdam.pipeline.command.FailureOptions;
@@ -107,6 +108,9 @@ public final class RunCommand implements Callable<Integer> {
                             + " history. Existing input and sources need no backfill.")
     boolean isBackfill;
 
+    @Mixin
+    RecalculateOption recalculation = new RecalculateOption();
+
     @Option(
             names = "--print",
             paramLabel = "FORMAT",
@@ -164,7 +168,7 @@ public final class RunCommand implements Callable<Integer> {
         if (isPlanning) {
             new Runner(definition).plan(new PlanReport(out, output.isJson()));
         } else {
-            new Runner(definition).run(goal(), new RunLines(out, isEnding));
+            recalculation.run(new Runner(definition), goal(), new RunLines(out, isEnding));
         }
         return 0;
     }

@@ -148,11 +148,8 @@ public final class ProgramCommands {
                 "  ${ROOT-COMMAND-NAME} run --bootstrap broker:9092 --set num.stream.threads=4"
             })
     private final class Run extends Subcommand {
-        @Option(
-                names = "--close-windows",
-                description =
-                        "Close the last windows and write their final results. Later records of these windows are late.")
-        private boolean closesWindows;
+        @Mixin
+        private CloseWindowsOption windows = new CloseWindowsOption();
 
         @Option(
                 names = "--backfill",
@@ -174,7 +171,7 @@ public final class ProgramCommands {
             Map<String, String> keys = program.keys(log, servers.keys());
             boolean opensPort = !Collections.disjoint(keys.keySet(), ServerOptions.KEYS);
             keys.putIfAbsent("console", "off");
-            Goal goal = closesWindows ? Goal.END : Goal.END_KEEPING_WINDOWS;
+            Goal goal = windows.goal();
             if (isBackfill) {
                 keys.put("backfill", "true");
             }
@@ -195,9 +192,13 @@ public final class ProgramCommands {
             footerHeading = "%nExamples:%n",
             footer = {
                 "  ${ROOT-COMMAND-NAME} serve --listen 9092",
+                "  ${ROOT-COMMAND-NAME} serve --listen 9092 --recalculate",
                 "  ${ROOT-COMMAND-NAME} serve --bootstrap broker:9092 --http 7070 --console off"
             })
     private final class Serve extends Subcommand {
+        @Mixin
+        private RecalculateOption recalculation = new RecalculateOption();
+
         @Mixin
         private LogOptions log = new LogOptions();
 
@@ -207,7 +208,7 @@ public final class ProgramCommands {
         @Override
         void execute() {
             PipelineDefinition definition = program.define(program.keys(log, servers.keys()), true);
-            new Runner(definition).run(Goal.SERVICE, new ProgramReport(terminal, false, true));
+            recalculation.run(new Runner(definition), Goal.SERVICE, new ProgramReport(terminal, false, true));
         }
     }
 
@@ -248,11 +249,14 @@ public final class ProgramCommands {
             footerHeading = "%nExamples:%n",
             footer = {
                 "  ${ROOT-COMMAND-NAME} recalculate",
-                "  ${ROOT-COMMAND-NAME} recalculate --all --allow sink.alerts"
+                "  ${ROOT-COMMAND-NAME} recalculate --all --resend alerts"
             })
     private final class Recalculate extends Subcommand {
         @Mixin
         private RecalculateFlags flags = new RecalculateFlags();
+
+        @Mixin
+        private CloseWindowsOption windows = new CloseWindowsOption();
 
         @Mixin
         private LogOptions log = new LogOptions();
@@ -267,9 +271,9 @@ public final class ProgramCommands {
             PipelineDefinition definition = program.define(keys, true);
             requireCluster(definition);
             hasRunToEnd =
-                    new Runner(definition).recalculate(flags, new ProgramReport(terminal, output.isJson(), false));
+                    new Runner(definition).recalculate(flags, windows.goal(), new ProgramReport(terminal, output.isJson(), false));
             expectEnd();
-            noteOpenWindows(definition, flags.goal());
+            noteOpenWindows(definition, windows.goal());
         }
     }
 

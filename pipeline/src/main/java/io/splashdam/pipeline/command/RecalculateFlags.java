@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.Option;
 
-/** Defines the options of the command {@code recalculate}. */
+/** Defines the options of a recalculation, for the command {@code recalculate} and for a service. */
 public final class RecalculateFlags {
     @Option(
             names = "--all",
@@ -21,10 +21,11 @@ public final class RecalculateFlags {
     private List<String> allowed = new ArrayList<>();
 
     @Option(
-            names = "--close-windows",
-            description =
-                    "Close the last windows and write their final results. Later records of these windows are late.")
-    private boolean closesWindows;
+            names = "--resend",
+            split = ",",
+            paramLabel = "NAME",
+            description = "Send the results of old input to this sink or share group, which otherwise skips them. Repeatable.")
+    private List<String> resent = new ArrayList<>();
 
     boolean includesAll() {
         return includesAll;
@@ -34,7 +35,11 @@ public final class RecalculateFlags {
         return Set.copyOf(allowed);
     }
 
-    Runner.Goal goal() {
-        return closesWindows ? Runner.Goal.END : Runner.Goal.END_KEEPING_WINDOWS;
+    Set<String> resent() {
+        return Set.copyOf(resent);
+    }
+
+    boolean isEmpty() {
+        return !includesAll && allowed.isEmpty() && resent.isEmpty();
     }
 }

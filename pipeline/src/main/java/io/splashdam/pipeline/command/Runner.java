@@ -80,9 +80,11 @@ public final class Runner {
     }
 
     /** Discards the results that differ from those of a fresh run, and then runs like {@link #run(Goal, RunReport)}. */
-    public boolean recalculate(RecalculateFlags flags, RunReport report) {
-        return run(flags.goal(), report, run -> {
-            if (run.recalculate(flags.allowed(), flags.includesAll()).steps().isEmpty()) {
+    public boolean recalculate(RecalculateFlags flags, Goal goal, RunReport report) {
+        return run(goal, report, run -> {
+            if (goal == Goal.SERVICE) {
+                run.recalculateForService(flags.allowed(), flags.includesAll(), flags.resent());
+            } else if (run.recalculate(flags.allowed(), flags.includesAll(), flags.resent()).steps().isEmpty() && flags.resent().isEmpty()) {
                 report.onProgress("No change has been noticed; --all recalculates everything.");
             }
         });

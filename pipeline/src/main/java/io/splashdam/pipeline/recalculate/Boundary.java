@@ -57,6 +57,15 @@ record Boundary(
         return new Boundary(moved, others, union(replaced, Set.of(topic)), shareGroups, resent, closesWindows);
     }
 
+    /** Returns a copy for topics that are emptied. If their sources write them again, all their records count as processed. */
+    Boundary withEmptied(Set<String> topics) {
+        Map<String, List<Long>> left = new TreeMap<>(inputs);
+        left.keySet().removeAll(topics);
+        Set<String> lost = new TreeSet<>(inputs.keySet());
+        lost.retainAll(topics);
+        return new Boundary(left, union(newInputs, lost), replaced, shareGroups, resent, closesWindows);
+    }
+
     Boundary withResent(Set<String> names) {
         return new Boundary(inputs, newInputs, replaced, shareGroups, union(resent, names), closesWindows);
     }

@@ -1,5 +1,11 @@
 package io.splashdam.pipeline.recalculate;
 
+import io.splashdam.state.remedy.Remedy;
+import io.splashdam.pipeline.PipelineSummary.Unsent;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
 import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelinePlan;
@@ -10,7 +16,6 @@ import io.splashdam.pipeline.definition.RecalculationKeys;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.ProvenanceLog;
 import io.splashdam.pipeline.provenance.Reason;
-import io.splashdam.pipeline.recalculate.Reviewer.Occasion;
 import io.splashdam.pipeline.runtime.PipelineRun;
 import io.splashdam.pipeline.runtime.StartSteps;
 import io.splashdam.pipeline.task.ConnectorHold;
@@ -42,6 +47,7 @@ public final class CheckedRun implements AutoCloseable {
     private final Fingerprints fingerprints;
     private final List<TargetReplacement> replacements = new ArrayList<>();
     private volatile PipelineRun run;
+    private final Map<String, Unsent> unsent = new ConcurrentSkipListMap<>();
     private volatile Recalculation recalculation = Recalculation.NONE;
     private volatile List<Difference> differences = List.of();
     private volatile List<String> storedLosses = List.of();
@@ -51,6 +57,9 @@ public final class CheckedRun implements AutoCloseable {
 
     /** True after {@link #recalculate}, which also covers what only the run finds. */
     private boolean isAsked;
+
+    /** True after {@link #recalculateForService}. */
+    private boolean hasServiceOptions;
 
     private Set<String> allowed;
 
@@ -76,7 +85,7 @@ public final class CheckedRun implements AutoCloseable {
         return reviewing(reviewer -> {
             Review review = reviewer.reviewWithConflicts();
             Recalculation onChange = keys.isOnChange()
-                    ? reviewer.planOnChange(review, Occasion.RUN_TO_END, allowed)
+                    ? reviewer.planOnChange(review, allowed)
                             .describe(allowed)
                     : Recalculation.NONE;
             boolean isAutomatic = !onChange.steps().isEmpty();
@@ -91,7 +100,7 @@ public final class CheckedRun implements AutoCloseable {
             }
             PipelinePlan start = run.plan();
             RuntimeException refusal =
-                    start.refusal() == null && isBlocked(review) ? Refusals.blocked(review) : start.refusal();
+                    start.refusal() == null && isBlocked(review) ? Refusals.blocked(review, Remedy.RECALCULATE) : start.refusal();
             return new PipelinePlan(start.applications(), start.states(), shown, false, refusal);
         });
     }
@@ -101,11 +110,41 @@ public final class CheckedRun implements AutoCloseable {
     }
 
     /** Discards the results that differ from those of a fresh run, or throws a {@link PipelineException} with the obstacles. */
-    public Recalculation recalculate(Set<String> alsoAllowed, boolean includesAll) {
+    public Recalculation recalculate(Set<String> alsoAllowed, boolean includesAll, Set<String> resent) {
         Set<String> all = new TreeSet<>(keys.allowed());
         all.addAll(alsoAllowed);
-        Recalculation result = reviewing(
-                reviewer -> reviewer.recalculate(review -> RecalculationPlan.ofCommand(review, all, includesAll), all));
+        return recalculate(review -> RecalculationPlan.ofCommand(review, all, includesAll), all, resent);
+    }
+
+    /** Does the same for {@code serve --recalculate}. If the last start had the same options and code, only edits count. */
+    public void recalculateForService(Set<String> alsoAllowed, boolean includesAll, Set<String> resent) {
+        Set<String> all = new TreeSet<>(keys.allowed());
+        all.addAll(alsoAllowed);
+        ServiceOptions options =
+                reviewing(reviewer -> ServiceOptions.of(includesAll + " " + new TreeSet<>(resent), reviewer.review()));
+        recalculate(
+                review -> options.isRecorded(review.provenanceLog)
+                        ? RecalculationPlan.of(review, cause -> cause.isEdit() && cause != Cause.NEWER_ROWS)
+                        : RecalculationPlan.ofCommand(review, all, includesAll),
+                all,
+                options.isRecorded(provenanceLog()) ? Set.of() : resent);
+        options.record(provenanceLog());
+        hasServiceOptions = true;
+    }
+
+    private Recalculation recalculate(
+            Function<Review, RecalculationPlan> planner, Set<String> all, Set<String> resent) {
+        Recalculation result = reviewing(reviewer -> {
+            Resending resending = Resending.of(resent, reviewer::review);
+            // Nothing is lost for a recipient that gets all results again.
+            Set<String> accepted = new TreeSet<>(all);
+            accepted.addAll(resending.names());
+            Recalculation done = reviewer.recalculate(planner, accepted);
+            if (done.obstacles().isEmpty()) {
+                resending.execute(reviewer::review);
+            }
+            return done;
+        });
         if (!result.obstacles().isEmpty()) {
             throw Refusals.impossible(result);
         }
@@ -124,53 +163,83 @@ public final class CheckedRun implements AutoCloseable {
         });
     }
 
-    /** Starts a service. After a recalculation, it waits until the sinks can replace their targets. */
+    /** Starts a service, which never recalculates by itself. After {@link #recalculate}, it waits until the sinks can replace their targets. */
     public void start() throws InterruptedException {
-        start(Occasion.SERVICE);
+        start(false);
         if (!replacements.isEmpty()) {
             run.awaitExistingInput();
             replacements.forEach(TargetReplacement::release);
         }
     }
 
-    private void start(Occasion occasion) throws InterruptedException {
-        run.start(occasion == Occasion.RUN_TO_END, new StartSteps() {
+    private void start(boolean isEnding) throws InterruptedException {
+        run.start(isEnding, new StartSteps() {
             private ProvenanceLog.@Nullable Entries changes;
             private List<Difference> warnings = List.of();
+            private Optional<Replay> replay = Optional.empty();
 
             @Override
             public void beforeChecks() throws InterruptedException {
                 try (Reviewer reviewer = new Reviewer(run, fingerprints)) {
-                    boolean hasWarned = (keys.isOnChange() || isSecondRun) && !recalculateOnChange(reviewer, occasion);
+                    boolean hasWarned = isEnding && (keys.isOnChange() || isSecondRun) && !recalculateOnChange(reviewer);
                     Review review = reviewer.review();
                     if (isBlocked(review)) {
-                        throw Refusals.blocked(review);
+                        throw Refusals.blocked(review, Remedy.recalculate(!isEnding));
                     }
                     changes = review.changedEntries();
                     warnings = hasWarned ? List.of() : review.newChanges();
-                    prepare(review, occasion);
+                    addUnsent(NewSinks.position(review));
+                    replay = Replay.prepare(run, review);
+                    prepare(review, isEnding && isFreshRun(review, replay));
                 }
             }
 
             @Override
             public void beforeRecords() {
                 provenanceLog().write(Objects.requireNonNull(changes));
-                warnings.forEach(each -> log.warn("{}. {}", each, Refusals.answers()));
+                warnings.forEach(each -> log.warn("{}. {}", each, Refusals.answers(Remedy.recalculate(!isEnding))));
+                if (!hasServiceOptions) {
+                    ServiceOptions.forget(provenanceLog());
+                }
+            }
+
+            @Override
+            public void beforeLoad() throws InterruptedException {
+                if (!isEnding && (replay.isPresent() || !replacements.isEmpty() || !recalculation.steps().isEmpty())) {
+                    // Clients cannot wait for the end of a replay.
+                    run.instance().connectors().unwrap(ConnectorHold.class).releaseReceivers();
+                }
+                if (replay.isPresent()) {
+                    addUnsent(replay.get().run(isEnding));
+                }
             }
         });
     }
 
-    /** Returns false if a service continues without the recalculation that it needs. */
-    private boolean recalculateOnChange(Reviewer reviewer, Occasion occasion) throws InterruptedException {
+    private void addUnsent(List<Unsent> skipped) {
+        skipped.stream().filter(each -> each.records() > 0).forEach(each -> {
+            log.info("{}", each);
+            unsent.put(each.name(), each);
+        });
+    }
+
+    /** Records behind a boundary can be late, although a fresh run would count them. Its sources have yet to read them. */
+    private boolean isFreshRun(Review review, Optional<Replay> replay) {
+        return replay.isPresent()
+                ? isSecondRun && replay.get().coversAllInput()
+                : isSecondRun || review.parts.stream().noneMatch(review::hasProgress);
+    }
+
+    /** Returns false if a run continues without the recalculation that it needs. */
+    private boolean recalculateOnChange(Reviewer reviewer) throws InterruptedException {
         Recalculation result =
-                reviewer.recalculate(review -> reviewer.planOnChange(review, occasion, allowed), allowed);
+                reviewer.recalculate(review -> reviewer.planOnChange(review, allowed), allowed);
         if (result.obstacles().isEmpty()) {
             recalculation = result.steps().isEmpty() ? recalculation : result;
             return true;
         }
         boolean canContinue = result.differences().stream()
-                .allMatch(each -> each.kind() == Difference.Kind.INCOMPLETE
-                        || (each.kind() == Difference.Kind.MIXED && occasion == Occasion.SERVICE));
+                .allMatch(each -> each.kind() == Difference.Kind.INCOMPLETE);
         if (!canContinue) {
             throw Refusals.impossible(result);
         }
@@ -178,7 +247,7 @@ public final class CheckedRun implements AutoCloseable {
         return false;
     }
 
-    private void prepare(Review review, Occasion occasion) {
+    private void prepare(Review review, boolean isFreshRun) {
         replacements.clear();
         for (Part sink : review.parts) {
             if (review.isReplacing(sink)) {
@@ -190,9 +259,7 @@ public final class CheckedRun implements AutoCloseable {
                         .replace(sink.stage().id(), replacement);
             }
         }
-        boolean isFirstRun = review.parts.stream().noneMatch(review::hasProgress);
-        var recorder = new LossRecorder(
-                review, run.instance(), occasion == Occasion.RUN_TO_END && (isFirstRun || isSecondRun));
+        var recorder = new LossRecorder(review, run.instance(), isFreshRun);
         losses = recorder;
         show(review);
         List<Difference> notable = review.differences(cause -> cause != Cause.NEWER_ROWS && cause != Cause.KEPT);
@@ -217,15 +284,15 @@ public final class CheckedRun implements AutoCloseable {
     /** Processes all existing data, and throws a {@link PipelineException} if this or an earlier run has had losses. */
     public PipelineSummary runToEnd(boolean closesWindows) throws InterruptedException {
         if (!run.isRunning()) {
-            start(Occasion.RUN_TO_END);
+            start(true);
         } else if (!run.instance().connectors().isExhausted()) {
             throw new IllegalStateException("Sources do not end after start(); call runToEnd() without start()");
         }
-        boolean hasEndedHere = run.awaitEnd(closesWindows);
+        boolean hasEndedHere = awaitEnd(closesWindows);
         if (reviewEnd() && hasEndedHere) {
             replaceRun();
-            start(Occasion.RUN_TO_END);
-            hasEndedHere = run.awaitEnd(closesWindows);
+            start(true);
+            hasEndedHere = awaitEnd(closesWindows);
             reviewEnd();
         }
         if (hasEndedHere && !replacements.isEmpty()) {
@@ -240,6 +307,14 @@ public final class CheckedRun implements AutoCloseable {
         return summary;
     }
 
+    private boolean awaitEnd(boolean closesWindows) throws InterruptedException {
+        boolean hasEndedHere = run.awaitEnd(closesWindows);
+        if (hasEndedHere && closesWindows) {
+            ClosedWindows.record(run.definition().parts(), run.instance().logClient());
+        }
+        return hasEndedHere;
+    }
+
     /** Returns true if a recalculation is wanted and possible for what the run has found. */
     private boolean reviewEnd() {
         Objects.requireNonNull(losses).recordLosses();
@@ -250,8 +325,8 @@ public final class CheckedRun implements AutoCloseable {
                 return false;
             }
             Recalculation next =
-                    reviewer.planOnChange(review, Occasion.RUN_TO_END, allowed).describe(allowed);
-            obstaclesAtEnd = RecalculationPlan.of(review, Occasion.RUN_TO_END.isCause)
+                    reviewer.planOnChange(review, allowed).describe(allowed);
+            obstaclesAtEnd = RecalculationPlan.of(review, Reviewer.ON_CHANGE)
                     .describe(allowed)
                     .obstacles();
             return !next.steps().isEmpty() && next.obstacles().isEmpty();
@@ -288,6 +363,7 @@ public final class CheckedRun implements AutoCloseable {
                 own.waiting(),
                 recalculation,
                 differences,
+                List.copyOf(unsent.values()),
                 own.steps());
     }
 

@@ -70,7 +70,16 @@ final class Effects {
 
     /** Returns true if a sink gets no results of the input that had been processed. */
     boolean skips(Part sink) {
-        return recipients.stream().anyMatch(recipient -> sink.equals(recipient.sink())) && hasBoundary();
+        return isRecipient(sink) && hasBoundary();
+    }
+
+    /** Returns true if a sink would get all results again, because no offsets show which input had been processed. */
+    boolean repeats(Part sink) {
+        return isRecipient(sink) && !hasBoundary();
+    }
+
+    private boolean isRecipient(Part sink) {
+        return recipients.stream().anyMatch(recipient -> sink.equals(recipient.sink()));
     }
 
     // ---------------------------------------------------------------- obstacles
@@ -232,8 +241,12 @@ final class Effects {
         }
     }
 
-    /** Stores the boundary. Must be called before any offset is reset. A boundary that has not been reached is kept. */
-    void record() {
+    /**
+     * Stores the boundary. Must be called before any offset is reset. A boundary that has not been reached is kept.
+     *
+     * @param emptied the replaced topics without those that are rewritten
+     */
+    void record(Set<String> emptied) {
         if (!hasBoundary()) {
             return;
         }
@@ -246,7 +259,7 @@ final class Effects {
                 .forEach(each -> shareGroups.put(each.group(), each.topics()));
         var boundary = new Boundary(
                 processed, unread, replaced, shareGroups, Set.of(), ClosedWindows.areClosedAt(processed, review));
-        pending.map(first -> first.followedBy(boundary)).orElse(boundary).write(review.provenanceLog);
+        pending.map(first -> first.followedBy(boundary)).orElse(boundary).withEmptied(emptied).write(review.provenanceLog);
     }
 
     private static PipelineApplication application(Part part) {

@@ -40,7 +40,7 @@ final class NewSinks {
         if (sink == null) {
             return false;
         }
-        Optional<Provenance> before = review.stored(sink);
+        Optional<Provenance> before = review.stored(sink.key());
         if (before.isPresent() && before.get().fingerprint().equals(sink.fingerprint())) {
             return false;
         }

@@ -43,6 +43,7 @@ final class RecalculationPlan {
     private final Set<Part> restarted = new HashSet<>();
     private final Set<String> emptied = new TreeSet<>();
     private final Map<Part, Replacement> targets = new HashMap<>();
+    private final Effects effects;
     private final Set<Obstacle> obstacles = new LinkedHashSet<>();
 
     /**
@@ -58,7 +59,9 @@ final class RecalculationPlan {
                 .filter(part -> review.has(part, isCause) || isChosen.test(part))
                 .forEach(this::restart);
         emptyDeadLetters();
+        this.effects = new Effects(review, emptied);
         parts().forEach(this::check);
+        obstacles.addAll(effects.obstacles());
         checkOthers();
     }
 
@@ -260,8 +263,8 @@ final class RecalculationPlan {
         Replacement target = target(sink);
         if (target.kind() == Replacement.Kind.IMPOSSIBLE && hasRunBefore(sink)) {
             obstacles.add(new Obstacle(sink.name(), target.text(), false));
-        } else if (keepsOldResults(sink) && readsEmptiedTopic(sink)) {
-            addObstacle(sink.name(), "it would send the results again; " + target.text());
+        } else if (effects.repeats(sink) && hasRunBefore(sink)) {
+            addObstacle(sink.name(), "it would send the results again, because the offsets of their input are unknown");
         } else if (hasEmptiedTarget(sink) && !emptied.containsAll(sink.stage().reads())) {
             addObstacle(sink.name(), target.text() + ", and may not get the records that the sink has already read");
         }
@@ -290,9 +293,6 @@ final class RecalculationPlan {
                     .forEach(topic ->
                             addObstacle("topic." + topic, "the results of application " + group + " would be lost"));
         }
-        cluster.shareGroupsReading(emptied)
-                .forEach((group, read) -> read.forEach(topic -> addObstacle(
-                        "topic." + topic, "share group " + group + " would receive all new results as jobs")));
     }
 
     private void addObstacle(String name, String reason) {
@@ -337,7 +337,7 @@ final class RecalculationPlan {
         if (application != null) {
             return application.choosesTopics() && hasRunBefore(part);
         }
-        return part.kind() == StageKind.SINK && target(part).kind() == Replacement.Kind.FOREIGN && hasRunBefore(part);
+        return part.kind() == StageKind.SINK && target(part).kind() == Replacement.Kind.FOREIGN && hasRunBefore(part) && !Recipient.isRecipient(part, review);
     }
 
     // ---------------------------------------------------------------- the result
@@ -345,6 +345,10 @@ final class RecalculationPlan {
     /** Returns the parts that start again, in the order of the pipeline. */
     List<Part> parts() {
         return review.parts.stream().filter(restarted::contains).toList();
+    }
+
+    Effects effects() {
+        return effects;
     }
 
     Set<String> emptied() {
@@ -380,7 +384,7 @@ final class RecalculationPlan {
                 new Step(
                         replacesTarget(part) ? "replace" : "continue",
                         part.name(),
-                        target(part).text());
+                        effects.skips(part) ? "gets no results of the input that has been processed" : target(part).text());
         };
     }
 }

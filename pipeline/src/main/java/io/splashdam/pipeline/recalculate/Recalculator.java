@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
  * Discards the results that a plan names, so that the next run calculates them. Each step can be repeated.
  *
  * <pre>
- *   stopped? ─► mark as unfinished ─► reset ─► the sources forget their offsets ─► mark as fresh ─► the run replaces the targets
- *                       └────────── a start is refused, or finishes the recalculation ──────┘
+ *   stopped? ─► mark as unfinished ─► record the boundary ─► reset ─► mark as fresh ─► the run replays, and replaces the targets
+ *                       └─── a start is refused, or finishes the recalculation ──┘
  * </pre>
  */
 final class Recalculator {
@@ -40,6 +40,7 @@ final class Recalculator {
         Request request = review.request;
         review.provenanceLog.write(review.changedEntries());
         review.provenanceLog.write(markedAsUnfinished(plan));
+        plan.effects().record(plan.emptied());
         Set<String> applications = plan.parts().stream()
                 .filter(part -> part.application() != null)
                 .map(part -> part.stage().id())

@@ -14,14 +14,18 @@ public final class Refusals {
 
     /** Returns a sentence without a final period. */
     static String answers() {
-        return "To get the results of a fresh run, use " + Remedy.RECALCULATE + ". To keep the present ones, use "
+        return answers(Remedy.RECALCULATE);
+    }
+
+    static String answers(Remedy recalculation) {
+        return "To get the results of a fresh run, use " + recalculation + ". To keep the present ones, use "
                 + Remedy.ACCEPT;
     }
 
     /** Refuses a start that cannot continue with the present results. */
-    static PipelineException blocked(Review review) {
+    static PipelineException blocked(Review review, Remedy recalculation) {
         List<Difference> blocking = review.differences(cause -> cause.kind() == Difference.Kind.BLOCKED);
-        String remedy = review.isRecalculating() ? "Finish it with " + Remedy.RECALCULATE : answers();
+        String remedy = review.isRecalculating() ? "Finish it with " + recalculation : answers(recalculation);
         return new PipelineException(
                 PipelineException.Reason.CONFLICT, "the pipeline cannot continue:\n" + reasons(blocking) + remedy);
     }

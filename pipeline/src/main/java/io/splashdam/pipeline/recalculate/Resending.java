@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.recalculate;
 
+import java.util.function.Supplier;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
@@ -17,10 +18,11 @@ import java.util.stream.Collectors;
 /** Lets recipients get the records that they have skipped, or would skip. It can be repeated. */
 record Resending(List<Recipient> recipients) {
     /** Finds the recipients with these names, which may lack {@code sink.} or {@code group.}, or throws a {@link PipelineException}. */
-    static Resending of(Set<String> names, Review review) {
+    static Resending of(Set<String> names, Supplier<Review> reviews) {
         if (names.isEmpty()) {
             return new Resending(List.of());
         }
+        Review review = reviews.get();
         Set<String> topics = review.parts.stream()
                 .flatMap(part -> part.stage().reads().stream())
                 .collect(Collectors.toSet());
@@ -47,10 +49,11 @@ record Resending(List<Recipient> recipients) {
     }
 
     /** Must be called after the recalculation, if there is one. */
-    void execute(Review review) {
+    void execute(Supplier<Review> reviews) {
         if (recipients.isEmpty()) {
             return;
         }
+        Review review = reviews.get();
         NewSinks.position(review);
         Optional<Boundary> pending = Boundary.read(review.provenanceLog);
         pending.ifPresent(boundary -> boundary.withResent(names()).write(review.provenanceLog));

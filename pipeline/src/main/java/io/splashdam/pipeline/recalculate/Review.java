@@ -225,6 +225,15 @@ final class Review {
         return Objects.requireNonNull(entries.get(part.key()));
     }
 
+    /** Returns the entry that an earlier start has stored under a key. */
+    Optional<Provenance> stored(String key) {
+        return Optional.ofNullable(stored.parts().get(key));
+    }
+
+    boolean hasStoredEntries() {
+        return !stored.parts().isEmpty();
+    }
+
     /** Returns the entries of the parts that are no longer in the pipeline. */
     Map<String, Provenance> removed() {
         Map<String, Provenance> removed = new TreeMap<>(entries);

@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.recalculate;
 
+import org.jspecify.annotations.Nullable;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.Recalculation.Obstacle;
@@ -33,26 +34,12 @@ final class Reviewer implements AutoCloseable {
 
     private static final long ELECTION_CHECK_MS = 20;
 
+    /** Selects the causes for which a run to the end recalculates with {@code recalculate.on.change}. */
+    static final Predicate<Cause> ON_CHANGE = cause -> cause.isEdit() || cause == Cause.DROPPED;
+
     private final PipelineRun run;
     private final Fingerprints fingerprints;
     private final LogClient logClient;
-
-    /**
-     * Says when a recalculation happens, and so for which causes.
-     *
-     * <p>A service does not recalculate for late records, which any live input has.
-     */
-    enum Occasion {
-        SERVICE(Cause::isEdit),
-        RUN_TO_END(cause -> cause.isEdit() || cause == Cause.DROPPED);
-
-        @SuppressWarnings("ImmutableEnumChecker") // The predicates have no state.
-        final Predicate<Cause> isCause;
-
-        Occasion(Predicate<Cause> isCause) {
-            this.isCause = isCause;
-        }
-    }
 
     Reviewer(PipelineRun run, Fingerprints fingerprints) {
         this.run = run;
@@ -85,8 +72,8 @@ final class Reviewer implements AutoCloseable {
     }
 
     /** Returns what {@code recalculate.on.change} does. An obstacle to counting late records does not block an edit. */
-    RecalculationPlan planOnChange(Review review, Occasion occasion, Set<String> allowed) {
-        var plan = RecalculationPlan.of(review, occasion.isCause);
+    RecalculationPlan planOnChange(Review review, Set<String> allowed) {
+        var plan = RecalculationPlan.of(review, ON_CHANGE);
         return plan.describe(allowed).obstacles().isEmpty() ? plan : RecalculationPlan.of(review, Cause::isEdit);
     }
 
@@ -100,12 +87,24 @@ final class Reviewer implements AutoCloseable {
         if (isUpToDate(planner)) {
             return Recalculation.NONE;
         }
-        try (Election election = logClient.election(run.definition().id() + "-recalculation")) {
+        try (Election election = awaitElection(run, logClient)) {
+            return executeIfStopped(planner.apply(reviewWithConflicts()), allowed);
+        }
+    }
+
+    /** Waits until no other instance works on a recalculation. Returns null if the log has no elections. */
+    static @Nullable Election awaitElection(PipelineRun run, LogClient logClient) throws InterruptedException {
+        Election election = logClient.election(run.definition().id() + "-recalculation");
+        try {
             while (election != null && election.role() != Election.Role.ACTIVE) {
                 run.pause();
                 Thread.sleep(ELECTION_CHECK_MS);
             }
-            return executeIfStopped(planner.apply(reviewWithConflicts()), allowed);
+            return election;
+        } catch (InterruptedException | RuntimeException e) {
+            try (election) {
+                throw e;
+            }
         }
     }
 
@@ -122,7 +121,7 @@ final class Reviewer implements AutoCloseable {
         }
     }
 
-    private Recalculation executeIfStopped(RecalculationPlan plan, Set<String> allowed) {
+    private Recalculation executeIfStopped(RecalculationPlan plan, Set<String> allowed) throws InterruptedException {
         Recalculation described = plan.describe(allowed);
         if (described.steps().isEmpty() || !described.obstacles().isEmpty()) {
             return described;
@@ -132,6 +131,12 @@ final class Reviewer implements AutoCloseable {
         } catch (PipelineException e) {
             var running = new Obstacle("pipeline", String.valueOf(e.getMessage()), false);
             return new Recalculation(described.differences(), described.steps(), List.of(running));
+        }
+        List<Obstacle> undelivered = plan.effects().deliver(run).stream()
+                .filter(each -> !allowed.contains(each.name()))
+                .toList();
+        if (!undelivered.isEmpty()) {
+            return new Recalculation(described.differences(), described.steps(), undelivered);
         }
         log.info("Pipeline {} recalculates {}", run.definition().id(), described.parts());
         Recalculator.execute(plan);

@@ -9,5 +9,5 @@ public interface StartSteps {
     void beforeRecords();
 
     /** Called when all parts are open and held, before the sources load their existing data. */
-    void beforeLoad() throws InterruptedException;
+    default void beforeLoad() throws InterruptedException {}
 }

@@ -58,7 +58,7 @@ public final class EndOffsetCheck {
             return end <= logClient.beginningOffset(partition);
         }
         // An offset beyond the end of the log has yet to be reset.
-        return offset == end || offset > end && offset <= logEndOffset(partition);
+        return offset == end || (offset > end && (logClient.hasInputLimit() || offset <= logEndOffset(partition)));
     }
 
     private long logEndOffset(TopicPartition partition) {
