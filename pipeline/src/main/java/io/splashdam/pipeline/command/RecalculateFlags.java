@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.command;
 
+import io.splashdam.pipeline.recalculate.Choices;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -12,6 +13,14 @@ public final class RecalculateFlags {
             description =
                     "Also recalculate the applications in which no change has been noticed, or whose changes were accepted.")
     private boolean includesAll;
+
+    @Option(
+            names = "--reread",
+            split = ",",
+            paramLabel = "SOURCE",
+            description =
+                    "Let this source read again what its files or its table still have. Its other records stay. Repeatable.")
+    private List<String> reread = new ArrayList<>();
 
     @Option(
             names = "--allow",
@@ -27,19 +36,11 @@ public final class RecalculateFlags {
             description = "Send the results of old input to this sink or share group, which otherwise skips them. Repeatable.")
     private List<String> resent = new ArrayList<>();
 
-    boolean includesAll() {
-        return includesAll;
-    }
-
-    Set<String> allowed() {
-        return Set.copyOf(allowed);
-    }
-
-    Set<String> resent() {
-        return Set.copyOf(resent);
+    Choices choices() {
+        return new Choices(Set.copyOf(allowed), Set.copyOf(reread), Set.copyOf(resent), includesAll);
     }
 
     boolean isEmpty() {
-        return !includesAll && allowed.isEmpty() && resent.isEmpty();
+        return !includesAll && allowed.isEmpty() && reread.isEmpty() && resent.isEmpty();
     }
 }

@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.command;
 
+import io.splashdam.pipeline.recalculate.Choices;
 import io.splashdam.broker.local.LocalException;
 import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.PipelineException;
@@ -81,10 +82,11 @@ public final class Runner {
 
     /** Discards the results that differ from those of a fresh run, and then runs like {@link #run(Goal, RunReport)}. */
     public boolean recalculate(RecalculateFlags flags, Goal goal, RunReport report) {
+        Choices choices = flags.choices();
         return run(goal, report, run -> {
             if (goal == Goal.SERVICE) {
-                run.recalculateForService(flags.allowed(), flags.includesAll(), flags.resent());
-            } else if (run.recalculate(flags.allowed(), flags.includesAll(), flags.resent()).steps().isEmpty() && flags.resent().isEmpty()) {
+                run.recalculateForService(choices);
+            } else if (run.recalculate(choices).steps().isEmpty() && choices.resent().isEmpty()) {
                 report.onProgress("No change has been noticed; --all recalculates everything.");
             }
         });

@@ -1,6 +1,5 @@
 package io.splashdam.pipeline.recalculate;
 
-import io.splashdam.state.remedy.Remedy;
 import io.splashdam.pipeline.PipelineSummary.Unsent;
 import java.util.Map;
 import java.util.Optional;
@@ -16,16 +15,18 @@ import io.splashdam.pipeline.definition.RecalculationKeys;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.ProvenanceLog;
 import io.splashdam.pipeline.provenance.Reason;
+import io.splashdam.pipeline.reread.InputTopic;
 import io.splashdam.pipeline.runtime.PipelineRun;
 import io.splashdam.pipeline.runtime.StartSteps;
 import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.streams.engine.app.Lifecycle;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +51,14 @@ public final class CheckedRun implements AutoCloseable {
     private final Map<String, Unsent> unsent = new ConcurrentSkipListMap<>();
     private volatile Recalculation recalculation = Recalculation.NONE;
     private volatile List<Difference> differences = List.of();
+
+    /** The changes of code and settings that apply from this run on. */
+    private volatile List<Difference> newChanges = List.of();
+
+    /** What the summary says if a source copies rows, by the name of the source. */
+    private volatile Map<String, Difference> updatedLookups = Map.of();
+
+    private @Nullable UnmatchedEvents unmatched;
     private volatile List<String> storedLosses = List.of();
     private volatile @Nullable LossRecorder losses;
     private boolean isClosed;
@@ -57,6 +66,9 @@ public final class CheckedRun implements AutoCloseable {
 
     /** True after {@link #recalculate}, which also covers what only the run finds. */
     private boolean isAsked;
+
+    /** True if this run has passed a {@link Boundary}, so that it may have dropped records that a fresh run counts. */
+    private boolean hasPassedBoundary;
 
     /** True after {@link #recalculateForService}. */
     private boolean hasServiceOptions;
@@ -84,23 +96,25 @@ public final class CheckedRun implements AutoCloseable {
     public PipelinePlan plan() {
         return reviewing(reviewer -> {
             Review review = reviewer.reviewWithConflicts();
-            Recalculation onChange = keys.isOnChange()
-                    ? reviewer.planOnChange(review, allowed)
+            Recalculation onChange = review.editedFeeds().isEmpty()
+                    ? reviewer.planOnChange(review, keys.isOnChange(), allowed)
                             .describe(allowed)
                     : Recalculation.NONE;
             boolean isAutomatic = !onChange.steps().isEmpty();
             Recalculation possible = isAutomatic
                     ? onChange
-                    : RecalculationPlan.ofCommand(review, allowed, false).describe(allowed);
+                    : RecalculationPlan.ofCommand(review, new Choices(allowed, Set.of(), Set.of(), false))
+                            .describe(allowed);
             var shown = new Recalculation(review.differences(any -> true), possible.steps(), possible.obstacles());
             if (isAutomatic) {
                 // The present state is about to be deleted, so it says nothing about the start.
-                PipelineException refusal = onChange.obstacles().isEmpty() ? null : Refusals.impossible(onChange);
+                PipelineException refusal =
+                        onChange.obstacles().isEmpty() ? null : Refusals.impossible(onChange, Set.of());
                 return new PipelinePlan(List.of(), List.of(), shown, refusal == null, refusal);
             }
             PipelinePlan start = run.plan();
             RuntimeException refusal =
-                    start.refusal() == null && isBlocked(review) ? Refusals.blocked(review, Remedy.RECALCULATE) : start.refusal();
+                    start.refusal() == null && isBlocked(review) ? Refusals.blocked(review, false) : start.refusal();
             return new PipelinePlan(start.applications(), start.states(), shown, false, refusal);
         });
     }
@@ -110,43 +124,40 @@ public final class CheckedRun implements AutoCloseable {
     }
 
     /** Discards the results that differ from those of a fresh run, or throws a {@link PipelineException} with the obstacles. */
-    public Recalculation recalculate(Set<String> alsoAllowed, boolean includesAll, Set<String> resent) {
-        Set<String> all = new TreeSet<>(keys.allowed());
-        all.addAll(alsoAllowed);
-        return recalculate(review -> RecalculationPlan.ofCommand(review, all, includesAll), all, resent);
+    public Recalculation recalculate(Choices given) {
+        Choices choices = given.allowing(keys.allowed());
+        return recalculate(review -> RecalculationPlan.ofCommand(review, choices), choices);
     }
 
-    /** Does the same for {@code serve --recalculate}. If the last start had the same options and code, only edits count. */
-    public void recalculateForService(Set<String> alsoAllowed, boolean includesAll, Set<String> resent) {
-        Set<String> all = new TreeSet<>(keys.allowed());
-        all.addAll(alsoAllowed);
-        ServiceOptions options =
-                reviewing(reviewer -> ServiceOptions.of(includesAll + " " + new TreeSet<>(resent), reviewer.review()));
+    /** Does the same for {@code serve --recalculate}. If the last start had the same options and code, only edits of files count. */
+    public void recalculateForService(Choices given) {
+        Choices choices = given.allowing(keys.allowed());
+        ServiceOptions options = reviewing(reviewer -> ServiceOptions.of(choices.work(), reviewer.review()));
+        boolean isRestart = options.isRecorded(provenanceLog());
         recalculate(
+                // Another instance may do the work while this one waits.
                 review -> options.isRecorded(review.provenanceLog)
-                        ? RecalculationPlan.of(review, cause -> cause.isEdit() && cause != Cause.NEWER_ROWS)
-                        : RecalculationPlan.ofCommand(review, all, includesAll),
-                all,
-                options.isRecorded(provenanceLog()) ? Set.of() : resent);
+                        ? RecalculationPlan.ofRun(review, Cause::isEdit)
+                        : RecalculationPlan.ofCommand(review, choices),
+                isRestart ? new Choices(choices.allowed(), Set.of(), Set.of(), false) : choices);
         options.record(provenanceLog());
         hasServiceOptions = true;
     }
 
-    private Recalculation recalculate(
-            Function<Review, RecalculationPlan> planner, Set<String> all, Set<String> resent) {
+    private Recalculation recalculate(Function<Review, RecalculationPlan> planner, Choices choices) {
+        Set<String> all = choices.allowed();
         Recalculation result = reviewing(reviewer -> {
-            Resending resending = Resending.of(resent, reviewer::review);
+            reviewer.adoptRenamedSources();
+            Resending resending = Resending.of(choices.resent(), reviewer::review);
             // Nothing is lost for a recipient that gets all results again.
-            Set<String> accepted = new TreeSet<>(all);
-            accepted.addAll(resending.names());
-            Recalculation done = reviewer.recalculate(planner, accepted);
+            Recalculation done = reviewer.recalculate(planner, choices.allowing(resending.names()).allowed());
             if (done.obstacles().isEmpty()) {
                 resending.execute(reviewer::review);
             }
             return done;
         });
         if (!result.obstacles().isEmpty()) {
-            throw Refusals.impossible(result);
+            throw Refusals.impossible(result, choices.reread());
         }
         isAsked = true;
         allowed = all;
@@ -158,7 +169,7 @@ public final class CheckedRun implements AutoCloseable {
     public List<Difference> accept() {
         return reviewing(reviewer -> {
             List<Difference> accepted = new ArrayList<>(Acceptance.execute(reviewer.review()));
-            accepted.removeAll(reviewer.review().differences(any -> true));
+            accepted.removeAll(reviewer.newReview().differences(any -> true));
             return accepted;
         });
     }
@@ -176,18 +187,27 @@ public final class CheckedRun implements AutoCloseable {
         run.start(isEnding, new StartSteps() {
             private ProvenanceLog.@Nullable Entries changes;
             private List<Difference> warnings = List.of();
+            private List<InputTopic> mirroredTables = List.of();
             private Optional<Replay> replay = Optional.empty();
 
             @Override
             public void beforeChecks() throws InterruptedException {
                 try (Reviewer reviewer = new Reviewer(run, fingerprints)) {
-                    boolean hasWarned = isEnding && (keys.isOnChange() || isSecondRun) && !recalculateOnChange(reviewer);
+                    reviewer.adoptRenamedSources();
+                    boolean recalculates = isEnding
+                            && (keys.isOnChange()
+                                    || isSecondRun
+                                    || !RecalculationPlan.ofRun(reviewer.review(), cause -> false)
+                                            .parts()
+                                            .isEmpty());
+                    boolean hasWarned = recalculates && !recalculateOnChange(reviewer);
                     Review review = reviewer.review();
                     if (isBlocked(review)) {
-                        throw Refusals.blocked(review, Remedy.recalculate(!isEnding));
+                        throw Refusals.blocked(review, !isEnding);
                     }
                     changes = review.changedEntries();
                     warnings = hasWarned ? List.of() : review.newChanges();
+                    mirroredTables = review.mirroredTables();
                     addUnsent(NewSinks.position(review));
                     replay = Replay.prepare(run, review);
                     prepare(review, isEnding && isFreshRun(review, replay));
@@ -197,7 +217,10 @@ public final class CheckedRun implements AutoCloseable {
             @Override
             public void beforeRecords() {
                 provenanceLog().write(Objects.requireNonNull(changes));
-                warnings.forEach(each -> log.warn("{}. {}", each, Refusals.answers(Remedy.recalculate(!isEnding))));
+                unmatched = UnmatchedEvents.beforeRun(mirroredTables);
+                warnings.stream()
+                        .filter(each -> each.kind() != Difference.Kind.CHANGED)
+                        .forEach(each -> log.warn("{}. {}", each, Refusals.answers(List.of(), List.of(), !isEnding)));
                 if (!hasServiceOptions) {
                     ServiceOptions.forget(provenanceLog());
                 }
@@ -210,6 +233,7 @@ public final class CheckedRun implements AutoCloseable {
                     run.instance().connectors().unwrap(ConnectorHold.class).releaseReceivers();
                 }
                 if (replay.isPresent()) {
+                    hasPassedBoundary = true;
                     addUnsent(replay.get().run(isEnding));
                 }
             }
@@ -232,18 +256,20 @@ public final class CheckedRun implements AutoCloseable {
 
     /** Returns false if a run continues without the recalculation that it needs. */
     private boolean recalculateOnChange(Reviewer reviewer) throws InterruptedException {
-        Recalculation result =
-                reviewer.recalculate(review -> reviewer.planOnChange(review, allowed), allowed);
+        Recalculation result = reviewer.recalculate(
+                review -> reviewer.planOnChange(review, keys.isOnChange() || isSecondRun, allowed), allowed);
         if (result.obstacles().isEmpty()) {
             recalculation = result.steps().isEmpty() ? recalculation : result;
             return true;
         }
-        boolean canContinue = result.differences().stream()
-                .allMatch(each -> each.kind() == Difference.Kind.INCOMPLETE);
+        boolean canContinue = result.differences().stream().allMatch(each -> each.kind() == Difference.Kind.INCOMPLETE);
         if (!canContinue) {
-            throw Refusals.impossible(result);
+            throw Refusals.impossible(result, Set.of());
         }
-        log.warn("Pipeline {} continues, although {}", run.definition().id(), Refusals.describeImpossible(result));
+        log.warn(
+                "Pipeline {} continues, although {}",
+                run.definition().id(),
+                Refusals.describeImpossible(result, Set.of()));
         return false;
     }
 
@@ -262,7 +288,14 @@ public final class CheckedRun implements AutoCloseable {
         var recorder = new LossRecorder(review, run.instance(), isFreshRun);
         losses = recorder;
         show(review);
-        List<Difference> notable = review.differences(cause -> cause != Cause.NEWER_ROWS && cause != Cause.KEPT);
+        newChanges = review.newChanges().stream()
+                .filter(each -> each.kind() == Difference.Kind.CHANGED)
+                .map(each -> new Difference(
+                        each.part(), each.kind(), each.reason() + ", and apply from this run on", each.affected()))
+                .toList();
+        updatedLookups = review.updatedLookups();
+        List<Difference> notable =
+                review.differences(cause -> cause.kind() != Difference.Kind.CHANGED && cause != Cause.KEPT);
         recorder.applications()
                 .forEach((part, app) -> app.unwrap(Lifecycle.class)
                         .showDifferences(notable.stream()
@@ -273,7 +306,7 @@ public final class CheckedRun implements AutoCloseable {
     }
 
     private void show(Review review) {
-        differences = review.differences(any -> true);
+        differences = review.differences(cause -> cause.kind() != Difference.Kind.CHANGED);
         storedLosses = review.parts.stream()
                 .flatMap(part -> review.reasons(part).stream())
                 .map(Reason::loss)
@@ -318,15 +351,16 @@ public final class CheckedRun implements AutoCloseable {
     /** Returns true if a recalculation is wanted and possible for what the run has found. */
     private boolean reviewEnd() {
         Objects.requireNonNull(losses).recordLosses();
+        Objects.requireNonNull(unmatched).afterRun(run.summary().steps());
         return reviewing(reviewer -> {
             Review review = reviewer.review();
             show(review);
-            if (!keys.isOnChange() && !isAsked) {
+            if (!keys.isOnChange() && !isAsked && !hasPassedBoundary) {
                 return false;
             }
-            Recalculation next =
-                    reviewer.planOnChange(review, allowed).describe(allowed);
-            obstaclesAtEnd = RecalculationPlan.of(review, Reviewer.ON_CHANGE)
+            Recalculation next = reviewer.planOnChange(review, true, allowed)
+                    .describe(allowed);
+            obstaclesAtEnd = RecalculationPlan.ofRun(review, Reviewer.ON_CHANGE)
                     .describe(allowed)
                     .obstacles();
             return !next.steps().isEmpty() && next.obstacles().isEmpty();
@@ -356,13 +390,19 @@ public final class CheckedRun implements AutoCloseable {
                         .map(loss -> "In an earlier run, " + loss)
                         .toList()
                 : own.losses();
+        List<Difference> shown = new ArrayList<>(newChanges);
+        own.connectors().stream()
+                .filter(each -> each.records() > 0)
+                .flatMap(each -> Stream.ofNullable(updatedLookups.get(each.name())))
+                .forEach(shown::add);
+        shown.addAll(differences);
         return new PipelineSummary(
                 own.applications(),
                 own.connectors(),
                 allLosses,
                 own.waiting(),
                 recalculation,
-                differences,
+                List.copyOf(shown),
                 List.copyOf(unsent.values()),
                 own.steps());
     }

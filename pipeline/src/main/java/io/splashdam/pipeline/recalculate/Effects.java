@@ -68,6 +68,12 @@ final class Effects {
         return pending.isPresent() || !(recipients.isEmpty() || chain.processed().isEmpty());
     }
 
+    /** Returns true if the boundary lies in an input topic, so that a rewrite has to keep its processed records first. */
+    boolean hasBoundaryIn(String topic) {
+        return pending.flatMap(boundary -> boundary.of(topic)).isPresent()
+                || chain.processed().containsKey(topic);
+    }
+
     /** Returns true if a sink gets no results of the input that had been processed. */
     boolean skips(Part sink) {
         return isRecipient(sink) && hasBoundary();

@@ -60,12 +60,7 @@ public record Remedy(String tool, String program, String java) {
 
     /** Names the recalculation for a service, which continues afterwards, or else for a run to the end. */
     public static Remedy recalculate(boolean isService) {
-        return isService
-                ? new Remedy(
-                        "`splashdam run FILE --recalculate`",
-                        "this program's `serve --recalculate`",
-                        "`pipeline.recalculate()` before `start()`")
-                : RECALCULATE;
+        return recalculate(List.of(), List.of(), isService);
     }
 
     /** Names the command that sends the results which a sink or a share group has skipped. */
@@ -76,15 +71,37 @@ public record Remedy(String tool, String program, String java) {
                 "`pipeline.recalculate(new RecalculateOptions().resend(" + literal(name) + "))`");
     }
 
-    /** Names a recalculation that accepts the obstacles with these names. */
-    public static Remedy recalculateAllowing(List<String> names) {
-        String flag = "--allow " + String.join(",", names);
-        String calls =
-                names.stream().map(name -> ".allow(" + literal(name) + ")").collect(Collectors.joining());
-        return new Remedy(
-                "`splashdam recalculate FILE " + flag + "`",
-                "this program's `recalculate " + flag + "`",
-                "`pipeline.recalculate(new RecalculateOptions()" + calls + ")`");
+    /** Names a recalculation in which a source reads its origin again. */
+    public static Remedy reread(String source) {
+        return recalculate(List.of(source), List.of());
+    }
+
+    /** Names a recalculation in which some sources read their origins again, and that accepts the obstacles with some names. */
+    public static Remedy recalculate(List<String> reread, List<String> allowed) {
+        return recalculate(reread, allowed, false);
+    }
+
+    /** Does the same, and names the form for a service if {@code isService} is true. */
+    public static Remedy recalculate(List<String> reread, List<String> allowed, boolean isService) {
+        String flags = listOption("--reread", reread) + listOption("--allow", allowed);
+        String calls = calls("reread", reread) + calls("allow", allowed);
+        String call = "`pipeline.recalculate(" + (calls.isEmpty() ? "" : "new RecalculateOptions()" + calls) + ")`";
+        return isService
+                ? new Remedy(
+                        "`splashdam run FILE --recalculate" + flags + "`",
+                        "this program's `serve --recalculate" + flags + "`",
+                        call + " before `start()`")
+                : new Remedy("`splashdam recalculate FILE" + flags + "`", "this program's `recalculate" + flags + "`", call);
+    }
+
+    private static String listOption(String flag, List<String> values) {
+        return values.isEmpty() ? "" : " " + flag + " " + String.join(",", values);
+    }
+
+    private static String calls(String method, List<String> values) {
+        return values.stream()
+                .map(each -> "." + method + "(" + literal(each) + ")")
+                .collect(Collectors.joining());
     }
 
     public static Remedy returnToSavepoint(String directory) {
