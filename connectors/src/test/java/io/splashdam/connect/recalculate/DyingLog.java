@@ -40,7 +40,7 @@ final class DyingLog {
 
     private static boolean isRecalculating() {
         return StackWalker.getInstance()
-                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().endsWith(".Recalculator")));
+                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().matches(".*[.](Recalculator|Replay|NewSinks)")));
     }
 
     private Object call(Object real, Method method, Object[] arguments) throws Throwable {

@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
  * Discards the results that a plan names, so that the next run calculates them. Each step can be repeated.
  *
  * <pre>
- *   stopped? ─► mark as unfinished ─► reset ─► the sources forget their offsets ─► mark as fresh ─► the run replaces the targets
- *                       └────────── a start is refused, or finishes the recalculation ──────┘
+ *   stopped? ─► mark as unfinished ─► record the boundary ─► reset ─► mark as fresh ─► the run replays, and replaces the targets
+ *                       └─── a start is refused, or finishes the recalculation ──┘
  * </pre>
  */
 final class Recalculator {
@@ -44,6 +44,7 @@ final class Recalculator {
         Request request = review.request;
         review.provenanceLog.write(review.changedEntries());
         review.provenanceLog.write(markedAsUnfinished(plan));
+        plan.effects().record(plan.emptied());
         rewriteInputs(plan, pause);
         Set<String> applications = plan.parts().stream()
                 .filter(part -> part.application() != null)
@@ -76,19 +77,7 @@ final class Recalculator {
             stopped.fence();
         }
         for (String topic : plan.rewritten()) {
-            plan.rereads()
-                    .rewrite(
-                            topic,
-                            new TopicRewrite.Processed() {
-                                @Override
-                                public List<Long> offsets() {
-                                    return List.of();
-                                }
-
-                                @Override
-                                public void moveTo(List<Long> offsets) {}
-                            },
-                            pause);
+            plan.rereads().rewrite(topic, Boundary.in(topic, plan.review.provenanceLog), pause);
         }
     }
 
