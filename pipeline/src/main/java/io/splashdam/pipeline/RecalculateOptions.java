@@ -10,6 +10,7 @@ import java.util.TreeSet;
 public final class RecalculateOptions {
     final Set<String> allowed = new TreeSet<>();
     final Set<String> reread = new TreeSet<>();
+    final Set<String> resent = new TreeSet<>();
     boolean includesAll;
 
     /** Creates options with which the changed parts are recalculated, and nothing is lost or repeated. */
@@ -27,6 +28,15 @@ public final class RecalculateOptions {
      */
     public RecalculateOptions reread(String source) {
         reread.add(source);
+        return this;
+    }
+
+    /**
+     * Lets a sink or a share group get the results of old input, which it otherwise {@linkplain PipelineSummary#unsent skips}. This
+     * also sends what it has skipped in an earlier run. Repeatable.
+     */
+    public RecalculateOptions resend(String name) {
+        resent.add(name);
         return this;
     }
 

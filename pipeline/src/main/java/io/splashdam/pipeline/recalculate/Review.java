@@ -119,9 +119,7 @@ final class Review {
         boolean hasChanged = !before.fingerprint().equals(part.fingerprint())
                 && !before.fingerprint().equals(Provenance.UNKNOWN)
                 && !part.fingerprint().equals(Provenance.UNKNOWN);
-        if (before.fingerprint().equals(Provenance.RESET)) {
-            findExpiredInput(part);
-        } else if (hasChanged && hasResults(part)) {
+        if (hasChanged && hasResults(part)) {
             addChange(part);
         } else if (isTargetRemoved(part)) {
             add(part, Objects.requireNonNull(part.sink()).system() + " has been removed with its earlier results");
@@ -282,6 +280,15 @@ final class Review {
 
     Provenance entry(Part part) {
         return Objects.requireNonNull(entries.get(part.key()));
+    }
+
+    /** Returns the entry that an earlier start has stored under a key. */
+    Optional<Provenance> stored(String key) {
+        return Optional.ofNullable(stored.parts().get(key));
+    }
+
+    boolean hasStoredEntries() {
+        return !stored.parts().isEmpty();
     }
 
     /** Returns the entries of the parts that are no longer in the pipeline. */
