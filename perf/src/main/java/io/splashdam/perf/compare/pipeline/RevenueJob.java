@@ -20,7 +20,7 @@ import java.util.SplittableRandom;
 
 /** Provides orders for the first pipeline, which sums them up by city and day in SQLite. The orders are up to ten minutes out of order. */
 final class RevenueJob implements PipelineJob {
-    /** Is a copy of the program in {@code docs/start/first-pipeline.md}, as a test checks. */
+    /** Is the program in {@code docs/start/first-pipeline.md}, with windows for its days. */
     static final String SOURCE = "Revenue.java.txt";
 
     private static final ZoneId ZONE = ZoneId.of("Europe/Oslo");

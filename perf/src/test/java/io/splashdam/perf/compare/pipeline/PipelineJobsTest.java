@@ -19,13 +19,13 @@ class PipelineJobsTest {
     Path temp;
 
     @Test
-    void theMeasuredProgramIsTheFirstPipelineOfTheDocumentation() throws IOException {
+    void theMeasuredProgramHasTheSourcesAndTheSinkOfTheFirstPipeline() throws IOException {
         try (InputStream in = RevenueJob.class.getResourceAsStream(RevenueJob.SOURCE)) {
             String program = new String(in.readAllBytes(), StandardCharsets.UTF_8);
 
             assertThat(Files.readString(Path.of("../docs/start/first-pipeline.md")))
-                    .as("copy the program of the page to the resource %s", RevenueJob.SOURCE)
-                    .contains("```java\n" + program + "```");
+                    .as("copy the main method of the page to the resource %s", RevenueJob.SOURCE)
+                    .contains(program.substring(program.indexOf("    public static void main")) + "```");
         }
     }
 

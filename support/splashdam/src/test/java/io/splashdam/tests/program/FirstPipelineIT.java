@@ -42,7 +42,7 @@ class FirstPipelineIT {
     }
 
     @Test
-    void printsOnlyWhatThePagesShowAndContinuesItsWindows() throws Exception {
+    void printsOnlyWhatThePagesShowAndContinuesItsSums() throws Exception {
         String source = FirstPipeline.blocks(FirstPipeline.PAGE, "java").get(0);
         assertThat(FirstPipeline.blocks(README, "java").get(0)).isEqualTo(source);
         assertThat(source.substring(source.indexOf("public class")).lines()).hasSizeLessThanOrEqualTo(30);
@@ -75,7 +75,7 @@ class FirstPipelineIT {
         assertThat(failed.out() + failed.err())
                 .hasLineCount(1)
                 .containsOnlyOnce("3x")
-                .contains("Revenue.java:20", "--set " + remedy);
+                .contains("Revenue.java:21", "--set " + remedy);
 
         Run skipped = program.run("--set", remedy);
         assertThat(skipped.exitCode()).isZero();
@@ -84,7 +84,7 @@ class FirstPipelineIT {
     }
 
     @Test
-    void editsOfTheFileAndOfTheFormulaGiveTheResultsOfAFreshRun() throws Exception {
+    void tableFollowsEditsOfTheFileAndOfTheFormula() throws Exception {
         program.appendOrder("s1,2026-03-03T08:00:00Z,3x");
         assertThat(program.run().exitCode()).isEqualTo(1);
         program.correctOrders("3x", "30");
@@ -102,17 +102,16 @@ class FirstPipelineIT {
     }
 
     @Test
-    void withoutTheOptionOneCommandRecalculates() throws Exception {
-        program.compile(source -> source.replace(".recalculateOnChange()", ""));
+    void correctedLineOfAFeedNeedsOneCommand() throws Exception {
+        program.compile(source -> source.replace("mirror(\"orders", "feed(\"orders"));
         assertThat(program.run().exitCode()).isZero();
         program.correctOrders(",500", ",550");
 
         Run refused = program.run();
         assertThat(refused.exitCode()).isEqualTo(5);
-        assertThat(refused.err()).contains("this program's `recalculate`", "this program's `accept`");
-        assertThat(program.run("plan").out()).contains("read again", "source.orders", "sink.revenue-sink");
+        assertThat(refused.err()).contains("550", "this program's `recalculate --reread orders`", "this program's `accept`");
 
-        assertThat(program.run("recalculate").exitCode()).isZero();
+        assertThat(program.run("recalculate", "--reread", "orders").exitCode()).isZero();
         assertThat(program.rows()).containsExactly("2026-03-02|Bergen|550", ROWS.get(1), ROWS.get(2));
     }
 
@@ -216,6 +215,9 @@ class FirstPipelineIT {
 
     @Test
     void backfillCountsUnsortedInputAndKeepsTheLastWindow() throws Exception {
+        program.compile(source -> source.replace("Consumed.of(Order.class)", "Consumed.of(Order.class).withEventTime(Order::placed)")
+                .replace(".aggregate(", ".windowedBy(CalendarWindows.days(zone)).aggregate(")
+                .replace("key.day(), key.city()", "key.key().day(), key.key().city()"));
         program.appendOrder("s2,2026-01-05T08:00:00Z,70");
         assertThat(program.run("--backfill").exitCode()).isZero();
 
