@@ -203,9 +203,14 @@ final class ExportDifference {
         return count;
     }
 
-    /** Returns true if the file has a record that is neither known nor a corrected line. */
+    /** Returns true if the file has a record that is not known. It can be a corrected line. */
     boolean hasNewRecords() {
-        return newCount > corrections.size();
+        return newCount > 0;
+    }
+
+    /** Returns true if nothing but corrected lines is new or gone. */
+    boolean hasOnlyCorrections() {
+        return newCount == corrections.size() && gone().count() == newCount;
     }
 
     /** Returns the number of records of the old file that the topic no longer has. */

@@ -119,7 +119,8 @@ class RandomFeedTest {
             List<String> export = export();
             switch (mishap) {
                 case 2 -> writeAndRun(List.of());
-                case 3 -> writeAndRun(export.subList(0, random.nextInt(export.size())));
+                // A part of a shuffled export lacks records everywhere, and so is an edit.
+                case 3 -> writeAndRun(export.subList(0, style == Style.ALL_SHUFFLED ? 0 : random.nextInt(export.size())));
                 case 4 -> writeAndRun(exports.get(random.nextInt(exports.size())));
                 case 5 -> {
                     Files.delete(file);
@@ -136,6 +137,8 @@ class RandomFeedTest {
                 reread(export);
                 run();
             }
+            // An export is not known by itself if the next one has only appended lines to it.
+            exports.removeIf(earlier -> Collections.indexOfSubList(export, earlier) == 0);
             exports.add(export);
             assertThat(topic.stream().map(record -> new String(record.value(), UTF_8)).sorted().toList())
                     .as(name + ", night " + days.size())
