@@ -23,7 +23,8 @@ public final class RecalculateOptions {
 
     /**
      * Lets the source with this name read its origin again. That replaces the records which the origin still has, and the present
-     * rows of a table then apply to all events. Records of archived files and of other writers stay. Repeatable.
+     * rows of a table then apply to all events. Records of archived files and of other writers stay. If a source cannot list
+     * its origin, as a plugin cannot, its topics are emptied, which is an obstacle. Repeatable.
      */
     public RecalculateOptions reread(String source) {
         reread.add(source);

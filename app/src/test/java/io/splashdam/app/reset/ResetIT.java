@@ -11,6 +11,7 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.pipeline.ConnectRunner;
 import io.splashdam.pipeline.ConnectSettings;
+import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.shell.Json;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
@@ -138,6 +139,19 @@ class ResetIT {
         ok(reset + " --to-latest --execute");
         Files.writeString(temp.resolve("lines"), "a\n", StandardOpenOption.APPEND);
         assertThat(run()).isEqualTo(Map.of("a", 1L));
+    }
+
+    /** The source reads only the active file again, so its topic may be the only copy of rotated ones. */
+    @Test
+    void aSourceThatCannotListItsOriginIsReadAgainOnlyIfItsTopicIsGivenUp() throws Exception {
+        run();
+        Files.writeString(temp.resolve("lines"), "d d\n");
+
+        CommandRun refused = command("recalculate FILE --reread in");
+
+        assertThat(refused.exitCode()).isEqualTo(5);
+        assertThat(refused.err()).contains("all records of topic raw would be deleted", "--allow source.in");
+        assertThat(recalculate("--reread in --allow source.in")).isEqualTo(Map.of("d", 2L));
     }
 
     @Test
@@ -301,7 +315,7 @@ class ResetIT {
     @Tag("soak")
     void aRunningApplicationOrConnectorIsRefused() throws Exception {
         run();
-        ok("savepoint FILE " + temp.resolve("saved"));
+        sql("DELETE FROM sums");
         try (Splashdam splashdam =
                 Splashdam.open(temp.resolve("data"), Map.of("group.initial.rebalance.delay.ms", "0"))) {
             assertThat(command("reset --application-id p-sum --execute").exitCode())
@@ -319,11 +333,15 @@ class ResetIT {
                 }
                 try (ConnectRunner runner = new ConnectRunner("p", log)) {
                     runner.sink("out", List.of("sums"), FileSink.into(temp.resolve("out")), ConnectSettings.defaults());
-                    assertRefused("sink out is running");
+                    await().atMost(Duration.ofMinutes(1))
+                            .until(() -> runner.status("out").state() == ConnectorState.RUNNING);
+                    CommandRun refused = command("recalculate FILE --all");
+                    assertThat(refused.err()).contains("sink out is running");
+                    assertThat(refused.exitCode()).isEqualTo(5);
                 }
                 log.close();
             }
-            ok("rollback FILE " + temp.resolve("saved") + " --execute");
+            ok("reset --application-id p-sum --execute");
         }
     }
 
@@ -396,12 +414,12 @@ class ResetIT {
     }
 
     private void assertRefused(String message) {
-        String rollback = "rollback FILE " + temp.resolve("saved");
+        String reset = "reset --application-id p-sum";
         // The first command loads Kafka's clients, which is slow on a busy machine.
         await().pollDelay(Duration.ZERO)
                 .atMost(Duration.ofMinutes(1))
-                .until(() -> ok(rollback).out().contains(message));
-        CommandRun refused = command(rollback + " --execute --timeout-ms 400");
+                .until(() -> ok(reset).out().contains(message));
+        CommandRun refused = command(reset + " --execute --timeout-ms 400");
         assertThat(refused.err()).contains(message);
         assertThat(refused.exitCode()).isEqualTo(5);
     }

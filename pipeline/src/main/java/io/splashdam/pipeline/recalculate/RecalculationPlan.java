@@ -98,14 +98,14 @@ final class RecalculationPlan {
 
     private static Part sourceNamed(String name, Review review) {
         List<Part> sources = review.parts.stream()
-                .filter(part -> review.input(part).isPresent())
+                .filter(part -> part.kind() == StageKind.SOURCE)
                 .toList();
         return sources.stream()
                 .filter(part -> part.name().equals(name) || part.stage().id().equals(name))
                 .findAny()
                 .orElseThrow(() -> new PipelineException(
                         PipelineException.Reason.NOT_FOUND,
-                        "there is no source " + name + " that can read its input again; expected one of "
+                        "there is no source " + name + "; expected one of "
                                 + sources.stream()
                                         .map(part -> part.stage().id())
                                         .toList()));
@@ -126,7 +126,7 @@ final class RecalculationPlan {
             return;
         }
         for (String topic : part.stage().writes()) {
-            if (part.kind() == StageKind.SOURCE) {
+            if (review.input(part).isPresent()) {
                 renew(topic);
             } else {
                 empty(topic);
@@ -241,7 +241,9 @@ final class RecalculationPlan {
         rereads = checked;
         obstacles.addAll(checked.obstacles());
         for (String topic : renewed) {
-            if (isInput(topic) && !checked.replacesAll(topic)) {
+            if (isInput(topic)
+                    && review.writersOf(topic).noneMatch(this::emptiesItsTopics)
+                    && !checked.replacesAll(topic)) {
                 rewritten.add(topic);
                 checked.obstacleToRewriting(topic).ifPresent(obstacles::add);
             }
@@ -251,6 +253,11 @@ final class RecalculationPlan {
         checkRemovedSources();
         checkOthers();
         return checked;
+    }
+
+    /** Returns true for a source that starts again, and whose origin cannot be compared with its topics, such as a plugin. */
+    private boolean emptiesItsTopics(Part source) {
+        return restarted.contains(source) && review.input(source).isEmpty();
     }
 
     /** Returns true if a topic exists, and only sources write it. */
@@ -283,6 +290,12 @@ final class RecalculationPlan {
 
     private void checkSource(Part source) {
         for (String topic : source.stage().writes()) {
+            if (emptiesItsTopics(source) && cluster.logClient().hasRecords(topic)) {
+                addObstacle(
+                        source.name(),
+                        "all records of topic " + topic
+                                + " would be deleted, and it reads only what its origin still has");
+            }
             review.wrongPartitions(topic)
                     .filter(text -> !renewed.contains(topic) || rewritten.contains(topic))
                     .ifPresent(text -> obstacles.add(new Obstacle(

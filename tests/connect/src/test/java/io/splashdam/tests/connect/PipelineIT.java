@@ -59,7 +59,7 @@ class PipelineIT extends WithPlugins {
 
     @Test
     @Tag("soak")
-    void aResetStartsSourceAndSinkAgain() throws Exception {
+    void aRecalculationStartsSourceAndSinkAgain() throws Exception {
         Path file = machine.write("p.properties", SOURCE, SINK, "connect.offset.storage.partitions=5");
         assertThat(command(0, "run " + file + " --print text"))
                 .contains("source.in (Numbers) --> numbers", "numbers --> sink.out (Lines)");
@@ -69,20 +69,15 @@ class PipelineIT extends WithPlugins {
         eventually(() -> assertThat(http("GET", console + "/api/connectors").body())
                 .contains("\"id\":\"p:in\"", "\"id\":\"p:out\""));
         first.stop();
-        assertThat(command(
-                        0,
-                        "reset " + file + " --reread-sources --set source.in.writes=other --embedded "
-                                + machine.directory.resolve("data")))
-                .contains("source.in has also written topic numbers");
-
-        assertThat(command(
-                        0,
-                        "reset " + file + " --reread-sources --execute --embedded "
-                                + machine.directory.resolve("data")))
-                .contains("read again", "write again");
+        String recalculate = "recalculate p.properties --embedded data --reread in";
+        assertThat(machine.start(recalculate).awaitExit(5)).contains("all records of topic numbers would be deleted");
         machine.write("lines");
-        machine.start(RUN);
 
+        machine.start(recalculate + " --allow source.in,sink.out --set source.in.end.quiet.ms=2000")
+                .awaitExit(0);
+
+        assertThat(machine.lines("lines")).isEqualTo(TestPlugins.numbers(20));
+        machine.start(RUN);
         copy(50);
     }
 

@@ -88,10 +88,9 @@ class PluginLoadIT extends WithPlugins {
             eventually(() -> assertThat(machine.lines("lines")).containsExactly("20000"));
             first.stop();
 
-            machine.start("reset p.properties --embedded data --execute").awaitExit(0);
-            var again = machine.start(RUN);
-            eventually(() -> assertThat(machine.lines("lines")).containsExactly("20000", "20000"));
-            again.stop();
+            machine.start("recalculate p.properties --embedded data --all --allow sink.out")
+                    .awaitExit(0);
+            assertThat(machine.lines("lines")).containsExactly("20000", "20000");
 
             Tables.execute(database, "INSERT INTO numbers VALUES (20001)");
             Files.writeString(machine.directory.resolve("events.csv"), "20001\n", StandardOpenOption.APPEND);

@@ -158,24 +158,22 @@ class PostgresSampleIT {
                     machine.start(run + " --exit-at-end --set source.shop.end.quiet.ms=5000")
                             .awaitExit(0);
                     assertThat(rows(reports, REPORT)).isEqualTo(rows(shop, JOIN));
-                    resetAsAdvised(machine, shop, reports);
-                    machine.start(run + " --exit-at-end --set source.shop.end.quiet.ms=5000")
-                            .awaitExit(0);
-                    assertThat(rows(reports, REPORT)).as("after a reset").isEqualTo(rows(shop, JOIN));
+                    rereadAsDocumented(machine, shop);
+                    assertThat(rows(reports, REPORT))
+                            .as("after a recalculation")
+                            .isEqualTo(rows(shop, JOIN));
                 }
             }
         }
     }
 
-    private void resetAsAdvised(Machine machine, Connection shop, Connection reports) throws Exception {
+    private void rereadAsDocumented(Machine machine, Connection shop) throws Exception {
         change(shop);
-        String reset = "reset samples/postgres/orders.properties --embedded data --reread-sources --execute";
-        assertThat(machine.start(reset).awaitExit(0)).contains("such as a replication slot", "empty table report");
         assertThat(rows(shop, "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots"))
                 .hasSize(1);
-        try (Statement sql = reports.createStatement()) {
-            sql.execute("TRUNCATE report");
-        }
+        machine.start("recalculate samples/postgres/orders.properties --embedded data --reread shop"
+                        + " --allow source.shop --set source.shop.end.quiet.ms=5000")
+                .awaitExit(0);
     }
 
     private static Connection connect(Postgres postgres, String database) throws SQLException {
