@@ -1,5 +1,10 @@
 package io.splashdam.pipeline.recalculate;
 
+import io.splashdam.pipeline.PipelineSummary.Unsent;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
 import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelinePlan;
@@ -10,7 +15,6 @@ import io.splashdam.pipeline.definition.RecalculationKeys;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.ProvenanceLog;
 import io.splashdam.pipeline.provenance.Reason;
-import io.splashdam.pipeline.recalculate.Reviewer.Occasion;
 import io.splashdam.pipeline.reread.InputTopic;
 import io.splashdam.pipeline.runtime.PipelineRun;
 import io.splashdam.pipeline.runtime.StartSteps;
@@ -44,6 +48,7 @@ public final class CheckedRun implements AutoCloseable {
     private final Fingerprints fingerprints;
     private final List<TargetReplacement> replacements = new ArrayList<>();
     private volatile PipelineRun run;
+    private final Map<String, Unsent> unsent = new ConcurrentSkipListMap<>();
     private volatile Recalculation recalculation = Recalculation.NONE;
     private volatile List<Difference> differences = List.of();
 
@@ -61,6 +66,12 @@ public final class CheckedRun implements AutoCloseable {
 
     /** True after {@link #recalculate}, which also covers what only the run finds. */
     private boolean isAsked;
+
+    /** True if this run has passed a {@link Boundary}, so that it may have dropped records that a fresh run counts. */
+    private boolean hasPassedBoundary;
+
+    /** True after {@link #recalculateForService}. */
+    private boolean hasServiceOptions;
 
     private Set<String> allowed;
 
@@ -86,13 +97,13 @@ public final class CheckedRun implements AutoCloseable {
         return reviewing(reviewer -> {
             Review review = reviewer.reviewWithConflicts();
             Recalculation onChange = review.editedFeeds().isEmpty()
-                    ? reviewer.planOnChange(review, keys.isOnChange(), Occasion.RUN_TO_END, allowed)
+                    ? reviewer.planOnChange(review, keys.isOnChange(), allowed)
                             .describe(allowed)
                     : Recalculation.NONE;
             boolean isAutomatic = !onChange.steps().isEmpty();
             Recalculation possible = isAutomatic
                     ? onChange
-                    : RecalculationPlan.ofCommand(review, new Choices(allowed, Set.of(), false))
+                    : RecalculationPlan.ofCommand(review, new Choices(allowed, Set.of(), Set.of(), false))
                             .describe(allowed);
             var shown = new Recalculation(review.differences(any -> true), possible.steps(), possible.obstacles());
             if (isAutomatic) {
@@ -103,7 +114,7 @@ public final class CheckedRun implements AutoCloseable {
             }
             PipelinePlan start = run.plan();
             RuntimeException refusal =
-                    start.refusal() == null && isBlocked(review) ? Refusals.blocked(review) : start.refusal();
+                    start.refusal() == null && isBlocked(review) ? Refusals.blocked(review, false) : start.refusal();
             return new PipelinePlan(start.applications(), start.states(), shown, false, refusal);
         });
     }
@@ -115,10 +126,35 @@ public final class CheckedRun implements AutoCloseable {
     /** Discards the results that differ from those of a fresh run, or throws a {@link PipelineException} with the obstacles. */
     public Recalculation recalculate(Choices given) {
         Choices choices = given.allowing(keys.allowed());
+        return recalculate(review -> RecalculationPlan.ofCommand(review, choices), choices);
+    }
+
+    /** Does the same for {@code serve --recalculate}. If the last start had the same options and code, only edits of files count. */
+    public void recalculateForService(Choices given) {
+        Choices choices = given.allowing(keys.allowed());
+        ServiceOptions options = reviewing(reviewer -> ServiceOptions.of(choices.work(), reviewer.review()));
+        boolean isRestart = options.isRecorded(provenanceLog());
+        recalculate(
+                // Another instance may do the work while this one waits.
+                review -> options.isRecorded(review.provenanceLog)
+                        ? RecalculationPlan.ofRun(review, Cause::isEdit)
+                        : RecalculationPlan.ofCommand(review, choices),
+                isRestart ? new Choices(choices.allowed(), Set.of(), Set.of(), false) : choices);
+        options.record(provenanceLog());
+        hasServiceOptions = true;
+    }
+
+    private Recalculation recalculate(Function<Review, RecalculationPlan> planner, Choices choices) {
         Set<String> all = choices.allowed();
         Recalculation result = reviewing(reviewer -> {
             reviewer.adoptRenamedSources();
-            return reviewer.recalculate(review -> RecalculationPlan.ofCommand(review, choices), all);
+            Resending resending = Resending.of(choices.resent(), reviewer::review);
+            // Nothing is lost for a recipient that gets all results again.
+            Recalculation done = reviewer.recalculate(planner, choices.allowing(resending.names()).allowed());
+            if (done.obstacles().isEmpty()) {
+                resending.execute(reviewer::review);
+            }
+            return done;
         });
         if (!result.obstacles().isEmpty()) {
             throw Refusals.impossible(result, choices.reread());
@@ -138,40 +174,43 @@ public final class CheckedRun implements AutoCloseable {
         });
     }
 
-    /** Starts a service. After a recalculation, it waits until the sinks can replace their targets. */
+    /** Starts a service, which never recalculates by itself. After {@link #recalculate}, it waits until the sinks can replace their targets. */
     public void start() throws InterruptedException {
-        start(Occasion.SERVICE);
+        start(false);
         if (!replacements.isEmpty()) {
             run.awaitExistingInput();
             replacements.forEach(TargetReplacement::release);
         }
     }
 
-    private void start(Occasion occasion) throws InterruptedException {
-        run.start(occasion == Occasion.RUN_TO_END, new StartSteps() {
+    private void start(boolean isEnding) throws InterruptedException {
+        run.start(isEnding, new StartSteps() {
             private ProvenanceLog.@Nullable Entries changes;
             private List<Difference> warnings = List.of();
             private List<InputTopic> mirroredTables = List.of();
+            private Optional<Replay> replay = Optional.empty();
 
             @Override
             public void beforeChecks() throws InterruptedException {
                 try (Reviewer reviewer = new Reviewer(run, fingerprints)) {
                     reviewer.adoptRenamedSources();
-                    boolean recalculates = occasion == Occasion.RUN_TO_END
+                    boolean recalculates = isEnding
                             && (keys.isOnChange()
                                     || isSecondRun
                                     || !RecalculationPlan.ofRun(reviewer.review(), cause -> false)
                                             .parts()
                                             .isEmpty());
-                    boolean hasWarned = recalculates && !recalculateOnChange(reviewer, occasion);
+                    boolean hasWarned = recalculates && !recalculateOnChange(reviewer);
                     Review review = reviewer.review();
                     if (isBlocked(review)) {
-                        throw Refusals.blocked(review);
+                        throw Refusals.blocked(review, !isEnding);
                     }
                     changes = review.changedEntries();
                     warnings = hasWarned ? List.of() : review.newChanges();
                     mirroredTables = review.mirroredTables();
-                    prepare(review, occasion);
+                    addUnsent(NewSinks.position(review));
+                    replay = Replay.prepare(run, review);
+                    prepare(review, isEnding && isFreshRun(review, replay));
                 }
             }
 
@@ -181,15 +220,44 @@ public final class CheckedRun implements AutoCloseable {
                 unmatched = UnmatchedEvents.beforeRun(mirroredTables);
                 warnings.stream()
                         .filter(each -> each.kind() != Difference.Kind.CHANGED)
-                        .forEach(each -> log.warn("{}. {}", each, Refusals.answers()));
+                        .forEach(each -> log.warn("{}. {}", each, Refusals.answers(List.of(), List.of(), !isEnding)));
+                if (!hasServiceOptions) {
+                    ServiceOptions.forget(provenanceLog());
+                }
+            }
+
+            @Override
+            public void beforeLoad() throws InterruptedException {
+                if (!isEnding && (replay.isPresent() || !replacements.isEmpty() || !recalculation.steps().isEmpty())) {
+                    // Clients cannot wait for the end of a replay.
+                    run.instance().connectors().unwrap(ConnectorHold.class).releaseReceivers();
+                }
+                if (replay.isPresent()) {
+                    hasPassedBoundary = true;
+                    addUnsent(replay.get().run(isEnding));
+                }
             }
         });
     }
 
-    /** Returns false if a service continues without the recalculation that it needs. */
-    private boolean recalculateOnChange(Reviewer reviewer, Occasion occasion) throws InterruptedException {
+    private void addUnsent(List<Unsent> skipped) {
+        skipped.stream().filter(each -> each.records() > 0).forEach(each -> {
+            log.info("{}", each);
+            unsent.put(each.name(), each);
+        });
+    }
+
+    /** Records behind a boundary can be late, although a fresh run would count them. Its sources have yet to read them. */
+    private boolean isFreshRun(Review review, Optional<Replay> replay) {
+        return replay.isPresent()
+                ? isSecondRun && replay.get().coversAllInput()
+                : isSecondRun || review.parts.stream().noneMatch(review::hasProgress);
+    }
+
+    /** Returns false if a run continues without the recalculation that it needs. */
+    private boolean recalculateOnChange(Reviewer reviewer) throws InterruptedException {
         Recalculation result = reviewer.recalculate(
-                review -> reviewer.planOnChange(review, keys.isOnChange() || isSecondRun, occasion, allowed), allowed);
+                review -> reviewer.planOnChange(review, keys.isOnChange() || isSecondRun, allowed), allowed);
         if (result.obstacles().isEmpty()) {
             recalculation = result.steps().isEmpty() ? recalculation : result;
             return true;
@@ -205,7 +273,7 @@ public final class CheckedRun implements AutoCloseable {
         return false;
     }
 
-    private void prepare(Review review, Occasion occasion) {
+    private void prepare(Review review, boolean isFreshRun) {
         replacements.clear();
         for (Part sink : review.parts) {
             if (review.isReplacing(sink)) {
@@ -217,9 +285,7 @@ public final class CheckedRun implements AutoCloseable {
                         .replace(sink.stage().id(), replacement);
             }
         }
-        boolean isFirstRun = review.parts.stream().noneMatch(review::hasProgress);
-        var recorder = new LossRecorder(
-                review, run.instance(), occasion == Occasion.RUN_TO_END && (isFirstRun || isSecondRun));
+        var recorder = new LossRecorder(review, run.instance(), isFreshRun);
         losses = recorder;
         show(review);
         newChanges = review.newChanges().stream()
@@ -251,15 +317,15 @@ public final class CheckedRun implements AutoCloseable {
     /** Processes all existing data, and throws a {@link PipelineException} if this or an earlier run has had losses. */
     public PipelineSummary runToEnd(boolean closesWindows) throws InterruptedException {
         if (!run.isRunning()) {
-            start(Occasion.RUN_TO_END);
+            start(true);
         } else if (!run.instance().connectors().isExhausted()) {
             throw new IllegalStateException("Sources do not end after start(); call runToEnd() without start()");
         }
-        boolean hasEndedHere = run.awaitEnd(closesWindows);
+        boolean hasEndedHere = awaitEnd(closesWindows);
         if (reviewEnd() && hasEndedHere) {
             replaceRun();
-            start(Occasion.RUN_TO_END);
-            hasEndedHere = run.awaitEnd(closesWindows);
+            start(true);
+            hasEndedHere = awaitEnd(closesWindows);
             reviewEnd();
         }
         if (hasEndedHere && !replacements.isEmpty()) {
@@ -274,6 +340,14 @@ public final class CheckedRun implements AutoCloseable {
         return summary;
     }
 
+    private boolean awaitEnd(boolean closesWindows) throws InterruptedException {
+        boolean hasEndedHere = run.awaitEnd(closesWindows);
+        if (hasEndedHere && closesWindows) {
+            ClosedWindows.record(run.definition().parts(), run.instance().logClient());
+        }
+        return hasEndedHere;
+    }
+
     /** Returns true if a recalculation is wanted and possible for what the run has found. */
     private boolean reviewEnd() {
         Objects.requireNonNull(losses).recordLosses();
@@ -281,12 +355,12 @@ public final class CheckedRun implements AutoCloseable {
         return reviewing(reviewer -> {
             Review review = reviewer.review();
             show(review);
-            if (!keys.isOnChange() && !isAsked) {
+            if (!keys.isOnChange() && !isAsked && !hasPassedBoundary) {
                 return false;
             }
-            Recalculation next = reviewer.planOnChange(review, true, Occasion.RUN_TO_END, allowed)
+            Recalculation next = reviewer.planOnChange(review, true, allowed)
                     .describe(allowed);
-            obstaclesAtEnd = RecalculationPlan.ofRun(review, Occasion.RUN_TO_END.isCause)
+            obstaclesAtEnd = RecalculationPlan.ofRun(review, Reviewer.ON_CHANGE)
                     .describe(allowed)
                     .obstacles();
             return !next.steps().isEmpty() && next.obstacles().isEmpty();
@@ -329,6 +403,7 @@ public final class CheckedRun implements AutoCloseable {
                 own.waiting(),
                 recalculation,
                 List.copyOf(shown),
+                List.copyOf(unsent.values()),
                 own.steps());
     }
 

@@ -8,19 +8,26 @@ import java.util.TreeSet;
  *
  * @param allowed the names of the obstacles that the user accepts
  * @param reread the names of the sources that read their origins again, with or without the prefix {@code source.}
+ * @param resent the names of the sinks and share groups that get the results of old input
  * @param includesAll true to recalculate all applications
  */
-public record Choices(Set<String> allowed, Set<String> reread, boolean includesAll) {
+public record Choices(Set<String> allowed, Set<String> reread, Set<String> resent, boolean includesAll) {
 
     public Choices {
         allowed = Set.copyOf(allowed);
         reread = Set.copyOf(reread);
+        resent = Set.copyOf(resent);
     }
 
     /** Returns a copy that accepts further obstacles. */
     Choices allowing(Set<String> names) {
         Set<String> all = new TreeSet<>(allowed);
         all.addAll(names);
-        return new Choices(all, reread, includesAll);
+        return new Choices(all, reread, resent, includesAll);
+    }
+
+    /** Returns the same text for all choices that ask for the same work. */
+    String work() {
+        return "all=" + includesAll + " reread=" + new TreeSet<>(reread) + " resend=" + new TreeSet<>(resent);
     }
 }

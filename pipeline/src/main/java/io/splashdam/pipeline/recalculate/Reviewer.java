@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.recalculate;
 
+import org.jspecify.annotations.Nullable;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.Recalculation.Obstacle;
@@ -34,28 +35,14 @@ final class Reviewer implements AutoCloseable {
 
     private static final long ELECTION_CHECK_MS = 20;
 
+    /** Selects the causes for which a run to the end recalculates with {@code recalculate.on.change}. */
+    static final Predicate<Cause> ON_CHANGE = cause -> cause.isEdit() || cause == Cause.DROPPED;
+
     private final PipelineRun run;
     private final Fingerprints fingerprints;
     private final LogClient logClient;
 
     private @Nullable Review current;
-
-    /**
-     * Says when a recalculation happens, and so for which causes.
-     *
-     * <p>A service does not recalculate for late records, which any live input has.
-     */
-    enum Occasion {
-        SERVICE(Cause::isEdit),
-        RUN_TO_END(cause -> cause.isEdit() || cause == Cause.DROPPED);
-
-        @SuppressWarnings("ImmutableEnumChecker") // The predicates have no state.
-        final Predicate<Cause> isCause;
-
-        Occasion(Predicate<Cause> isCause) {
-            this.isCause = isCause;
-        }
-    }
 
     Reviewer(PipelineRun run, Fingerprints fingerprints) {
         this.run = run;
@@ -102,11 +89,11 @@ final class Reviewer implements AutoCloseable {
     }
 
     /** Returns what {@code recalculate.on.change} does. An obstacle to counting late records does not block an edit. */
-    RecalculationPlan planOnChange(Review review, boolean isOnChange, Occasion occasion, Set<String> allowed) {
+    RecalculationPlan planOnChange(Review review, boolean isOnChange, Set<String> allowed) {
         if (!isOnChange) {
             return RecalculationPlan.ofRun(review, cause -> false);
         }
-        var plan = RecalculationPlan.ofRun(review, occasion.isCause);
+        var plan = RecalculationPlan.ofRun(review, ON_CHANGE);
         boolean hasLosses = review.has(cause -> cause == Cause.DROPPED);
         return hasLosses && !plan.describe(allowed).obstacles().isEmpty()
                 ? RecalculationPlan.ofRun(review, Cause::isEdit)
@@ -123,15 +110,27 @@ final class Reviewer implements AutoCloseable {
         if (isUpToDate(planner)) {
             return Recalculation.NONE;
         }
-        try (Election election = logClient.election(run.definition().id() + "-recalculation")) {
-            while (election != null && election.role() != Election.Role.ACTIVE) {
-                run.pause();
-                Thread.sleep(ELECTION_CHECK_MS);
-            }
+        try (Election election = awaitElection(run, logClient)) {
             current = null;
             return executeIfStopped(planner.apply(reviewWithConflicts()), allowed);
         } finally {
             current = null;
+        }
+    }
+
+    /** Waits until no other instance works on a recalculation. Returns null if the log has no elections. */
+    static @Nullable Election awaitElection(PipelineRun run, LogClient logClient) throws InterruptedException {
+        Election election = logClient.election(run.definition().id() + "-recalculation");
+        try {
+            while (election != null && election.role() != Election.Role.ACTIVE) {
+                run.pause();
+                Thread.sleep(ELECTION_CHECK_MS);
+            }
+            return election;
+        } catch (InterruptedException | RuntimeException e) {
+            try (election) {
+                throw e;
+            }
         }
     }
 
@@ -150,7 +149,7 @@ final class Reviewer implements AutoCloseable {
 
     private Recalculation executeIfStopped(RecalculationPlan plan, Set<String> allowed) throws InterruptedException {
         if (plan.leavesEditedFeed()) {
-            throw Refusals.blocked(plan.review);
+            throw Refusals.blocked(plan.review, false);
         }
         Recalculation described = plan.describe(allowed);
         if (described.steps().isEmpty() || !described.obstacles().isEmpty()) {
@@ -161,6 +160,12 @@ final class Reviewer implements AutoCloseable {
         } catch (PipelineException e) {
             var running = new Obstacle("pipeline", String.valueOf(e.getMessage()), false);
             return new Recalculation(described.differences(), described.steps(), List.of(running));
+        }
+        List<Obstacle> undelivered = plan.effects().deliver(run).stream()
+                .filter(each -> !allowed.contains(each.name()))
+                .toList();
+        if (!undelivered.isEmpty()) {
+            return new Recalculation(described.differences(), described.steps(), undelivered);
         }
         log.info("Pipeline {} recalculates {}", run.definition().id(), described.parts());
         Recalculator.execute(plan, run::pause);

@@ -49,6 +49,19 @@ public record Remedy(String tool, String program, String java) {
     /** Precedes {@code key=value}. */
     public static final Remedy SET = new Remedy("", "--set ", "");
 
+    /** Names the recalculation for a service, which continues afterwards, or else for a run to the end. */
+    public static Remedy recalculate(boolean isService) {
+        return recalculate(List.of(), List.of(), isService);
+    }
+
+    /** Names the command that sends the results which a sink or a share group has skipped. */
+    public static Remedy resend(String name) {
+        return new Remedy(
+                "`splashdam recalculate FILE --resend " + name + "`",
+                "this program's `recalculate --resend " + name + "`",
+                "`pipeline.recalculate(new RecalculateOptions().resend(" + literal(name) + "))`");
+    }
+
     /** Names a recalculation in which a source reads its origin again. */
     public static Remedy reread(String source) {
         return recalculate(List.of(source), List.of());
@@ -56,12 +69,20 @@ public record Remedy(String tool, String program, String java) {
 
     /** Names a recalculation in which some sources read their origins again, and that accepts the obstacles with some names. */
     public static Remedy recalculate(List<String> reread, List<String> allowed) {
+        return recalculate(reread, allowed, false);
+    }
+
+    /** Does the same, and names the form for a service if {@code isService} is true. */
+    public static Remedy recalculate(List<String> reread, List<String> allowed, boolean isService) {
         String flags = listOption("--reread", reread) + listOption("--allow", allowed);
         String calls = calls("reread", reread) + calls("allow", allowed);
-        return new Remedy(
-                "`splashdam recalculate FILE" + flags + "`",
-                "this program's `recalculate" + flags + "`",
-                "`pipeline.recalculate(new RecalculateOptions()" + calls + ")`");
+        String call = "`pipeline.recalculate(" + (calls.isEmpty() ? "" : "new RecalculateOptions()" + calls) + ")`";
+        return isService
+                ? new Remedy(
+                        "`splashdam run FILE --recalculate" + flags + "`",
+                        "this program's `serve --recalculate" + flags + "`",
+                        call + " before `start()`")
+                : new Remedy("`splashdam recalculate FILE" + flags + "`", "this program's `recalculate" + flags + "`", call);
     }
 
     private static String listOption(String flag, List<String> values) {

@@ -88,7 +88,7 @@ class PluginLoadIT extends WithPlugins {
             eventually(() -> assertThat(machine.lines("lines")).containsExactly("20000"));
             first.stop();
 
-            machine.start("recalculate p.properties --embedded data --all --allow sink.out")
+            machine.start("recalculate p.properties --embedded data --all --resend out")
                     .awaitExit(0);
             assertThat(machine.lines("lines")).containsExactly("20000", "20000");
 
