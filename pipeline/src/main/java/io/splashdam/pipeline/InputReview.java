@@ -44,14 +44,4 @@ public record InputReview(
         obstacles = List.copyOf(obstacles);
         offsets = Map.copyOf(offsets);
     }
-
-    /** TEMPORARY */
-    public InputReview(List<String> edits, List<String> revisions, List<String> losses, String input) {
-        this(Kind.MIRROR, edits, revisions, losses, input, any -> true, Map.of());
-    }
-
-    /** TEMPORARY */
-    public List<String> losses() {
-        return obstacles;
-    }
 }

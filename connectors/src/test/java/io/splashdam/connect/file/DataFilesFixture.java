@@ -34,7 +34,27 @@ abstract class DataFilesFixture {
     final InstantSource clock = () -> start.plusMillis(skippedMs);
 
     DataFiles files(String glob) {
-        return DataFiles.feed(directory + "/" + glob).withClock(clock);
+        return DataFiles.mirror(directory + "/" + glob).withClock(clock);
+    }
+
+    DataFiles feed(String glob) {
+        return DataFiles.feed(directory + "/" + glob)
+                .withClock(clock)
+                .withHistory((fromMs, receiver) -> out.records.stream().takeWhile(receiver).forEach(any -> {}));
+    }
+
+    /** Returns the values of the topic. */
+    List<String> topic() {
+        return out.records.stream().map(record -> new String(record.value(), UTF_8)).toList();
+    }
+
+    /** Does what a recalculation does for a source that reads its files again. */
+    void reread(SourceConnector connector) throws IOException {
+        InputReview review = review(connector);
+        out.records.removeIf(review.isReplaced());
+        out.offsets.clear();
+        out.offsets.putAll(review.offsets());
+        run(connector);
     }
 
     Path path(String name) {
@@ -93,6 +113,6 @@ abstract class DataFilesFixture {
 
     void assertNoFindings(SourceConnector connector) throws IOException {
         InputReview review = review(connector);
-        assertThat(review).isEqualTo(new InputReview(List.of(), List.of(), List.of(), review.input()));
+        assertThat(List.of(review.edits(), review.revisions(), review.obstacles())).allMatch(List::isEmpty);
     }
 }
