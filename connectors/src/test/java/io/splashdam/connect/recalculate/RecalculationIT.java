@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
-import io.splashdam.broker.coordinator.share.SharePartitionKey;
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.Pipeline;
@@ -247,25 +245,6 @@ class RecalculationIT extends ShopFixture {
     }
 
     @Test
-    void shareGroupOfAnOutputIsAnObstacle() throws Exception {
-        run(program(SPLIT));
-        Broker broker = Broker.of(splashdam);
-        var partition =
-                new SharePartitionKey("workers", broker.image().topic("revenue").id(), 0);
-        broker.groups()
-                .shares()
-                .alterOffsets("workers", Map.of(partition, 0L))
-                .toCompletableFuture()
-                .get();
-
-        assertThat(failure(program(SPLIT.withFactor(2)).recalculateOnChange()))
-                .hasMessageContainingAll("topic.revenue", "share group workers", "all new results");
-        run(program(SPLIT.withFactor(2)).recalculateOnChange("topic.revenue"));
-
-        assertThat(broker.image().groupConfigs("workers")).containsEntry("share.auto.offset.reset", "earliest");
-    }
-
-    @Test
     void tableOfSomeoneElseKeepsItsRows() throws Exception {
         try (Connection database = input.connect()) {
             database.createStatement().execute("CREATE TABLE revenue (start, city, cents, PRIMARY KEY (start, city))");
@@ -274,10 +253,7 @@ class RecalculationIT extends ShopFixture {
         run(program(SPLIT));
         PipelineBuilder doubled = program(SPLIT.withFactor(2));
 
-        assertThat(failure(doubled.recalculateOnChange())).hasMessageContaining("sink.revenue-sink");
-
-        assertThat(recalculate(doubled, new RecalculateOptions().allow("sink.revenue-sink"))
-                        .differences())
+        assertThat(run(doubled.recalculateOnChange()).differences())
                 .extracting(Difference::part)
                 .containsExactly("sink.revenue-sink");
         assertThat(input.rows("revenue", "city, cents")).contains("Rome,1", "Bergen,1000");
@@ -350,13 +326,16 @@ class RecalculationIT extends ShopFixture {
             first.runToEndKeepingWindows();
         }
         IntFunction<Pipeline> instance = number -> program(doubled)
-                .recalculateOnChange()
                 .set("state.dir", input.directory.resolve("state" + number).toString())
                 .build(LogConnection.to(bootstrap, Map.of()));
 
         try (Pipeline one = instance.apply(1);
                 Pipeline two = instance.apply(2)) {
-            CompletableFuture<Void> other = CompletableFuture.runAsync(two::start);
+            CompletableFuture<Void> other = CompletableFuture.runAsync(() -> {
+                two.recalculate();
+                two.start();
+            });
+            one.recalculate();
             one.start();
             other.join();
 

@@ -119,12 +119,36 @@ class RepeatedEffectsIT {
 
     @Test
     void resultsThatAStoppedServiceStillHeldAreSent() throws Exception {
-        try (Pipeline service = build(program(FIRST).set("late.records.wait.ms", 600_000))) {
-            service.start();
-            click(1, 3);
-            await().until(() -> service.summary().application("clean").read() == 48);
+        int hour = 0;
+        for (Visits next : List.of(new Visits(1, 5), BOTH_CHANGED)) {
+            Visits present = hour == 0 ? FIRST : new Visits(1, 5);
+            try (Pipeline service = build(program(present).set("late.records.wait.ms", 600_000))) {
+                service.start();
+                for (int read : List.of(16, 32, 48)) {
+                    hour++;
+                    click(hour, hour);
+                    await().until(() -> service.summary().application("clean").read() == read);
+                }
+            }
+            assertThat(pager.received()).doesNotContainAnyElementsOf(alerts(hour - 1, hour - 1));
+
+            run(program(next).recalculateOnChange());
+
+            assertThat(pager.received()).isEqualTo(alerts(1, hour - 1));
         }
-        assertThat(pager.received()).isEmpty();
+    }
+
+    @Test
+    void resultsThatAServiceHasReleasedAreNotSentAgain() throws Exception {
+        try (Pipeline service = build(program(FIRST))) {
+            service.start();
+            for (int hour = 1; hour <= 3; hour++) {
+                click(hour, hour);
+                int read = 16 * hour;
+                await().until(() -> service.summary().application("clean").read() == read);
+            }
+            await().until(() -> pager.received().equals(alerts(1, 2)));
+        }
 
         run(program(BOTH_CHANGED).recalculateOnChange());
 
@@ -142,8 +166,10 @@ class RepeatedEffectsIT {
             assertThat(service.app("clean").awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
         }
         click(5, 5);
+        assertThatThrownBy(() -> run(program(BOTH_CHANGED).recalculateOnChange()))
+                .hasMessageContaining("app.visits: it has yet to read 32 records of topic pages");
 
-        run(program(BOTH_CHANGED).recalculateOnChange());
+        run(program(new Visits(1, 5)).recalculateOnChange());
 
         assertThat(pager.received()).isEqualTo(alerts(1, 4));
     }
@@ -268,7 +294,7 @@ class RepeatedEffectsIT {
 
     @Test
     void idlePartitionDoesNotKeepOldWindowsOpenUntilTheBoundaryHasPassed() throws Exception {
-        Watermarks idle = Watermarks.boundedOutOfOrderness(Duration.ZERO).idleAfter(Duration.ofMillis(500));
+        Watermarks idle = Watermarks.ascending().idleAfter(Duration.ofMillis(500));
         log.createTopicIfAbsent("clicks", 3, Map.of());
         write(List.of("ann"), 1, 3);
         try (Pipeline service = build(hourly(1, idle))) {
@@ -349,11 +375,11 @@ class RepeatedEffectsIT {
                 });
         Files.writeString(orders, "id,shop\no1,s1\no2,s2\no3,s1\n");
 
-        assertThat(run(joined).unsent()).containsExactly(new Unsent("sink.mails", 2));
+        assertThat(run(joined).unsent()).containsExactly(new Unsent("sink.mails-sink", 2));
         assertThat(pager.received()).containsExactly("o1", "o2", "o3 Oslo");
 
         Files.writeString(orders, "id,shop\no4,s2\no1,s1\no3,s1\n");
-        assertThat(run(joined).unsent()).containsExactly(new Unsent("sink.mails", 2));
+        assertThat(run(joined).unsent()).containsExactly(new Unsent("sink.mails-sink", 2));
         assertThat(pager.received()).containsExactly("o1", "o2", "o3 Oslo", "o4 Bergen");
     }
 

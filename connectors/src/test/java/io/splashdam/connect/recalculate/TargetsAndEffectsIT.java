@@ -3,6 +3,7 @@ package io.splashdam.connect.recalculate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.splashdam.pipeline.RecalculateOptions;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.file.DataFiles;
@@ -99,7 +100,7 @@ class TargetsAndEffectsIT {
         run(program(shop));
 
         Files.move(folder, folder.resolveSibling("first"));
-        assertThat(run(program(shop)).toString()).contains("sink.files is mixed", "has been removed");
+        assertThat(run(program(shop)).toString()).contains("sink.files is stale", "has been removed");
         assertThat(run(program(shop).recalculateOnChange()).recalculation().parts())
                 .containsExactly("sink.files");
         expectFresh(shop);
@@ -158,7 +159,9 @@ class TargetsAndEffectsIT {
         execute("UPDATE prices SET cents = 350");
         run(writing.apply("changes"));
 
-        assertThatThrownBy(() -> run(writing.apply("history"))).hasMessageContaining("earlier versions of its rows");
+        assertThat(run(writing.apply("history")).application("log").written()).isEqualTo(2);
+        assertThatThrownBy(() -> change(writing.apply("history"), pipeline -> pipeline.recalculate(new RecalculateOptions().reread("prices"))))
+                .hasMessageContaining("earlier version");
     }
 
     private PipelineBuilder program(Shop shop) {

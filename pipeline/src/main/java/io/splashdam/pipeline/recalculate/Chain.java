@@ -1,5 +1,8 @@
 package io.splashdam.pipeline.recalculate;
 
+import io.splashdam.streams.engine.time.HeldTimes;
+import io.splashdam.streams.engine.time.InputHold;
+import io.splashdam.streams.engine.time.CommitMetadata;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.reset.StageKind;
 import io.splashdam.pipeline.task.TopicScan;
@@ -84,6 +87,16 @@ final class Chain {
                     .ifPresent(offsets -> processed.put(topic, inOrder(offsets, topic)));
         }
         return processed;
+    }
+
+    /** Returns the event time that records on their way held at the last commits, by topic. No later window had been closed. */
+    Map<String, Long> heldMs() {
+        Map<String, Long> heldMs = new TreeMap<>();
+        applications.forEach(part -> log.latestCommits(part.stage().id())
+                .forEach((partition, commit) -> heldMs.merge(
+                        partition.topic(), InputHold.committedMs(CommitMetadata.decode(commit.metadata())), Math::min)));
+        heldMs.values().removeIf(timeMs -> timeMs == HeldTimes.NOTHING);
+        return heldMs;
     }
 
     private static void addGreatest(Map<TopicPartition, Long> offsets, Map<TopicPartition, Long> greatest) {

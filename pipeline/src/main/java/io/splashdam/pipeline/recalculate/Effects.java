@@ -240,8 +240,10 @@ final class Effects {
                 List.of());
         Map<String, List<Long>> ends = new TreeMap<>(chain.processed());
         chain.inputs().forEach(topic -> ends.putIfAbsent(topic, List.of()));
+        // The results that wait for late records can be released only if all applications take part.
+        Map<String, Long> heldMs = applications.containsAll(chain.applications) ? Map.of() : chain.heldMs();
         try {
-            LimitedRun.deliver(run, started, Chain.ids(chain.applications), ends);
+            LimitedRun.deliver(run, started, Chain.ids(chain.applications), ends, heldMs);
         } catch (RuntimeException e) {
             throw PipelineRun.failure(e);
         }
@@ -264,7 +266,7 @@ final class Effects {
                 .filter(each -> each.sink() == null)
                 .forEach(each -> shareGroups.put(each.group(), each.topics()));
         var boundary = new Boundary(
-                processed, unread, replaced, shareGroups, Set.of(), ClosedWindows.areClosedAt(processed, review));
+                processed, unread, chain.heldMs(), replaced, shareGroups, Set.of(), ClosedWindows.areClosedAt(processed, review));
         pending.map(first -> first.followedBy(boundary)).orElse(boundary).withEmptied(emptied).write(review.provenanceLog);
     }
 

@@ -47,7 +47,7 @@ final class Replay {
         ends.keySet().retainAll(chain.inputs());
         this.newInputs = new TreeSet<>(chain.inputs());
         newInputs.removeAll(ends.keySet());
-        this.limited = new LimitedRun(run, Chain.ids(chain.applications), ends);
+        this.limited = new LimitedRun(run, Chain.ids(chain.applications), ends, boundary.heldMs());
         ConnectorHold hold = run.instance().connectors().unwrap(ConnectorHold.class);
         recipients.stream()
                 .filter(Recipient::isOwnSink)

@@ -38,8 +38,9 @@ public final class LimitedRun {
      * Must be called before the applications start.
      *
      * @param ends the end of each partition, by topic
+     * @param heldMs the event time that windows must not pass, by topic
      */
-    public LimitedRun(PipelineRun run, Set<String> applicationIds, Map<String, List<Long>> ends) {
+    public LimitedRun(PipelineRun run, Set<String> applicationIds, Map<String, List<Long>> ends, Map<String, Long> heldMs) {
         this.run = run;
         this.instance = run.instance();
         this.parts = run.definition().parts();
@@ -51,6 +52,7 @@ public final class LimitedRun {
                 .toList();
         this.ends = new TreeMap<>(ends);
         instance.limit().set(ends);
+        instance.limit().hold(heldMs);
     }
 
     /**
@@ -60,10 +62,10 @@ public final class LimitedRun {
      * @param applicationIds those of the applications that process records
      */
     public static void deliver(
-            PipelineRun stopped, PipelineParts started, Set<String> applicationIds, Map<String, List<Long>> ends)
+            PipelineRun stopped, PipelineParts started, Set<String> applicationIds, Map<String, List<Long>> ends, Map<String, Long> heldMs)
             throws InterruptedException {
         try (PipelineRun run = stopped.with(started)) {
-            var limited = new LimitedRun(run, applicationIds, ends);
+            var limited = new LimitedRun(run, applicationIds, ends, heldMs);
             run.openHeld();
             run.instance().connectors().unwrap(ConnectorHold.class).release();
             limited.drain(started.connectors(), false, () -> false);

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.input;
 
+import io.splashdam.streams.engine.time.HeldTimes;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.log.RecordSource;
@@ -93,6 +94,10 @@ public final class InputContext implements PartitionClock.WallClock {
     @Override
     public boolean isStopped() {
         return source != null && source.hasInputLimit();
+    }
+
+    long limitHeldMs(String topic) {
+        return source == null ? HeldTimes.NOTHING : source.limitHeldMs(topic);
     }
 
     @Override

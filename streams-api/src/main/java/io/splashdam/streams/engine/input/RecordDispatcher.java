@@ -279,6 +279,7 @@ public final class RecordDispatcher {
         advances++;
         if (!context.arrivals().isEmpty()) {
             queues.values().forEach(RecordQueue::reportQueued);
+            queues.values().forEach(RecordQueue::followLimit);
         }
         context.arrivals().forEach(each -> each.onWallClock(context.nowMs()));
         if (!context.isStopped()) {

@@ -394,6 +394,13 @@ public final class RecordQueue {
         }
     }
 
+    /** Holds the time that a limit of the input holds. */
+    void followLimit() {
+        if (scanned != null) {
+            scanned.hold().setLimitMs(context.limitHeldMs(partition().topic()));
+        }
+    }
+
     /** See {@link PartitionClock#checkIdle}. */
     void checkIdle() {
         clock.checkIdle(() -> context.isAtEnd(partition()));

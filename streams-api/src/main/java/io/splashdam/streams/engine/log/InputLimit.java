@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.log;
 
+import io.splashdam.streams.engine.time.HeldTimes;
 import io.splashdam.broker.cluster.TopicPartition;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -17,6 +18,8 @@ public final class InputLimit {
     /** Null while there is no limit. */
     private volatile @Nullable Map<String, List<Long>> ends;
 
+    private volatile Map<String, Long> heldMs = Map.of();
+
     public InputLimit() {}
 
     /**
@@ -28,8 +31,14 @@ public final class InputLimit {
         ends = Map.copyOf(offsets);
     }
 
+    /** Keeps windows from passing an event time for each of some topics, as if records of that time were on their way. */
+    public void hold(Map<String, Long> timesMs) {
+        heldMs = Map.copyOf(timesMs);
+    }
+
     /** Lets the sources continue behind the limit. */
     public void lift() {
+        heldMs = Map.of();
         ends = null;
     }
 
@@ -37,8 +46,12 @@ public final class InputLimit {
         return ends != null;
     }
 
+    long heldMs(String topic) {
+        return heldMs.getOrDefault(topic, HeldTimes.NOTHING);
+    }
+
     /** Returns the first offset that is hidden, or {@link Long#MAX_VALUE}. */
-    public long end(TopicPartition partition) {
+    long end(TopicPartition partition) {
         Map<String, List<Long>> all = ends;
         List<Long> ofTopic = all == null ? null : all.get(partition.topic());
         if (ofTopic == null) {

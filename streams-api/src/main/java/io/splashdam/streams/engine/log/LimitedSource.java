@@ -117,6 +117,11 @@ class LimitedSource implements RecordSource {
     }
 
     @Override
+    public long limitHeldMs(String topic) {
+        return limit.heldMs(topic);
+    }
+
+    @Override
     public void pause(Set<TopicPartition> partitions) {
         paused = partitions;
         applyPauses();

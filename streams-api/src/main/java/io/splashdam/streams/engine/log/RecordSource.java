@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.log;
 
+import io.splashdam.streams.engine.time.HeldTimes;
 import io.splashdam.broker.cluster.TopicPartition;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,11 @@ public interface RecordSource extends AutoCloseable {
     /** Returns true while an {@link InputLimit} is set. */
     default boolean hasInputLimit() {
         return false;
+    }
+
+    /** Returns the event time that an {@link InputLimit} holds for a topic, or {@link HeldTimes#NOTHING}. */
+    default long limitHeldMs(String topic) {
+        return HeldTimes.NOTHING;
     }
 
     /** Pauses these partitions and resumes all others. Records that have already been fetched may still be returned. */

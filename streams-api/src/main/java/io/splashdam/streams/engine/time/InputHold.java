@@ -68,6 +68,9 @@ public final class InputHold {
 
     private boolean isCommittedAsAwaited;
 
+    /** The time that a limit of the input holds. */
+    private long limitMs = NOTHING;
+
     /** Says which scan the partition needs. */
     public enum Scan {
         /** The task has started or resumed. Its records wait for this scan, so that sorted input needs no hold. */
@@ -93,7 +96,7 @@ public final class InputHold {
         position = offset;
         scannedOffset = offset;
         newestMs = committed.partitionTimeMs();
-        arrivals.resume(newestMs, committed.emittedMs().getOrDefault(ARRIVED, NOTHING));
+        arrivals.resume(newestMs, committedMs(committed));
         isCommittedAsAwaited = committed.emittedMs().containsKey(AWAITED);
         continuesHold = wait.hasProducers()
                 && (isCommittedAsAwaited || committed.emittedMs().containsKey(ARRIVED));
@@ -102,7 +105,18 @@ public final class InputHold {
     /** Adds what {@link #startAt} needs to the metadata of an offset. */
     public CommitMetadata addEntry(CommitMetadata metadata) {
         CommitMetadata all = isCommittedAsAwaited ? metadata.with(AWAITED, 1) : metadata;
-        return arrivals.oldestMs() == NOTHING ? all : all.with(ARRIVED, arrivals.oldestMs());
+        long oldestMs = Math.min(limitMs, arrivals.oldestMs());
+        return oldestMs == NOTHING ? all : all.with(ARRIVED, oldestMs);
+    }
+
+    /** Returns the time that arriving records held at a commit, or {@link HeldTimes#NOTHING}. */
+    public static long committedMs(CommitMetadata committed) {
+        return committed.emittedMs().getOrDefault(ARRIVED, NOTHING);
+    }
+
+    /** Sets a time that is held even if the input ends, or {@link HeldTimes#NOTHING}. */
+    public void setLimitMs(long timeMs) {
+        limitMs = timeMs;
     }
 
     /** Notes for a commit whether the partition holds its newest time. Returns true if that has changed. */
@@ -256,7 +270,7 @@ public final class InputHold {
 
     /** Returns the time that windows must not pass, or {@link HeldTimes#NOTHING}. */
     long heldMs() {
-        long heldMs = Math.min(scanHeldMs, arrivals.heldMs());
+        long heldMs = Math.min(Math.min(scanHeldMs, limitMs), arrivals.heldMs());
         return holdsNewest() ? Math.min(heldMs, newestMs) : heldMs;
     }
 
