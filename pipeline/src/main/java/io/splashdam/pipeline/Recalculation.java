@@ -1,16 +1,17 @@
 package io.splashdam.pipeline;
 
+import java.util.stream.Stream;
 import java.util.List;
 
 /**
  * Describes what a recalculation has done, or would do. Immutable.
  *
- * @param differences why the results differ from those of a fresh run
+ * @param differences why a recalculation gives other results
  * @param steps one for each part that starts again, with the part as its name; empty if there is nothing to recalculate
  * @param obstacles why the recalculation is refused; empty if it is possible
  */
 public record Recalculation(List<Difference> differences, List<ResetReport.Step> steps, List<Obstacle> obstacles) {
-    /** Describes a pipeline whose results are those of a fresh run. */
+    /** Describes a pipeline that has nothing to recalculate. */
     public static final Recalculation NONE = new Recalculation(List.of(), List.of(), List.of());
 
     /**
@@ -30,6 +31,16 @@ public record Recalculation(List<Difference> differences, List<ResetReport.Step>
     /** Returns the parts that start again, in the order of the pipeline. */
     public List<String> parts() {
         return steps.stream().map(ResetReport.Step::name).toList();
+    }
+
+    /** Returns what this recalculation and a later one have done together. */
+    public Recalculation followedBy(Recalculation later) {
+        List<ResetReport.Step> further =
+                later.steps.stream().filter(step -> !parts().contains(step.name())).toList();
+        return new Recalculation(
+                Stream.concat(differences.stream(), later.differences.stream()).distinct().toList(),
+                Stream.concat(steps.stream(), further.stream()).toList(),
+                later.obstacles);
     }
 
     /** Returns a line for each difference, step and obstacle. */

@@ -259,7 +259,7 @@ public final class CheckedRun implements AutoCloseable {
         Recalculation result = reviewer.recalculate(
                 review -> reviewer.planOnChange(review, keys.isOnChange() || isSecondRun, allowed), allowed);
         if (result.obstacles().isEmpty()) {
-            recalculation = result.steps().isEmpty() ? recalculation : result;
+            recalculation = recalculation.followedBy(result);
             return true;
         }
         boolean canContinue = result.differences().stream().allMatch(each -> each.kind() == Difference.Kind.INCOMPLETE);

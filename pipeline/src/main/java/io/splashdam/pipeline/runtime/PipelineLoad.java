@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.runtime;
 
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.ConnectorStatus;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
@@ -99,13 +100,20 @@ final class PipelineLoad {
         loads.refresh();
         boolean hasNewWindows = parts.applications().stream()
                 .filter(PipelineApplication::hasWindows)
-                .anyMatch(app -> logClient.latestCommittedOffsets(app.config().applicationId()).values().stream()
-                        .allMatch(offset -> offset <= 0));
+                .anyMatch(app -> logClient.latestCommittedOffsets(app.config().applicationId()).entrySet().stream()
+                        .allMatch(each -> isAtBeginning(each.getKey(), each.getValue(), logClient)));
         return sources.stream()
                 .filter(source ->
                         loads.isOpen(source.name()) || (hasNewWindows && logClient.hasRecords(source.topic())))
                 .map(ConnectorDefinition::topic)
                 .toList();
+    }
+
+    /** A topic that has been rewritten does not begin at 0. */
+    private static boolean isAtBeginning(TopicPartition partition, long offset, LogClient logClient) {
+        return offset <= 0
+                || logClient.partitionCount(partition.topic()) <= partition.partition()
+                || offset <= logClient.beginningOffset(partition);
     }
 
     private void run() throws InterruptedException {
