@@ -33,8 +33,9 @@ public record DroppedRecords(String operator, String label, Cause cause, long co
          */
         LATE_FOR_TABLE(
                 "were out of order for a join with a table",
-                "An unversioned table has only its latest rows. For the row of each event's time, give it a versioned store:"
-                        + " Materialized.as(Stores.persistentVersionedKeyValueStore(name, history))"),
+                "For the row of each event's time, give the table a versioned store:"
+                        + " Materialized.as(Stores.persistentVersionedKeyValueStore(name, history))."
+                        + " Joined.withGracePeriod then lets events wait for delayed rows"),
 
         /** The record was late, and {@code withLateRecords} has received it. Only {@link KafkaStreams#savedRecords} has this cause. */
         SAVED_LATE("arrived too late", "They have given no results"),

@@ -2,6 +2,7 @@ package io.splashdam.pipeline.reset;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.CompactedTopic;
+import io.splashdam.streams.engine.log.InputHistory;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogAdmin;
 import io.splashdam.streams.engine.log.LogClient;
@@ -130,10 +131,7 @@ public record Cluster(LogClient logClient) {
 
     /** Records how far a marked application has come, so that the rows of its next start follow these events (ADR 173). */
     void keepReachedTimes(String id) {
-        Map<String, String> entries = new HashMap<>();
-        ResetMarker.reachedMs(logClient, id)
-                .forEach((input, timeMs) -> entries.put(ResetMarker.REACHED + input, timeMs.toString()));
-        write(ResetMarker.topicOf(id), 0, entries);
+        write(ResetMarker.topicOf(id), 0, InputHistory.read(logClient, id).entries());
     }
 
     /** Lets the rows of the next start precede all events, as in a fresh run. */

@@ -157,7 +157,7 @@ public final class LoadPlan {
         return !rows.contains(topic) && paths.passed(topic).stream().anyMatch(Step::hasEventTime);
     }
 
-    private static boolean isOutput(PipelineParts parts, String topic) {
+    static boolean isOutput(PipelineParts parts, String topic) {
         return parts.applications().stream().anyMatch(app -> app.writtenTopics().contains(topic));
     }
 

@@ -47,17 +47,19 @@ final class PipelineLoad {
     private final LoadPlan plan;
     private final ConnectorHold hold;
     private final RowTimes times;
+    private final ReplayOrder order;
     private final TableWait tables;
 
     private PipelineLoad(
-            PipelineParts parts, PipelineInstance instance, PipelineRun run, LoadPlan plan, boolean isEnding) {
+            PipelineParts parts, PipelineInstance instance, PipelineRun run, LoadPlan plan, ReplayOrder order, boolean isEnding) {
         this.parts = parts;
         this.instance = instance;
         this.run = run;
         this.isEnding = isEnding;
         this.plan = plan;
         this.hold = instance.connectors().unwrap(ConnectorHold.class);
-        this.times = new RowTimes(parts, plan, instance.logClient());
+        this.order = order;
+        this.times = new RowTimes(parts, plan, instance.logClient(), order::onLaterRows);
         this.tables = new TableWait(parts.applications(), instance.apps(), plan, run);
     }
 
@@ -65,9 +67,13 @@ final class PipelineLoad {
     static void run(PipelineParts parts, PipelineInstance instance, PipelineRun run, boolean isEnding)
             throws InterruptedException {
         LoadPlan plan = new LoadPlan(parts, isEnding, interruptedTopics(parts, instance.logClient()));
-        if (!plan.awaited().isEmpty()) {
-            new PipelineLoad(parts, instance, run, plan, isEnding).run();
+        var order = new ReplayOrder(parts, plan, instance);
+        if (plan.awaited().isEmpty()) {
+            order.onRowsLoaded();
+        } else {
+            new PipelineLoad(parts, instance, run, plan, order, isEnding).run();
         }
+        order.onLoaded(isEnding);
     }
 
     /**
@@ -96,6 +102,7 @@ final class PipelineLoad {
 
     private void run() throws InterruptedException {
         copy(plan.rows);
+        order.onRowsLoaded();
         if (plan.events.isEmpty()) {
             processRows(topic -> plan.hasOldEvents() && !times.precedesAll(topic));
             return;

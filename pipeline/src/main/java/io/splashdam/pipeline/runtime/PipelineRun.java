@@ -229,6 +229,7 @@ public final class PipelineRun implements AutoCloseable {
 
     private void startHeld(boolean isEnding) {
         try {
+            instance.apps().forEach(app -> ReplayOrder.timesOf(app).await());
             instance.startHeld(isEnding);
         } catch (StartFailure e) {
             if (e.kind() == StartFailure.Kind.CHANGED_STATE) {

@@ -104,7 +104,7 @@ final class RecordPaths {
                     && other.app.equals(app);
         }
 
-        private boolean mayJoin() {
+        boolean mayJoin() {
             return node instanceof ProcessorNode join && join.mayJoinWithTable();
         }
 
@@ -124,11 +124,14 @@ final class RecordPaths {
 
         /** Returns true for windows and versioned tables. The inputs before them wait for the end of a load. */
         boolean closesByTime() {
-            return hasWindows()
-                    || (node instanceof ProcessorNode processor
-                            && part.stores().stream()
-                                    .filter(store -> processor.stores().contains(store.name()))
-                                    .anyMatch(store -> store.shape().kind() == StoreShape.Kind.VERSIONED));
+            return hasWindows() || keepsVersions();
+        }
+
+        boolean keepsVersions() {
+            return node instanceof ProcessorNode processor
+                    && part.stores().stream()
+                            .filter(store -> processor.stores().contains(store.name()))
+                            .anyMatch(store -> store.shape().kind() == StoreShape.Kind.VERSIONED);
         }
 
         private boolean waitsForHolds() {
@@ -226,6 +229,16 @@ final class RecordPaths {
                         || affected(table).contains(step))
                 .anyMatch(Step::isCustom);
         return !isLookedUp || (isPlain && !hasProcessor);
+    }
+
+    /** Returns true if a topic affects a join in an application that does not read the topic. */
+    boolean isJoinedByAnotherApplication(String topic) {
+        return affected(topic).stream().anyMatch(step -> step.mayJoin() && !isReadByTasks(topic, step.app));
+    }
+
+    /** Returns true if an application reads a topic, and not only for a global store. */
+    boolean isReadByTasks(String topic, PipelineApplication app) {
+        return readers(topic).anyMatch(step -> step.app.equals(app) && !step.isGlobal);
     }
 
     /** Returns the other inputs of the pipeline on which the joins and processors that a topic passes depend. */

@@ -26,13 +26,16 @@ final class RowTimes {
     private final LoadPlan plan;
     private final LogClient logClient;
     private final Set<String> firstLoads;
+    private final Runnable beforeLaterRows;
     private final boolean isNew;
     private final long reachedMs;
 
     /** The time of the rows that this start loads, or {@link LoadHeader#NONE}, by topic. */
     private final Map<String, Long> loadMs = new HashMap<>();
 
-    RowTimes(PipelineParts parts, LoadPlan plan, LogClient logClient) {
+    /** @param beforeLaterRows is called before rows get a time that follows all events in the log */
+    RowTimes(PipelineParts parts, LoadPlan plan, LogClient logClient, Runnable beforeLaterRows) {
+        this.beforeLaterRows = beforeLaterRows;
         this.parts = parts;
         this.plan = plan;
         this.logClient = logClient;
@@ -116,6 +119,7 @@ final class RowTimes {
     List<Header> ofLaterRows(String topic) {
         // The rows must not overtake unread events.
         if (plan.marksLaterRows && !hasUnread(plan.oldEvents)) {
+            beforeLaterRows.run();
             return headers(topic, Math.max(reachedMs, nextMs(plan.oldEvents, ResetMarker::committedMs)));
         }
         return plan.beforeWindows.contains(topic) ? headers(topic, System.currentTimeMillis()) : List.of();

@@ -48,6 +48,9 @@ public final class SourceOffsets {
     /** The source partition whose offset is the id of the target topic. */
     private static final String TARGET = "\t";
 
+    /** Begins the keys of the boundaries that a replay needs (ADR 213). */
+    public static final String ORDER_PREFIX = "\torder\t";
+
     private static final String ROWS_PREFIX = "\trows\t";
 
     private static final String LATER_PREFIX = "\tlater\t";
@@ -127,7 +130,8 @@ public final class SourceOffsets {
         return all;
     }
 
-    private static Map<String, String> entries(LogClient logClient, String applicationId) {
+    /** Returns all entries, or none if the topic does not exist. */
+    public static Map<String, String> entries(LogClient logClient, String applicationId) {
         String topic = topicOf(applicationId);
         return logClient.partitionCount(topic) < 0 ? Map.of() : CompactedTopic.read(logClient, topic);
     }
@@ -197,7 +201,7 @@ public final class SourceOffsets {
             // The topic of a worker of Kafka Connect can have the same suffix.
             if (topic.endsWith(suffix)
                     && CompactedTopic.read(logClient, topic).keySet().stream()
-                            .anyMatch(key -> key.endsWith("\t" + TARGET))) {
+                            .anyMatch(key -> key.endsWith("\t" + TARGET) || key.startsWith(ORDER_PREFIX))) {
                 CompactedTopic.write(
                         logClient, topic.substring(0, topic.length() - suffix.length()), topic, entry, nowMs);
             }

@@ -18,6 +18,7 @@ import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.runtime.ThreadTasks;
 import io.splashdam.streams.engine.settings.AppSettings;
+import io.splashdam.streams.engine.time.ReplayTimes;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import java.time.InstantSource;
 import java.util.List;
@@ -48,7 +49,8 @@ public record InstanceContext(
         boolean waitsForCluster,
         AtomicReference<ExchangeMode> chosenExchange,
         AtomicReference<List<Lifecycle>> pipeline,
-        Supervision supervision) {
+        Supervision supervision,
+        ReplayTimes replayTimes) {
     /** Returns the context of an instance that connects to {@code bootstrap.servers}. */
     public static InstanceContext connecting(
             AppSettings settings, @Nullable KafkaClientSupplier supplier, InstantSource clock) {
@@ -70,7 +72,8 @@ public record InstanceContext(
                 true,
                 new AtomicReference<>(),
                 new AtomicReference<>(),
-                new Supervision());
+                new Supervision(),
+                new ReplayTimes());
     }
 
     /** Returns the context of an instance on a given log. It has built-in metrics only if its settings mention them. */
@@ -91,7 +94,8 @@ public record InstanceContext(
                 false,
                 new AtomicReference<>(),
                 new AtomicReference<>(),
-                new Supervision());
+                new Supervision(),
+                new ReplayTimes());
     }
 
     /**
@@ -161,6 +165,7 @@ public record InstanceContext(
                 settings.serdes(),
                 settings.handlers(),
                 supervision.skips(),
+                replayTimes,
                 metrics,
                 settings.offsetReset(),
                 cacheSize(threadCount),

@@ -12,6 +12,7 @@ import io.splashdam.streams.engine.time.InputWait;
 import io.splashdam.streams.engine.time.Load;
 import io.splashdam.streams.engine.time.Outliers;
 import io.splashdam.streams.engine.time.PartitionClock;
+import io.splashdam.streams.engine.time.ReplayTimes;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -45,6 +46,7 @@ public final class InputContext implements PartitionClock.WallClock {
     private final Map<String, Arrivals> arrivals = new HashMap<>();
     private final InputLags lags;
     private final DropCounts drops;
+    private final ReplayTimes replayTimes;
     private final long maxTaskIdleMs;
     private final long maxAheadMs;
     private final long graceMs;
@@ -66,6 +68,7 @@ public final class InputContext implements PartitionClock.WallClock {
         this.usesTime = usesTime;
         this.limitsWaits = config.maxOrderWaitMs() >= 0;
         this.drops = config.metrics().drops();
+        this.replayTimes = config.replayTimes();
         this.lags = config.metrics().meter().lags();
         this.maxTaskIdleMs = config.maxTaskIdleMs();
 
@@ -79,6 +82,17 @@ public final class InputContext implements PartitionClock.WallClock {
 
     public InputLags lags() {
         return lags;
+    }
+
+    boolean awaitsReplayTimes() {
+        return replayTimes.isAwaited();
+    }
+
+    /** Returns the range that gives a record its time in a replay, or null. */
+    ReplayTimes.@Nullable Range replayRange(SourceBatch batch, int index) {
+        return replayTimes.isSet()
+                ? replayTimes.find(batch.partition(), batch.offset(index), batch.records().timestampMs(index))
+                : null;
     }
 
     void setTime(long wallClockMs) {

@@ -13,6 +13,7 @@ import io.splashdam.streams.engine.time.PartitionClock;
 import io.splashdam.streams.engine.time.Position;
 import io.splashdam.streams.engine.time.PositionHeader;
 import io.splashdam.streams.engine.time.PositionRule;
+import io.splashdam.streams.engine.time.ReplayTimes;
 import io.splashdam.streams.engine.time.TimedPosition;
 import io.splashdam.streams.engine.time.WriterClock;
 import java.util.ArrayDeque;
@@ -304,11 +305,19 @@ final class Lane implements Merge.Input {
         }
         long loadMs =
                 mayHaveLoadedRows ? LoadHeader.timeMs(part.batch().records().headers(index), isTable) : LoadHeader.NONE;
+        ReplayTimes.Range replayed = packed == null ? queue.context().replayRange(part.batch(), index) : null;
+        if (replayed != null && replayed.rule() == ReplayTimes.Rule.EXACTLY) {
+            loadMs = replayed.timeMs();
+        }
         boolean isLoaded = loadMs >= 0;
+        long leastMs = isLoaded || readsRowsEarly ? 0 : previousMs;
+        if (replayed != null) {
+            leastMs = Math.max(leastMs, replayed.leastMs(logTimestampMs));
+        }
         long orderedMs = scanned == null
                 ? nextTimestampMs
                 : scanned.onRecord(writer, Origin.blockOfRow(nextRow), nextTimestampMs);
-        rule.locate(nextRow, isLoaded ? loadMs : orderedMs, isLoaded || readsRowsEarly ? 0 : previousMs, timedPosition);
+        rule.locate(nextRow, isLoaded ? loadMs : orderedMs, leastMs, timedPosition);
         isTentative = isAheadOf(logicalTimeMs) && queue.isOrdered();
         if (isTentative) {
             lookAhead();

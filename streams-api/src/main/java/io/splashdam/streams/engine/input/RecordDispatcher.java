@@ -211,6 +211,9 @@ public final class RecordDispatcher {
      * be read for now. Must be called before each poll.
      */
     public Set<TopicPartition> prepareRead() {
+        if (context.awaitsReplayTimes()) {
+            return Set.copyOf(queues.keySet());
+        }
         scanner.followLoads();
         refresh();
         awaited.clear();

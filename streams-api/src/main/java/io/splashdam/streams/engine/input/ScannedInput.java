@@ -11,6 +11,7 @@ import io.splashdam.streams.engine.time.LoadHeader;
 import io.splashdam.streams.engine.time.Position;
 import io.splashdam.streams.engine.time.PositionHeader;
 import io.splashdam.streams.engine.time.Promise;
+import io.splashdam.streams.engine.time.ReplayTimes;
 import io.splashdam.streams.engine.time.TimedPosition;
 import java.util.Collection;
 import java.util.Set;
@@ -175,6 +176,10 @@ final class ScannedInput {
                 hold.onScannedRow(offset, timestampMs);
             } else {
                 hold.onScanned(writer, offset, timestampMs);
+            }
+            ReplayTimes.Range replayed = context.replayRange(batch, index);
+            if (replayed != null && replayed.leastMs(records.timestampMs(index)) > timestampMs) {
+                hold.onScannedRow(offset, timestampMs);
             }
         }
         hold.onScannedTo(batch.nextOffset());

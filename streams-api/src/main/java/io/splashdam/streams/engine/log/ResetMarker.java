@@ -12,6 +12,7 @@ import java.util.Map;
  * <pre>
  *   key: state            value: a {@link ResetState}
  *   key: reached/TOPIC    value: the time of the newest record that was processed before the reset, in ms
+ *   key: processed/TOPIC/PARTITION    value: the offset that had been reached, a space, and the id of the topic
  * </pre>
  */
 public final class ResetMarker {
@@ -29,6 +30,9 @@ public final class ResetMarker {
 
     /** What precedes the name of an input in the key of its time. */
     public static final String REACHED = "reached/";
+
+    /** The same for the key of the offset of a partition. */
+    static final String PROCESSED = "processed/";
 
     /** The metadata of the offsets that a reset sets. With none, the application would warn that its times are lost. */
     public static final String OFFSET_METADATA = CommitMetadata.NONE.encode();
@@ -70,15 +74,9 @@ public final class ResetMarker {
         return times;
     }
 
-    /** Returns {@link #committedMs}, and the times before the reset for all other inputs. */
+    /** Returns {@link #committedMs}, or the times before the reset if the application has not reached them again. */
     public static Map<String, Long> reachedMs(LogClient logClient, String applicationId) {
-        Map<String, Long> times = committedMs(logClient, applicationId);
-        read(logClient, applicationId).forEach((key, value) -> {
-            if (key.startsWith(REACHED)) {
-                times.putIfAbsent(key.substring(REACHED.length()), Long.parseLong(value));
-            }
-        });
-        return times;
+        return InputHistory.read(logClient, applicationId).reachedMs();
     }
 
     /** Returns all entries, or none if the topic does not exist. */

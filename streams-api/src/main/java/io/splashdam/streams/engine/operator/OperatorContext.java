@@ -129,8 +129,11 @@ public interface OperatorContext {
     /** Returns false if the application has asked for the results of Kafka Streams with {@code processing.order=arrival}. */
     boolean isOrderOfTime();
 
-    /** Returns true for a join with an unversioned table that has event times, if it has to report records that are older than their rows. */
+    /** Returns true for a join with a table that has event times, if it has to report the events and rows that are out of order. */
     boolean reportsOlderRecords();
+
+    /** Returns true if the parent of the node reads a topic as a table. Its rows precede the events with the same time. */
+    boolean readsTableTopic();
 
     /** Returns true if a later operator can observe the order and the number of this node's results. */
     boolean areResultsObserved();

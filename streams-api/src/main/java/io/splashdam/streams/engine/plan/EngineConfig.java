@@ -7,6 +7,7 @@ import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.engine.operator.Skips;
 import io.splashdam.streams.engine.task.DefaultSerdes;
+import io.splashdam.streams.engine.time.ReplayTimes;
 import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.errors.ExceptionHandlers;
 import java.time.Duration;
@@ -33,6 +34,7 @@ public record EngineConfig(
         DefaultSerdes serdes,
         ExceptionHandlers handlers,
         Skips skips,
+        ReplayTimes replayTimes,
         AppMetrics metrics,
         OffsetReset offsetReset,
         CacheSize cache,
@@ -53,6 +55,7 @@ public record EngineConfig(
                 serdes,
                 others,
                 skips,
+                replayTimes,
                 metrics,
                 offsetReset,
                 cache,
@@ -70,6 +73,7 @@ public record EngineConfig(
                 serdes,
                 handlers,
                 skips,
+                replayTimes,
                 metrics,
                 offsetReset,
                 cache,
@@ -95,6 +99,7 @@ public record EngineConfig(
                 serdes,
                 ExceptionHandlers.failing(),
                 Skips.NONE,
+                new ReplayTimes(),
                 AppMetrics.unreported(true),
                 offsetReset,
                 CacheSize.fixed(maxCacheBytes),

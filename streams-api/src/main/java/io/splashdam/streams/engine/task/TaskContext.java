@@ -26,6 +26,7 @@ import io.splashdam.streams.engine.time.TaskClock;
 import io.splashdam.streams.engine.topology.CallStore;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
 import io.splashdam.streams.errors.TopologyException;
@@ -328,6 +329,12 @@ final class TaskContext {
         @Override
         public boolean reportsOlderRecords() {
             return order.reportsOlderRecords(part.id(), node.name());
+        }
+
+        @Override
+        public boolean readsTableTopic() {
+            return part.sources().stream()
+                    .anyMatch(source -> node.parents().contains(source.name()) && topology.isReadAsTable(part, source));
         }
 
         @Override

@@ -177,7 +177,7 @@ public final class InputHold {
         }
     }
 
-    /** Called for each scanned row that is not ordered by its timestamp. Newer rows of other partitions can precede it. */
+    /** Called for each scanned record that is not ordered by its timestamp. Newer records of other partitions can precede it. */
     public void onScannedRow(long offset, long timestampMs) {
         unread.add(offset, timestampMs);
     }

@@ -257,8 +257,8 @@ final class Observers {
     }
 
     /**
-     * Returns true for a join whose records have not waited anywhere, and whose unversioned table has the event times of a source.
-     * A row that is newer than its record then shows that the input is out of order.
+     * Returns true for a join whose table has the event times of a source, unless its records have waited and the table has no versions.
+     * A row that is newer than its record, or that follows a newer record, then shows that the input is out of order.
      */
     boolean joinsEventTimes(Part part, String name) {
         Node join = new Node(part, name);
@@ -266,10 +266,10 @@ final class Observers {
                 writersOfStores(join).filter(each -> !each.equals(join)).toList();
         return is(join, OperatorKind.STREAM_TABLE_JOIN)
                 && !tables.isEmpty()
-                && !hasVersions(join)
                 && tables.stream().allMatch(table -> is(table, OperatorKind.TABLE_SOURCE) && hasEventTimes(table))
-                && Reachable.from(before(join).toList(), this::before).stream()
-                        .noneMatch(each -> is(each, OperatorKind.DELAY) || releasesByEventTime(each));
+                && (hasVersions(join)
+                        || Reachable.from(before(join).toList(), this::before).stream()
+                                .noneMatch(each -> is(each, OperatorKind.DELAY) || releasesByEventTime(each)));
     }
 
     private boolean hasEventTimes(Node node) {

@@ -29,6 +29,7 @@ import io.splashdam.streams.engine.task.Outputs;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.task.TaskBuilder;
 import io.splashdam.streams.engine.task.TaskOrder;
+import io.splashdam.streams.engine.time.ReplayTimes;
 import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SubTopology;
@@ -107,6 +108,7 @@ public final class SimulatedThread {
                 application.serdes(),
                 ExceptionHandlers.failing(),
                 Skips.NONE,
+                new ReplayTimes(),
                 AppMetrics.unreported(false),
                 OffsetReset.EARLIEST,
                 CacheSize.fixed(application.cacheBytes()),

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.operator.join;
 
 import io.splashdam.broker.console.StepReason;
+import io.splashdam.state.StoreShape;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.metrics.OperatorMeter;
 import io.splashdam.streams.engine.operator.Drops;
@@ -39,9 +40,10 @@ public final class StreamTableJoin implements Operator {
     /** Empty if the table has no versions, or if late records are joined with null as in Kafka Streams. */
     private final List<TableHistory> histories;
 
-    /** One for each store of the table. Empty unless records are reported that are older than the state of the table. */
+    /** One for each store of the table. Empty unless the events and rows that are out of order are reported. */
     private final List<JoinTimes> times;
 
+    private final boolean isVersioned;
     private final boolean isLeft;
     private final Joiner joiner;
 
@@ -71,6 +73,7 @@ public final class StreamTableJoin implements Operator {
         List<String> timed = keyOf == null && context.reportsOlderRecords() ? List.copyOf(table.stores()) : List.of();
         this.times =
                 timed.stream().map(store -> JoinTimes.ofJoin(context, store)).toList();
+        this.isVersioned = stores.stream().anyMatch(store -> store.spec().shape().kind() == StoreShape.Kind.VERSIONED);
         this.keyOf = keyOf;
         this.isLeft = isLeft;
         this.joiner = joiner;
@@ -111,8 +114,10 @@ public final class StreamTableJoin implements Operator {
                 key.isNull() ? TableView.Found.NOTHING : table.find(key, TableView.Version.AS_OF, in.timestampMs());
         Object other = row.value().get();
         if (!times.isEmpty() && !key.isNull()) {
-            reportIfOlder(in, row);
-            times.forEach(each -> each.onEvent(key, in.timestampMs()));
+            if (!isVersioned) {
+                reportIfOlder(in, row);
+            }
+            times.forEach(each -> each.onEvent(key, in.timestampMs(), other != null));
         }
         if (other == null && !key.isNull() && isBeforeHistory(in.timestampMs())) {
             drops.addBeforeHistory(in);

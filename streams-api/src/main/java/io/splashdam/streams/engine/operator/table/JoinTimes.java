@@ -6,44 +6,73 @@ import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.time.OperatorTimes;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the times that an unversioned table with event times shares with its joins, so that both can report records that are out of order.
+ * Holds the times that a table with event times shares with its joins, so that both can report records that are out of order.
  *
- * <p>The table learns which events have looked it up in this run, and can report a row that an event has missed. Keys share a fixed number of
- * slots, so the answer can be the time of another key's event. A join learns when a row was last deleted or has expired in this run. An older
- * event that finds no row may have missed that row.
+ * <p>The table learns which events have looked it up, and can report a row that an event has missed. Keys share a fixed number of slots, so the
+ * answer can be the time of another key's event. Of earlier runs, only the newest event of the task and its newest event without a row are known.
+ * A join learns when a row was last deleted or has expired. An older event that finds no row may have missed that row.
  *
  * <p>Owned by the task's thread.
  */
 public final class JoinTimes {
     private static final int SLOTS = 4_096;
-    private static final String NEWEST_ROW = " newest row";
 
     private final ByteSink buffer = new ByteSink(64);
     private @Nullable Codec<?> keySerde;
+    private boolean hasJoin;
 
-    /** The greatest timestamp of an event for each hash of a key. Empty unless a join reports its events. */
-    private long[] newestEventMs = {};
+    private final EventTimes events = new EventTimes();
+
+    /** The events that have found no row. Only these can have needed the first row of a key. */
+    private final EventTimes misses = new EventTimes();
 
     /** The greatest timestamp of a row, also of earlier runs. */
     private long newestRowMs = TaskProgress.NONE;
 
     private long lastDeletionMs = TaskProgress.NONE;
 
+    /** Holds the greatest timestamp of some events for each hash of a key. */
+    private static final class EventTimes {
+        private long[] slotsMs = {};
+        private long newestMs = TaskProgress.NONE;
+
+        void keep(OperatorTimes committed, String name) {
+            slotsMs = new long[SLOTS];
+            Arrays.fill(slotsMs, TaskProgress.NONE);
+            committed.keepAside(name, () -> newestMs, this::addToAll);
+        }
+
+        void add(int slot, long timestampMs) {
+            slotsMs[slot] = Math.max(slotsMs[slot], timestampMs);
+            newestMs = Math.max(newestMs, timestampMs);
+        }
+
+        private void addToAll(long timestampMs) {
+            for (int slot = 0; slot < SLOTS; slot++) {
+                add(slot, timestampMs);
+            }
+        }
+    }
+
     private JoinTimes() {}
 
     /** Returns the instance of a store for a join, which has to call {@link #onEvent}. */
     public static JoinTimes ofJoin(OperatorContext context, String store) {
         JoinTimes times = shared(context, store);
-        if (!times.hasJoin()) {
-            times.newestEventMs = new long[SLOTS];
-            Arrays.fill(times.newestEventMs, TaskProgress.NONE);
-            String name = context.progress().storedName(context.store(store).name()) + NEWEST_ROW;
-            context.progress().operatorTimes().keepAside(name, () -> times.newestRowMs, times::isBehind);
+        if (!times.hasJoin) {
+            times.hasJoin = true;
+            String name = context.progress().storedName(context.store(store).name());
+            OperatorTimes committed = context.progress().operatorTimes();
+            committed.keepAside(name + " newest row", () -> times.newestRowMs, times::isBehind);
+            committed.keepAside(name + " last deletion", () -> times.lastDeletionMs, times::onDeleted);
+            times.events.keep(committed, name + " newest event");
+            times.misses.keep(committed, name + " newest miss");
         }
         return times;
     }
@@ -61,7 +90,7 @@ public final class JoinTimes {
 
     /** Returns true if a join reports its events. */
     boolean hasJoin() {
-        return newestEventMs.length > 0;
+        return hasJoin;
     }
 
     /** Called for each row. Returns true if the table has had a newer one. */
@@ -81,14 +110,23 @@ public final class JoinTimes {
     }
 
     /** Called for each lookup of a key that is not null. */
-    public void onEvent(Field key, long timestampMs) {
+    public void onEvent(Field key, long timestampMs, boolean hasFoundRow) {
         int slot = slot(key);
-        newestEventMs[slot] = Math.max(newestEventMs[slot], timestampMs);
+        events.add(slot, timestampMs);
+        if (!hasFoundRow) {
+            misses.add(slot, timestampMs);
+        }
     }
 
-    /** Returns a time that no event of a key has exceeded, or -1. Requires {@link #hasJoin}. */
-    long newestEventMs(Field key) {
-        return newestEventMs[slot(key)];
+    /**
+     * Returns the time of the newest event that may have needed a row, or -1 if there is none. Requires {@link #hasJoin}.
+     *
+     * @param isKeyPresent true if the table has a row for the key
+     */
+    long eventThatNeededMs(Field key, long rowMs, boolean isKeyPresent) {
+        EventTimes affected = isKeyPresent || rowMs <= lastDeletionMs ? events : misses;
+        long eventMs = affected.newestMs < rowMs ? TaskProgress.NONE : affected.slotsMs[slot(key)];
+        return eventMs < rowMs ? TaskProgress.NONE : eventMs;
     }
 
     private int slot(Field key) {

@@ -14,11 +14,13 @@ import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.StoreExpiry;
+import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.StoreValues;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.apache.kafka.common.header.Header;
@@ -56,6 +58,10 @@ public final class TableState {
     private final @Nullable TableHistory history;
 
     private final JoinTimes joinTimes;
+
+    /** False for the table of a stream. A sorted event can then precede a row with the same time. */
+    private final boolean precedesEvents;
+
     private final Codec<?> keySerde;
     private final StoreValues values;
     private final Output output;
@@ -81,6 +87,7 @@ public final class TableState {
         this.history = versions == null ? null : TableHistory.of(context, this.store);
         this.keySerde = context.keyCodec(store.name(), store.keySerde());
         this.joinTimes = JoinTimes.ofTable(context, store.name(), keySerde);
+        this.precedesEvents = context.readsTableTopic();
         this.values = new StoreValues(this.store, context.valueCodec(store.name(), store.valueSerde()));
         this.output = context.output();
         this.drops = context.drops();
@@ -155,17 +162,42 @@ public final class TableState {
         return slot;
     }
 
-    /** Reports a row that follows a newer row, if its key has already had a newer row or an event that needed it. */
+    /** Reports a row that replaces a newer row, or that follows an event which needed it. */
     void reportIfOutOfOrder(int slot, Row in) {
-        if (joinTimes.hasJoin() && joinTimes.isBehind(in.timestampMs())) {
-            long rowMs = timestampMs(slot, in.timestampMs());
-            long eventMs = joinTimes.newestEventMs(in.key());
-            if (rowMs > in.timestampMs()) {
-                drops.addRowBehind(in, "row", rowMs);
-            } else if (eventMs >= in.timestampMs()) {
-                drops.addRowBehind(in, "event", eventMs);
-            }
+        if (!joinTimes.hasJoin()) {
+            return;
         }
+        long rowMs = timestampMs(slot, in.timestampMs());
+        boolean isBehind = joinTimes.isBehind(in.timestampMs());
+        if (isBehind && rowMs > in.timestampMs() && versions == null) {
+            drops.addRowBehind(in, "row", rowMs);
+            return;
+        }
+        long eventMs = joinTimes.eventThatNeededMs(in.key(), in.timestampMs(), store.isPresent(slot));
+        // A row that is older than the history is reported as dropped.
+        boolean isStored = history == null || in.timestampMs() >= history.startMs();
+        boolean isMissed = eventMs > in.timestampMs() || (eventMs != TaskProgress.NONE && (precedesEvents || isBehind));
+        if (isMissed && isStored && !repeatsRow(slot, in)) {
+            drops.addRowBehind(in, "event", eventMs);
+        }
+    }
+
+    /** Returns true if a record gives its key the value that the key had at the record's time anyway. */
+    private boolean repeatsRow(int slot, Row in) {
+        if (!store.isPresent(slot) || in.value().isNull()) {
+            return !store.isPresent(slot) && in.value().isNull() && joinTimes.lastDeletionMs() < in.timestampMs();
+        }
+        if (expiry != null) {
+            return false;
+        }
+        byte[] earlier;
+        if (versions != null && store.timestampMs(slot) > in.timestampMs()) {
+            VersionedStore.Version ended = versions.getEnded(in.key().toArray(keySerde, key), in.timestampMs());
+            earlier = ended == null ? null : ended.value();
+        } else {
+            earlier = StoredFields.copy(values, slot).toArray(values.codec(), value);
+        }
+        return Arrays.equals(earlier, in.value().toArray(values.codec(), value));
     }
 
     /** Returns the timestamp of a slot's value, or {@code otherwise} if it has no value. */
@@ -211,6 +243,9 @@ public final class TableState {
         long validToMs = VersionedStore.VALID_TO_UNDEFINED;
         if (versions != null) {
             validToMs = putVersion(versions, slot, next, timestampMs);
+            if (next.isNull()) {
+                joinTimes.onDeleted(timestampMs);
+            }
         } else if (next.isNull()) {
             store.delete(slot);
             joinTimes.onDeleted(timestampMs);

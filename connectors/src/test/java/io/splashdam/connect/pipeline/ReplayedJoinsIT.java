@@ -1,0 +1,409 @@
+package io.splashdam.connect.pipeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.splashdam.broker.Splashdam;
+import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.format.CsvLines;
+import io.splashdam.pipeline.Pipeline;
+import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.RecalculateOptions;
+import io.splashdam.streams.DroppedRecords;
+import io.splashdam.streams.DroppedRecords.Cause;
+import io.splashdam.streams.KeyValue;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.embedded.TopicWriter;
+import io.splashdam.streams.engine.log.CompactedTopic;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.KTable;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.processor.api.ContextualFixedKeyProcessor;
+import io.splashdam.streams.processor.api.FixedKeyRecord;
+import io.splashdam.streams.state.Stores;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.apache.kafka.common.serialization.Serdes;
+import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A recalculation joins each order with the row that the order found at first. An order is written as "id shop day". */
+@Timeout(120)
+class ReplayedJoinsIT {
+    private static final Consumed<String, Order> UNTIMED = Consumed.of(Order.class);
+    private static final Consumed<String, Order> ORDERS = UNTIMED.withEventTime(Order::at);
+    private static final Consumed<String, Shop> SHOPS = Consumed.of(Shop.class);
+
+    /** The results of {@link #runFourNights}. Order 7 precedes its shop, and never finds it. */
+    private static final Map<String, String> PRICES =
+            Map.of("1", "a1", "2", "b1", "3", "a2", "4", "b1", "5", "c1", "6", "a2", "8", "d1", "9", "a3");
+
+    @TempDir
+    Path directory;
+
+    private Splashdam log;
+    private LogClient logClient;
+    private String rowOrigin = "source";
+    private String orderOrigin = "source";
+
+    record Order(String shop, Instant at) {}
+
+    record Shop(String price, @Nullable Instant at) {}
+
+    @BeforeEach
+    void open() throws IOException {
+        Files.writeString(directory.resolve("orders.csv"), "id,shop,at\n");
+        Files.writeString(directory.resolve("shops.csv"), "id,price,at\n");
+        log = Splashdam.open(directory.resolve("data"));
+        logClient = Embedded.on(log).unwrap(LogClient.class);
+    }
+
+    @AfterEach
+    void close() {
+        logClient.close();
+        log.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "source, source, direct",
+        "producer, source, direct",
+        "source, producer, direct",
+        "source, source, mapped",
+        "source, source, cleaned rows",
+        "source, source, cleaned orders",
+        "source, source, timed orders"
+    })
+    void replayRepeatsTheJoinsOfEachNight(String rows, String orders, String way) throws Exception {
+        rowOrigin = rows;
+        orderOrigin = orders;
+        PipelineBuilder definition = prices(way);
+        runFourNights(definition);
+        assertThat(results()).isEqualTo(PRICES);
+
+        recalculate(definition);
+
+        assertThat(run(definition)).isEmpty();
+        assertThat(results()).isEqualTo(PRICES);
+    }
+
+    /** The replay fails behind a commit. A new shop and its backdated order arrive before it continues. */
+    @ParameterizedTest
+    @CsvSource({"source, false", "producer, false", "source, true"})
+    void interruptedReplayRepeatsTheJoins(String rows, boolean beginsAgain) throws Exception {
+        rowOrigin = rows;
+        PipelineBuilder definition = prices("direct", joined -> toResults(joined.processValues(FailAtOrder5::new)));
+        runFourNights(definition);
+        recalculate(definition);
+        FailAtOrder5.isOn = true;
+        assertThatThrownBy(() -> run(definition)).hasStackTraceContaining("order 5");
+        FailAtOrder5.isOn = false;
+        assertThat(results()).containsKey("1").doesNotContainKey("5");
+        shops("a a4", "e e1");
+        orders("10 e 1", "11 a 2");
+        if (beginsAgain) {
+            recalculate(definition);
+        }
+
+        assertThat(run(definition)).isEmpty();
+
+        assertThat(results())
+                .hasSize(PRICES.size() + 2)
+                .containsAllEntriesOf(PRICES)
+                .containsAllEntriesOf(Map.of("10", "e1", "11", "a4"));
+    }
+
+    private static final class FailAtOrder5 extends ContextualFixedKeyProcessor<String, String, String> {
+        static volatile boolean isOn;
+
+        @Override
+        public void process(FixedKeyRecord<String, String> price) {
+            if (isOn && price.key().equals("5")) {
+                throw new IllegalStateException("The test fails at order 5");
+            }
+            context().forward(price);
+            context().commit();
+        }
+    }
+
+    /** The output of the first application stays, with the positions of its records. */
+    @ParameterizedTest
+    @ValueSource(strings = {"cleaned orders", "timed orders", "cleaned rows"})
+    void replayOfTheLastApplicationRepeatsTheJoins(String way) throws Exception {
+        runFourNights(prices(way));
+        String cleanedId = logClient.topicId("cleaned");
+
+        PipelineBuilder edited = prices(way, joined -> joined.filter((id, price) -> !price.equals("b1"))
+                .to("results", Produced.with(Serdes.String(), Serdes.String())));
+        run(edited.recalculateOnChange());
+
+        assertThat(logClient.topicId("cleaned")).isEqualTo(cleanedId);
+        assertThat(results()).isEqualTo(Map.of("1", "a1", "3", "a2", "5", "c1", "6", "a2", "8", "d1", "9", "a3"));
+    }
+
+    /** The new shop and its backdated order arrive in the run that replays. Each order is in the window of its day. */
+    @Test
+    void replayKeepsWindowsOpenForBackdatedOrders() throws Exception {
+        PipelineBuilder definition = prices("direct", joined -> joined.groupBy((id, price) -> "all")
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofDays(1)))
+                .count()
+                .toStream((window, count) -> window.window().startTime().toString().substring(8, 10))
+                .mapValues(count -> Long.toString(count))
+                .to("results", Produced.with(Serdes.String(), Serdes.String())));
+        shops("a a1");
+        orders("1 a 1", "1 a 4", "1 a 9");
+        run(definition);
+        shops("b b1");
+        orders("2 b 2", "3 b 2", "4 b 2", "5 b 3");
+
+        recalculate(definition);
+
+        assertThat(run(definition)).isEmpty();
+        assertThat(results()).isEqualTo(Map.of("01", "1", "02", "3", "03", "1", "04", "1", "09", "1"));
+    }
+
+    @Test
+    void replayAppliesABlockListFromTheNightOfEachChange() throws Exception {
+        rowOrigin = "producer";
+        PipelineBuilder definition = definition().application("match", builder -> byShop(builder, "orders", ORDERS)
+                .leftJoin(builder.table("shops", SHOPS), (id, blocked) -> blocked == null ? id : null)
+                .filter((shop, id) -> id != null)
+                .map((shop, id) -> KeyValue.pair(id, shop))
+                .to("results", Produced.with(Serdes.String(), Serdes.String())));
+        orders("1 a 1", "2 b 2");
+        run(definition);
+        shops("a blocked");
+        orders("3 a 3", "4 a 1", "5 b 3");
+        run(definition);
+        write("shops", "a", null);
+        orders("6 a 2");
+        run(definition);
+        Map<String, String> expected = Map.of("1", "a", "2", "b", "5", "b", "6", "a");
+        assertThat(results()).isEqualTo(expected);
+
+        recalculate(definition);
+        run(definition);
+
+        assertThat(results()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"source, source", "source, producer", "producer, producer"})
+    void replayRepeatsTheJoinsOfAService(String rows, String orders) throws Exception {
+        rowOrigin = rows;
+        orderOrigin = orders;
+        PipelineBuilder definition = prices("direct");
+        shops("a a1");
+        try (var pipeline = definition.build(Embedded.on(log))) {
+            pipeline.start();
+            awaitCaughtUp(pipeline);
+            orders("1 a 3", "2 a 4", "3 a 4");
+            awaitCaughtUp(pipeline);
+            shops("c c1", "a a2");
+            awaitCaughtUp(pipeline);
+            orders("4 c 2", "5 a 5");
+            awaitCaughtUp(pipeline);
+        }
+        shops("a a3");
+        if (rows.equals("producer")) {
+            // Otherwise the order would precede the row, whose timestamp is later.
+            run(definition);
+        }
+        orders("6 a 6");
+        run(definition);
+        Map<String, String> expected = Map.of("1", "a1", "2", "a1", "3", "a1", "4", "c1", "5", "a2", "6", "a3");
+        assertThat(results()).isEqualTo(expected);
+
+        recalculate(definition);
+
+        assertThat(run(definition)).isEmpty();
+        assertThat(results()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "true, false", "false, true", "true, true"})
+    void rateThatArrivesOneRunAfterItsOrderIsLate(boolean isVersioned, boolean recalculates) throws Exception {
+        var rates = SHOPS.withEventTime(Shop::at);
+        PipelineBuilder definition = definition().application("match", builder -> toResults(join(
+                byShop(builder, "orders", ORDERS),
+                isVersioned
+                        ? builder.table(
+                                "shops",
+                                rates,
+                                Materialized.as(Stores.persistentVersionedKeyValueStore("rates", Duration.ofDays(30))))
+                        : builder.table("shops", rates))));
+        if (recalculates) {
+            definition.recalculateOnChange();
+        } else {
+            definition.set("late.records.max.percent", "100");
+        }
+        shops("a a1 1");
+        orders("1 a 3");
+        assertThat(run(definition)).isEmpty();
+
+        // These rows change no result.
+        shops("a a1 1", "b b1 2", "c c1 2", "d d1 2");
+        assertThat(run(definition)).isEmpty();
+
+        shops("a a2 2");
+        List<DroppedRecords> reports = run(definition);
+
+        if (recalculates) {
+            assertThat(results()).isEqualTo(Map.of("1", "a2"));
+        } else {
+            assertThat(reports).extracting(DroppedRecords::cause).containsExactly(Cause.LATE_FOR_TABLE);
+        }
+        shops("a a3 4");
+        orders("2 a 4");
+        assertThat(run(definition)).isEmpty();
+        assertThat(results()).containsEntry("2", "a3");
+    }
+
+    /** The third night has only backdated orders. */
+    private void runFourNights(PipelineBuilder definition) throws Exception {
+        shops("a a1", "b b1");
+        orders("1 a 1", "2 b 3");
+        run(definition);
+        shops("a a2");
+        orders("3 a 4", "4 b 4");
+        run(definition);
+        shops("c c1");
+        orders("5 c 2", "6 a 3", "7 d 3");
+        run(definition);
+        shops("a a3", "d d1");
+        orders("8 d 1", "9 a 6");
+        run(definition);
+    }
+
+    private PipelineBuilder prices(String way) {
+        return prices(way, ReplayedJoinsIT::toResults);
+    }
+
+    private PipelineBuilder prices(String way, Consumer<KStream<String, String>> end) {
+        PipelineBuilder definition = definition();
+        switch (way) {
+            case "cleaned rows" ->
+                definition.application("clean", builder -> builder.withTypes(Shop.class).stream("shops", SHOPS)
+                        .selectKey((id, shop) -> id.trim())
+                        .to("cleaned"));
+            case "cleaned orders" ->
+                definition.application("clean", builder -> builder.withTypes(Order.class).stream("orders", UNTIMED)
+                        .to("cleaned"));
+            case "timed orders" ->
+                definition.application("clean", builder -> builder.withTypes(Order.class).stream("orders", ORDERS)
+                        .to("cleaned"));
+            default -> {}
+        }
+        return definition.application("match", builder -> {
+            var orders = byShop(
+                    builder, way.endsWith("orders") ? "cleaned" : "orders", way.equals("timed orders") ? UNTIMED : ORDERS);
+            var shops = builder.table(way.equals("cleaned rows") ? "cleaned" : "shops", SHOPS);
+            end.accept(join(
+                    orders,
+                    way.equals("mapped")
+                            ? shops.filter((id, shop) -> !shop.price().isEmpty())
+                                    .mapValues(shop -> new Shop(shop.price().trim(), null))
+                            : shops));
+        });
+    }
+
+    private PipelineBuilder definition() {
+        PipelineBuilder definition = Pipeline.builder("books");
+        for (String topic : List.of("orders", "shops")) {
+            logClient.createTopicIfAbsent(topic, 3, Map.of("retention.ms", "-1"));
+            if ((topic.equals("orders") ? orderOrigin : rowOrigin).equals("source")) {
+                definition.source(topic, FileTail.of(directory.resolve(topic + ".csv")).as(CsvLines.of("id")));
+            }
+        }
+        return definition.topic("results", 1);
+    }
+
+    /** Returns the ids of the orders by their shops. */
+    private static KStream<String, String> byShop(StreamsBuilder builder, String topic, Consumed<String, Order> how) {
+        return builder.withTypes(Order.class, Shop.class).stream(topic, how)
+                .map((id, order) -> KeyValue.pair(order.shop(), id));
+    }
+
+    /** Returns the prices by the ids of the orders. */
+    private static KStream<String, String> join(KStream<String, String> orders, KTable<String, Shop> shops) {
+        return orders.join(shops, (id, shop) -> id + " " + shop.price())
+                .map((shop, pair) -> KeyValue.pair(pair.split(" ", -1)[0], pair.split(" ", -1)[1]));
+    }
+
+    private static void toResults(KStream<String, String> prices) {
+        prices.to("results", Produced.with(Serdes.String(), Serdes.String()));
+    }
+
+    private void orders(String... orders) throws IOException {
+        add("orders", orderOrigin, "shop", orders);
+    }
+
+    private void shops(String... shops) throws IOException {
+        add("shops", rowOrigin, "price", shops);
+    }
+
+    private void add(String topic, String origin, String field, String... records) throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (String record : records) {
+            String[] words = record.split(" ", -1);
+            String at = "2020-03-0" + (words.length > 2 ? words[2] : "1") + "T12:00:00Z";
+            if (origin.equals("source")) {
+                lines.add(words[0] + "," + words[1] + "," + at);
+            } else {
+                write(topic, words[0], "{\"" + field + "\":\"" + words[1] + "\",\"at\":\"" + at + "\"}");
+            }
+        }
+        Files.write(directory.resolve(topic + ".csv"), lines, StandardOpenOption.APPEND);
+    }
+
+    private void write(String topic, String key, @Nullable String value) {
+        try (var writer = TopicWriter.of(log, topic, Serdes.String(), Serdes.String())) {
+            var unused = writer.write(key, value, System.currentTimeMillis());
+        }
+    }
+
+    private List<DroppedRecords> run(PipelineBuilder definition) throws InterruptedException {
+        try (var pipeline = definition.build(Embedded.on(log))) {
+            pipeline.runToEndKeepingWindows();
+            return pipeline.app("match").droppedRecords();
+        }
+    }
+
+    /** Also waits for the next millisecond, so that the timestamps of later records are greater. */
+    private static void awaitCaughtUp(Pipeline pipeline) throws InterruptedException {
+        assertThat(pipeline.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
+        long nowMs = System.currentTimeMillis();
+        Awaitility.await().until(() -> System.currentTimeMillis() > nowMs);
+    }
+
+    private void recalculate(PipelineBuilder definition) throws Exception {
+        try (var pipeline = definition.build(Embedded.on(log))) {
+            pipeline.recalculate(new RecalculateOptions().all());
+        }
+    }
+
+    private Map<String, String> results() {
+        return CompactedTopic.read(logClient, "results", 0);
+    }
+}
