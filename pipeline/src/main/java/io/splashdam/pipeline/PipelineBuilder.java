@@ -150,9 +150,9 @@ public final class PipelineBuilder {
     }
 
     /**
-     * Lets each start {@linkplain Pipeline#recalculate() recalculate} the results that an edit of the code or of the files has made
-     * outdated. A run to the end also recalculates once if records were late. Without this call, a changed function applies
-     * only to new records, and the summary reports the results as mixed.
+     * Lets each run to the end {@linkplain Pipeline#recalculate() recalculate} the results that an edit has made outdated, and once
+     * more if records were late. Without this call, a changed function applies only to new records. A service never recalculates
+     * by itself, because that can take days; start it with {@code serve --recalculate}.
      *
      * @param allowed the names of the {@linkplain Recalculation.Obstacle obstacles} to accept each time, such as {@code app.geocode}
      */
@@ -179,7 +179,7 @@ public final class PipelineBuilder {
      * Makes this pipeline a program with a command line. Without arguments, it opens a broker in the directory {@code ID-data},
      * processes all new input, and prints a summary. The last windows stay open for the next run.
      *
-     * <p>The other commands are {@code serve}, {@code plan}, {@code recalculate}, {@code accept}, {@code print}, {@code reset}, {@code savepoint} and {@code rescale}.
+     * <p>The other commands are {@code serve}, {@code plan}, {@code recalculate}, {@code accept}, {@code print}, {@code savepoint}, {@code rollback} and {@code rescale}.
      * {@code --bootstrap} selects a cluster, and {@code --help} lists all options. Options take precedence over {@link #set}.
      *
      * <p>This method returns only after it has processed all input, so that the caller can use the results. In all other cases,

@@ -66,8 +66,8 @@ public final class ProgramCommands {
                         new Recalculate(),
                         new Accept(),
                         new Print(),
-                        new Reset(),
                         new Savepoint(),
+                        new Rollback(),
                         new Rescale(),
                         new Perf())
                 .forEach(root::addSubcommand);
@@ -148,11 +148,8 @@ public final class ProgramCommands {
                 "  ${ROOT-COMMAND-NAME} run --bootstrap broker:9092 --set num.stream.threads=4"
             })
     private final class Run extends Subcommand {
-        @Option(
-                names = "--close-windows",
-                description =
-                        "Close the last windows and write their final results. Later records of these windows are late.")
-        private boolean closesWindows;
+        @Mixin
+        private CloseWindowsOption windows = new CloseWindowsOption();
 
         @Option(
                 names = "--backfill",
@@ -174,7 +171,7 @@ public final class ProgramCommands {
             Map<String, String> keys = program.keys(log, servers.keys());
             boolean opensPort = !Collections.disjoint(keys.keySet(), ServerOptions.KEYS);
             keys.putIfAbsent("console", "off");
-            Goal goal = closesWindows ? Goal.END : Goal.END_KEEPING_WINDOWS;
+            Goal goal = windows.goal();
             if (isBackfill) {
                 keys.put("backfill", "true");
             }
@@ -195,9 +192,13 @@ public final class ProgramCommands {
             footerHeading = "%nExamples:%n",
             footer = {
                 "  ${ROOT-COMMAND-NAME} serve --listen 9092",
+                "  ${ROOT-COMMAND-NAME} serve --listen 9092 --recalculate",
                 "  ${ROOT-COMMAND-NAME} serve --bootstrap broker:9092 --http 7070 --console off"
             })
     private final class Serve extends Subcommand {
+        @Mixin
+        private RecalculateOption recalculation = new RecalculateOption();
+
         @Mixin
         private LogOptions log = new LogOptions();
 
@@ -207,7 +208,7 @@ public final class ProgramCommands {
         @Override
         void execute() {
             PipelineDefinition definition = program.define(program.keys(log, servers.keys()), true);
-            new Runner(definition).run(Goal.SERVICE, new ProgramReport(terminal, false, true));
+            recalculation.run(new Runner(definition), Goal.SERVICE, new ProgramReport(terminal, false, true));
         }
     }
 
@@ -248,11 +249,14 @@ public final class ProgramCommands {
             footerHeading = "%nExamples:%n",
             footer = {
                 "  ${ROOT-COMMAND-NAME} recalculate",
-                "  ${ROOT-COMMAND-NAME} recalculate --all --allow sink.alerts"
+                "  ${ROOT-COMMAND-NAME} recalculate --all --resend alerts"
             })
     private final class Recalculate extends Subcommand {
         @Mixin
         private RecalculateFlags flags = new RecalculateFlags();
+
+        @Mixin
+        private CloseWindowsOption windows = new CloseWindowsOption();
 
         @Mixin
         private LogOptions log = new LogOptions();
@@ -267,9 +271,9 @@ public final class ProgramCommands {
             PipelineDefinition definition = program.define(keys, true);
             requireCluster(definition);
             hasRunToEnd =
-                    new Runner(definition).recalculate(flags, new ProgramReport(terminal, output.isJson(), false));
+                    new Runner(definition).recalculate(flags, windows.goal(), new ProgramReport(terminal, output.isJson(), false));
             expectEnd();
-            noteOpenWindows(definition, flags.goal());
+            noteOpenWindows(definition, windows.goal());
         }
     }
 
@@ -323,42 +327,11 @@ public final class ProgramCommands {
     }
 
     @Command(
-            name = "reset",
-            sortOptions = false,
-            description = {
-                "Make the stopped pipeline forget its state and process its input again.",
-                "Shows the steps, and takes them with --execute. The topics that the applications write are emptied.",
-                "Tables and files of sinks are never changed. After an edit, use `recalculate` instead.",
-                ""
-            },
-            footerHeading = "%nExamples:%n",
-            footer = {
-                "  ${ROOT-COMMAND-NAME} reset",
-                "  ${ROOT-COMMAND-NAME} reset --reread-sources --execute",
-                "  ${ROOT-COMMAND-NAME} reset --to-savepoint before-v2 --execute"
-            })
-    private final class Reset extends Subcommand {
-        @Mixin
-        private ApplicationOption applications = new ApplicationOption();
-
-        @Mixin
-        private ResetFlags flags = new ResetFlags();
-
-        @Mixin
-        private Maintenance maintenance = new Maintenance();
-
-        @Override
-        void execute() {
-            maintenance.onPipeline(terminal, flags, program.define(maintenance.log()), applications.names());
-        }
-    }
-
-    @Command(
             name = "savepoint",
             sortOptions = false,
             description = {
                 "Copy the state and the offsets of the stopped pipeline to a directory.",
-                "`reset --to-savepoint DIR` returns to this point.",
+                "`rollback DIR` returns to this point.",
                 ""
             },
             footerHeading = "%nExamples:%n",
@@ -374,6 +347,32 @@ public final class ProgramCommands {
         void execute() {
             maintenance.onPipeline(
                     terminal, new SavepointFlags(directory), program.define(maintenance.log()), Set.of());
+        }
+    }
+
+    @Command(
+            name = "rollback",
+            sortOptions = false,
+            description = {
+                "Return the stopped pipeline to the state and the offsets of a savepoint.",
+                "Shows the steps, and takes them with --execute. No output is emptied.",
+                ""
+            },
+            footerHeading = "%nExamples:%n",
+            footer = {"  ${ROOT-COMMAND-NAME} rollback before-v2 --execute"})
+    private final class Rollback extends Subcommand {
+        @Parameters(paramLabel = "DIR", description = "The directory of the command `savepoint`.")
+        private Path directory = Path.of("");
+
+        @Mixin
+        private RollbackFlags flags = new RollbackFlags();
+
+        @Mixin
+        private Maintenance maintenance = new Maintenance();
+
+        @Override
+        void execute() {
+            maintenance.onPipeline(terminal, flags.to(directory), program.define(maintenance.log()), Set.of());
         }
     }
 

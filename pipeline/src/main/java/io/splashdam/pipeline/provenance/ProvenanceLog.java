@@ -3,6 +3,7 @@ package io.splashdam.pipeline.provenance;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.Optional;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LogClient;
@@ -27,11 +28,13 @@ import org.jspecify.annotations.Nullable;
  *   key: rewrite/TOPIC/TOPIC_ID                        value: where the history of a rewritten topic begins
  *   key: unmatched/TOPIC                               value: the end offsets of a table when an event may have lacked a row
  *   key: skip/PART/TOPIC_ID/RECORD                     value: the time at which a user has allowed to skip the record
+ *   key: note/NAME                                     value: a record of the package recalculate, as JSON
  * </pre>
  */
 public record ProvenanceLog(LogClient logClient, String pipelineId) {
     private static final String REPLACE = "replace/";
     private static final String SKIP = "skip/";
+    private static final String NOTE = "note/";
     private static final ObjectMapper JSON =
             new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
@@ -92,6 +95,22 @@ public record ProvenanceLog(LogClient logClient, String pipelineId) {
         return values().containsKey(SKIP + partAndRecord);
     }
 
+    /** Returns what {@link #writeNote} has stored. */
+    public <T> Optional<T> note(String name, Class<T> type) {
+        return Optional.ofNullable(values().get(NOTE + name)).map(json -> parse(json, type));
+    }
+
+    public void writeNote(String name, Record note) {
+        Map<String, String> value = Map.of(NOTE + name, JSON.valueToTree(note).toString());
+        CompactedTopic.write(logClient, pipelineId, topic(), value, System.currentTimeMillis());
+    }
+
+    public void deleteNote(String name) {
+        if (values().containsKey(NOTE + name)) {
+            CompactedTopic.write(logClient, pipelineId, topic(), Map.of(NOTE + name, ""), System.currentTimeMillis());
+        }
+    }
+
     private <T> T parse(String json, Class<T> type) {
         try {
             return JSON.readValue(json, type);
@@ -118,14 +137,6 @@ public record ProvenanceLog(LogClient logClient, String pipelineId) {
         if (!values.isEmpty()) {
             CompactedTopic.write(logClient, pipelineId, topic(), values, System.currentTimeMillis());
         }
-    }
-
-    /** Deletes the entries with which some sinks would replace their targets. */
-    public void cancelReplacements(Collection<String> keys) {
-        Map<String, String> deletions = read().replacing();
-        deletions.keySet().retainAll(keys);
-        deletions.replaceAll((key, fingerprint) -> "");
-        write(new Entries(Map.of(), deletions));
     }
 
     /** Changes the entries of some parts. Parts without an entry are left out. */

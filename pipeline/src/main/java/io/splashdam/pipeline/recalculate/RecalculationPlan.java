@@ -58,6 +58,8 @@ final class RecalculationPlan {
     /** Null until the plan is checked, which reads the origins of its sources. */
     private @Nullable Rereads rereads;
 
+    private @Nullable Effects effects;
+
     /**
      * @param isCause selects the reasons for which parts start again
      * @param isChosen selects further parts
@@ -240,8 +242,9 @@ final class RecalculationPlan {
                 parts().stream().filter(part -> review.input(part).isPresent()).toList());
         rereads = checked;
         obstacles.addAll(checked.obstacles());
+        obstacles.addAll(effects().obstacles());
         for (String topic : renewed) {
-            if (isInput(topic) && !checked.replacesAll(topic)) {
+            if (isInput(topic) && (!checked.replacesAll(topic) || effects().hasBoundaryIn(topic))) {
                 rewritten.add(topic);
                 checked.obstacleToRewriting(topic).ifPresent(obstacles::add);
             }
@@ -328,8 +331,8 @@ final class RecalculationPlan {
         Replacement target = target(sink);
         if (target.kind() == Replacement.Kind.IMPOSSIBLE && hasRunBefore(sink)) {
             obstacles.add(new Obstacle(sink.name(), target.text(), false));
-        } else if (keepsOldResults(sink) && readsEmptiedTopic(sink)) {
-            addObstacle(sink.name(), "it would send the results again; " + target.text());
+        } else if (effects().repeats(sink) && hasRunBefore(sink)) {
+            addObstacle(sink.name(), "it would send the results again, because the offsets of their input are unknown");
         } else if (hasEmptiedTarget(sink) && !renewed.containsAll(sink.stage().reads())) {
             addObstacle(sink.name(), target.text() + ", and may not get the records that the sink has already read");
         }
@@ -358,9 +361,6 @@ final class RecalculationPlan {
                     .forEach(topic ->
                             addObstacle("topic." + topic, "the results of application " + group + " would be lost"));
         }
-        cluster.shareGroupsReading(renewed)
-                .forEach((group, read) -> read.forEach(topic -> addObstacle(
-                        "topic." + topic, "share group " + group + " would receive all new results as jobs")));
     }
 
     private void addObstacle(String name, String reason) {
@@ -406,7 +406,7 @@ final class RecalculationPlan {
         if (application != null) {
             return application.choosesTopics() && hasRunBefore(part);
         }
-        return part.kind() == StageKind.SINK && target(part).kind() == Replacement.Kind.FOREIGN && hasRunBefore(part);
+        return part.kind() == StageKind.SINK && target(part).kind() == Replacement.Kind.FOREIGN && hasRunBefore(part) && !Recipient.isRecipient(part, review);
     }
 
     // ---------------------------------------------------------------- the result
@@ -419,6 +419,12 @@ final class RecalculationPlan {
     /** Returns the parts that start again, in the order of the pipeline. */
     List<Part> parts() {
         return review.parts.stream().filter(restarted::contains).toList();
+    }
+
+    Effects effects() {
+        Effects known = effects;
+        effects = known != null ? known : new Effects(review, renewed);
+        return effects;
     }
 
     /** Returns the topics that are deleted and created again. */
@@ -468,7 +474,7 @@ final class RecalculationPlan {
                 new Step(
                         replacesTarget(part) ? "replace" : "continue",
                         part.name(),
-                        target(part).text());
+                        effects().skips(part) ? "gets no results of the input that has been processed" : target(part).text());
         };
     }
 }

@@ -26,26 +26,30 @@ public final class Refusals {
      * @param reread the sources that the user has to name
      */
     public static String answers(List<String> reread, List<Obstacle> obstacles) {
+        return answers(reread, obstacles, false);
+    }
+
+    static String answers(List<String> reread, List<Obstacle> obstacles, boolean isService) {
         String accept = "To keep the present results, use " + Remedy.ACCEPT;
         if (!obstacles.stream().allMatch(Obstacle::canBeAllowed)) {
             return accept;
         }
         List<String> names = obstacles.stream().map(Obstacle::name).distinct().toList();
-        Remedy command = reread.isEmpty() && names.isEmpty() ? Remedy.RECALCULATE : Remedy.recalculate(reread, names);
+        Remedy command = Remedy.recalculate(reread, names, isService);
         return (names.isEmpty() ? "To calculate the results again, use " : "To recalculate anyway, use ") + command
                 + ". " + accept;
     }
 
     /** Refuses a start that cannot continue with the present results. */
-    static PipelineException blocked(Review review) {
+    static PipelineException blocked(Review review, boolean isService) {
         List<Difference> blocking = review.differences(cause -> cause.kind() == Difference.Kind.BLOCKED);
         String remedy = review.has(cause -> cause == Cause.UNFINISHED)
-                ? "Finish it with " + Remedy.RECALCULATE
+                ? "Finish it with " + Remedy.recalculate(isService)
                 : answers(
                         review.editedFeeds().stream()
                                 .map(part -> part.stage().id())
                                 .toList(),
-                        List.of());
+                        List.of(), isService);
         return new PipelineException(
                 PipelineException.Reason.CONFLICT, "the pipeline cannot continue:\n" + reasons(blocking) + remedy);
     }

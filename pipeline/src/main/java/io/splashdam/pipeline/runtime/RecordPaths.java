@@ -210,13 +210,6 @@ final class RecordPaths {
         return passed(byTopic).stream().anyMatch(step -> step.mayJoin() && affected.contains(step));
     }
 
-    /** Returns true if an application joins other records with a table that depends on a topic, and that is not global. */
-    boolean isLookedUpBy(String table, PipelineApplication app) {
-        Set<Step> passed = passed(table);
-        return affected(table).stream()
-                .anyMatch(step -> step.app.equals(app) && step.mayJoin() && !passed.contains(step));
-    }
-
     /**
      * Returns true if a new row of a table can change only the results of the events that found no row. That is not so if the
      * rows are aggregated or joined before they are looked up, or if a processor of the user may read them.
