@@ -96,6 +96,7 @@ public final class LimitedRun {
      * @param isDoneElsewhere returns true if another instance has lifted its limit
      */
     public void process(boolean closesWindows, BooleanSupplier isDoneElsewhere) throws InterruptedException {
+        new ReplayOrder(parts, new LoadPlan(parts, false), instance, apps).onRowsLoaded();
         drain(List.of(), false, isDoneElsewhere);
         if (closesWindows
                 && apps.stream()
@@ -130,6 +131,8 @@ public final class LimitedRun {
 
     /** Lets the applications see the rest of their input. */
     public void lift() {
+        // The start may yet add a boundary before the records behind the limit.
+        apps.forEach(app -> ReplayOrder.timesOf(app).await());
         instance.limit().lift();
     }
 }

@@ -31,7 +31,7 @@ final class LookupInputs {
         this.paths = plan.paths;
         Set<String> timedTables = new TreeSet<>();
         for (String topic : parts.readers().keySet()) {
-            if (parts.applications().stream().noneMatch(app -> paths.isLookedUpBy(topic, app))) {
+            if (!paths.isLookedUp(topic)) {
                 continue;
             }
             if (plan.rows.contains(topic)) {

@@ -67,7 +67,7 @@ final class PipelineLoad {
     static void run(PipelineParts parts, PipelineInstance instance, PipelineRun run, boolean isEnding)
             throws InterruptedException {
         LoadPlan plan = new LoadPlan(parts, isEnding, interruptedTopics(parts, instance.logClient()));
-        var order = new ReplayOrder(parts, plan, instance);
+        var order = new ReplayOrder(parts, plan, instance, instance.apps());
         if (plan.awaited().isEmpty()) {
             order.onRowsLoaded();
         } else {
@@ -86,7 +86,8 @@ final class PipelineLoad {
                 .filter(topic -> !plan.ofPlugins.contains(topic))
                 .collect(Collectors.toSet());
         if (!own.isEmpty()) {
-            new PipelineLoad(parts, instance, run, plan, isEnding).copy(own);
+            var order = new ReplayOrder(parts, plan, instance, List.of());
+            new PipelineLoad(parts, instance, run, plan, order, isEnding).copy(own);
         }
     }
 

@@ -224,6 +224,12 @@ final class RecordPaths {
         return !isLookedUp || (isPlain && !hasProcessor);
     }
 
+    /** Returns true if other records are joined with a table that depends on a topic, and that is not global. */
+    boolean isLookedUp(String table) {
+        Set<Step> passed = passed(table);
+        return affected(table).stream().anyMatch(step -> step.mayJoin() && !passed.contains(step));
+    }
+
     /** Returns true if a topic affects a join in an application that does not read the topic. */
     boolean isJoinedByAnotherApplication(String topic) {
         return affected(topic).stream().anyMatch(step -> step.mayJoin() && !isReadByTasks(topic, step.app));

@@ -47,6 +47,7 @@ final class ReplayOrder {
     private final LogClient logClient;
     private final RunBoundaries boundaries;
     private final List<KafkaStreams> apps;
+    private final List<KafkaStreams> running;
     private final List<Input> rows;
     private final List<Input> events;
     private final List<Input> inputs;
@@ -57,7 +58,9 @@ final class ReplayOrder {
     private List<InputHistory> histories = List.of();
     private boolean isApplied;
 
-    ReplayOrder(PipelineParts parts, LoadPlan plan, PipelineInstance instance) {
+    /** @param running the applications that get the times, and then fetch records */
+    ReplayOrder(PipelineParts parts, LoadPlan plan, PipelineInstance instance, List<KafkaStreams> running) {
+        this.running = running;
         this.parts = parts;
         this.plan = plan;
         this.lookups = new LookupInputs(parts, plan);
@@ -104,14 +107,19 @@ final class ReplayOrder {
         }
         // Otherwise the start itself lets the applications process the rows first.
         isApplied = lookups.isChained || (hasNewRows && hasNewEvents) || inputs.stream().anyMatch(this::isReadAgain);
-        if (lookups.needsEventTimes && histories.stream().anyMatch(InputHistory::isReplaying) && hasLiveRows()) {
-            log.warn(
-                    "The replay orders {} by event time, because a table with event times needs that. An event can therefore miss a row of {}"
-                            + " that arrived after the event's time. Give the table with event times a versioned store",
-                    lookups.events,
-                    lookups.rows);
-        }
+        warnOfLostOrder();
         publish();
+    }
+
+    private void warnOfLostOrder() {
+        String risk = "The replay orders {} by event time, because {}. A backdated event can miss a row of {} that arrived after the event's time."
+                + " For exact joins, give all these tables event times and versioned stores";
+        if (lookups.needsEventTimes && histories.stream().anyMatch(InputHistory::isReplaying) && hasLiveRows()) {
+            log.warn(risk, lookups.events, "a table with event times needs that", lookups.rows);
+        } else if (events.stream().anyMatch(this::isWrittenAgain)
+                && rows.stream().anyMatch(input -> !boundaries.of(input).isEmpty())) {
+            log.warn(risk, lookups.events, "events are read again from their origin", lookups.rows);
+        }
     }
 
     /** Called when the existing input is in the log. Later events meet the rows that were written before them. */
@@ -146,8 +154,8 @@ final class ReplayOrder {
     private void publish() {
         boundaries.write();
         var ranges = boundaries.ranges(isApplied ? inputs : List.of());
-        for (int i = 0; i < apps.size(); i++) {
-            timesOf(apps.get(i)).set(isByTime(parts.applications().get(i)) ? ranges : Map.of());
+        for (KafkaStreams app : running) {
+            timesOf(app).set(isByTime(parts.applications().get(apps.indexOf(app))) ? ranges : Map.of());
         }
     }
 
