@@ -48,17 +48,19 @@ final class PipelineLoad {
     private final LoadPlan plan;
     private final ConnectorHold hold;
     private final RowTimes times;
+    private final ReplayOrder order;
     private final TableWait tables;
 
     private PipelineLoad(
-            PipelineParts parts, PipelineInstance instance, PipelineRun run, LoadPlan plan, boolean isEnding) {
+            PipelineParts parts, PipelineInstance instance, PipelineRun run, LoadPlan plan, ReplayOrder order, boolean isEnding) {
         this.parts = parts;
         this.instance = instance;
         this.run = run;
         this.isEnding = isEnding;
         this.plan = plan;
         this.hold = instance.connectors().unwrap(ConnectorHold.class);
-        this.times = new RowTimes(parts, plan, instance.logClient());
+        this.order = order;
+        this.times = new RowTimes(parts, plan, instance.logClient(), order::onLaterRows);
         this.tables = new TableWait(parts.applications(), instance.apps(), plan, run);
     }
 
@@ -66,9 +68,13 @@ final class PipelineLoad {
     static void run(PipelineParts parts, PipelineInstance instance, PipelineRun run, boolean isEnding)
             throws InterruptedException {
         LoadPlan plan = new LoadPlan(parts, isEnding, interruptedTopics(parts, instance.logClient()));
-        if (!plan.awaited().isEmpty()) {
-            new PipelineLoad(parts, instance, run, plan, isEnding).run();
+        var order = new ReplayOrder(parts, plan, instance, instance.apps());
+        if (plan.awaited().isEmpty()) {
+            order.onRowsLoaded();
+        } else {
+            new PipelineLoad(parts, instance, run, plan, order, isEnding).run();
         }
+        order.onLoaded(isEnding);
     }
 
     /** Lets the sources of some topics copy their existing data. The applications stay paused. */
@@ -81,7 +87,8 @@ final class PipelineLoad {
                 .filter(topic -> !plan.ofPlugins.contains(topic))
                 .collect(Collectors.toSet());
         if (!own.isEmpty()) {
-            new PipelineLoad(parts, instance, run, plan, isEnding).copy(own);
+            var order = new ReplayOrder(parts, plan, instance, List.of());
+            new PipelineLoad(parts, instance, run, plan, order, isEnding).copy(own);
         }
     }
 
@@ -118,6 +125,7 @@ final class PipelineLoad {
 
     private void run() throws InterruptedException {
         copy(plan.rows);
+        order.onRowsLoaded();
         if (plan.events.isEmpty()) {
             processRows(topic -> plan.hasOldEvents() && !times.precedesAll(topic));
             return;
