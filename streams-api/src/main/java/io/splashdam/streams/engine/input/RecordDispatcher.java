@@ -211,6 +211,9 @@ public final class RecordDispatcher {
      * be read for now. Must be called before each poll.
      */
     public Set<TopicPartition> prepareRead() {
+        if (context.awaitsReplayTimes()) {
+            return Set.copyOf(queues.keySet());
+        }
         scanner.followLoads();
         refresh();
         awaited.clear();
@@ -279,6 +282,7 @@ public final class RecordDispatcher {
         advances++;
         if (!context.arrivals().isEmpty()) {
             queues.values().forEach(RecordQueue::reportQueued);
+            queues.values().forEach(RecordQueue::followLimit);
         }
         context.arrivals().forEach(each -> each.onWallClock(context.nowMs()));
         if (!context.isStopped()) {
