@@ -66,8 +66,7 @@ final class Origins {
     /** The files that the last run has read, and that have not changed since. */
     private final Set<String> readFiles = new TreeSet<>();
 
-    /** The hour of the last order before the latest change of a shop. */
-    private final Map<String, Long> changedAtHour = new HashMap<>();
+    
 
     private long hourOfLastNight;
 
@@ -133,7 +132,6 @@ final class Origins {
         if (city != null || shops != Shops.FEED) {
             ledger.changeShop(id, city, night);
         }
-        changedAtHour.put(id, hour);
         if (isNew && random.nextBoolean()) {
             diary.add("backdated order of " + id);
             append(newFile(), id, random.nextLong(hourOfLastNight + 1));
@@ -197,8 +195,7 @@ final class Origins {
         diary.add("add " + count + " orders to " + file);
         for (int i = 0; i < count; i++) {
             hour += random.nextInt(4);
-            // Only a mirror promises anything for the orders of a shop that is added later.
-            append(file, shops == Shops.MIRROR ? "s" + random.nextInt(1, nextShop + 1) : knownShop(), hour);
+            append(file, "s" + random.nextInt(1, nextShop + 1), hour);
         }
         return count;
     }
@@ -212,13 +209,11 @@ final class Origins {
         input.add(file, shop, atHour, random.nextInt(100, 1000));
     }
 
-    /** A replay joins by time, so the shop of a late order must not have changed since. */
+    
     private boolean addLateOrder() throws IOException {
         String shop = knownShop();
         long atHour = hourOfLastNight - random.nextInt(50);
-        if (shops != Shops.MIRROR && atHour <= changedAtHour.getOrDefault(shop, -1L)) {
-            return false;
-        }
+        
         diary.add("late order of " + shop);
         append(newFile(), shop, atHour);
         return true;
@@ -311,6 +306,8 @@ final class Origins {
         }
         action.execute();
         input.files.putAll(files);
+        // A file that is restored and renamed at once is a new file.
+        readFiles.clear();
         for (String file : files.keySet()) {
             input.write(file);
         }
@@ -320,7 +317,7 @@ final class Origins {
     void onOrdersReread() throws SQLException {
         for (List<Line> lines : input.files.values()) {
             for (Line line : lines) {
-                ledger.correct(line);
+                ledger.correct(line, night);
             }
         }
     }

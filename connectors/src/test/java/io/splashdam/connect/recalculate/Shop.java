@@ -37,6 +37,8 @@ record Shop(int factor, int largeCents, int windowHours, boolean isSplit, String
 
     record Sale(String id, String city, long cents) {}
 
+    record Alert(String order) {}
+
     record Row(long start, String city, long cents) {}
 
     Shop withFactor(int other) {

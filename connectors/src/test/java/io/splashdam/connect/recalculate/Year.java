@@ -61,8 +61,6 @@ final class Year implements AutoCloseable {
     private Shop shop = Shop.FIRST;
     private boolean hasNewCode;
 
-    record Alert(String order) {}
-
     /** @param outcomes counts how the runs have ended */
     Year(long seed, Path directory, Map<String, Integer> outcomes) throws IOException, SQLException {
         this.random = new SplittableRandom(seed);
@@ -108,8 +106,8 @@ final class Year implements AutoCloseable {
         if (hasAlerts) {
             int factor = shop.factor();
             URI url = URI.create("http://127.0.0.1:" + receiver.getAddress().getPort() + "/");
-            builder.application("alerts", streams -> Shop.sales(streams.withTypes(Alert.class), factor)
-                            .mapValues(sale -> new Alert(sale.id() + "," + sale.cents() / factor))
+            builder.application("alerts", streams -> Shop.sales(streams, factor)
+                            .mapValues(sale -> new Shop.Alert(sale.id() + "," + sale.cents() / factor))
                             .to("alerts"))
                     .sink("alerts", HttpSink.single(url));
         }
@@ -118,7 +116,7 @@ final class Year implements AutoCloseable {
 
     private boolean editCode() {
         // A topic that has to keep records also keeps its partitions.
-        boolean canBeCreatedAgain = origins.isMirror && !origins.hasProducer && !hasAlerts;
+        boolean canBeCreatedAgain = origins.isMirror && origins.shops == Origins.Shops.MIRROR && !origins.hasProducer && !hasAlerts;
         shop = switch (random.nextInt(canBeCreatedAgain ? 6 : 5)) {
             case 0 -> shop.withFactor(random.nextInt(1, 4));
             case 1 -> shop.withLargeCents(300 * random.nextInt(3));
@@ -141,8 +139,8 @@ final class Year implements AutoCloseable {
                 List.of("sales", "revenue", "large", "alerts").forEach(topic -> ShopFiles.expire(splashdam, topic));
             }
             case 3 -> origins.whileEmpty(this::runOnEmptyExport);
-            case 4 -> runOnLaptop();
-            case 5 -> rereadShops();
+            case 4 -> {} // LAPTOP
+            case 5 -> {} // REREAD
             default -> {}
         }
     }

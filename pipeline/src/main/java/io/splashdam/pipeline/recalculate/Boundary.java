@@ -1,6 +1,5 @@
 package io.splashdam.pipeline.recalculate;
 
-import io.splashdam.pipeline.reread.TopicRewrite;
 import io.splashdam.pipeline.provenance.ProvenanceLog;
 import java.util.Collection;
 import java.util.List;
@@ -36,21 +35,6 @@ record Boundary(
     /** Returns the boundary that the applications have yet to reach. */
     static Optional<Boundary> read(ProvenanceLog log) {
         return log.note(NOTE, Boundary.class);
-    }
-
-    /** Lets a rewrite of an input topic read and move the stored boundary. */
-    static TopicRewrite.Processed in(String topic, ProvenanceLog log) {
-        return new TopicRewrite.Processed() {
-            @Override
-            public List<Long> offsets() {
-                return read(log).flatMap(boundary -> boundary.of(topic)).orElse(List.of());
-            }
-
-            @Override
-            public void moveTo(List<Long> offsets) {
-                read(log).ifPresent(boundary -> boundary.with(topic, offsets).write(log));
-            }
-        };
     }
 
     static void delete(ProvenanceLog log) {

@@ -246,8 +246,9 @@ final class RecalculationPlan {
         for (String topic : renewed) {
             if (isInput(topic)
                     && review.writersOf(topic).noneMatch(this::emptiesItsTopics)
-                    && (!checked.replacesAll(topic) || effects().hasBoundaryIn(topic))) {
+                    && (!checked.replacesAll(topic) || needsItsOrder(topic))) {
                 rewritten.add(topic);
+                checkExpiredMirror(topic);
                 checked.obstacleToRewriting(topic).ifPresent(obstacles::add);
             }
         }
@@ -261,6 +262,18 @@ final class RecalculationPlan {
     /** Returns true for a source that starts again, and whose origin cannot be compared with its topics, such as a plugin. */
     private boolean emptiesItsTopics(Part source) {
         return restarted.contains(source) && review.input(source).isEmpty();
+    }
+
+    /** Returns true if it matters when the records of a topic arrived: for the rows that they met, or for the results that were sent. */
+    private boolean needsItsOrder(String topic) {
+        return effects().hasBoundaryIn(topic)
+                || review.loadPlan.lookedUpBy(topic).stream().anyMatch(rows -> !review.canBeWrittenAgain(rows));
+    }
+
+    private void checkExpiredMirror(String topic) {
+        if (review.canBeWrittenAgain(topic) && new History(review.topic(topic)).hasExpired()) {
+            addObstacle("topic." + topic, "its expired records would arrive again, as if they were new");
+        }
     }
 
     /** Returns true if a topic exists, and only sources write it. */

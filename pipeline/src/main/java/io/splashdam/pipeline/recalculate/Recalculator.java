@@ -77,7 +77,7 @@ final class Recalculator {
             stopped.fence();
         }
         for (String topic : plan.rewritten()) {
-            plan.rereads().rewrite(topic, Boundary.in(topic, plan.review.provenanceLog), pause);
+            plan.rereads().rewrite(topic, pause);
         }
     }
 

@@ -65,9 +65,13 @@ final class Rereads {
         return comparison == null ? review.input(source).orElseThrow().input() : comparison.describe();
     }
 
-    void rewrite(String topic, TopicRewrite.Processed processed, TopicRewrite.Pause pause) throws InterruptedException {
-        new TopicRewrite(review.topic(topic), comparisonsOf(topic), review.loadPlan.marksOfFirstLoad(topic), pause)
-                .run(processed);
+    void rewrite(String topic, TopicRewrite.Pause pause) throws InterruptedException {
+        new TopicRewrite(
+                        review.topic(topic),
+                        comparisonsOf(topic),
+                        review.loadPlan.marksOfFirstLoad(topic),
+                        new TopicBookmarks(review, topic))
+                .run(pause);
     }
 
     private List<OriginComparison> comparisonsOf(String topic) {

@@ -57,7 +57,7 @@ public final class OriginComparison {
     }
 
     private void onPresent(SourceRecord record) {
-        present.add(RecordBag.hash(record.key(), record.value()));
+        present.add(RecordBag.hash(record));
         if (review.kind() == InputReview.Kind.KEYED_FEED) {
             presentKeys.add(keyOf(record));
         }
@@ -70,7 +70,7 @@ public final class OriginComparison {
             rows.remove(keyOf(record));
         } else {
             replaced++;
-            gone += present.take(RecordBag.hash(record.key(), record.value())) ? 0 : 1;
+            gone += present.take(RecordBag.hash(record)) < 0 ? 1 : 0;
             if (isTable) {
                 rows.add(keyOf(record));
             }

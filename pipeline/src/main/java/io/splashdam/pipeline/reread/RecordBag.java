@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.reread;
 
+import io.splashdam.pipeline.SourceRecord;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.zip.CRC32;
@@ -18,6 +19,10 @@ final class RecordBag {
 
     /** The indexes of the hashes that have been taken. */
     private final BitSet taken = new BitSet();
+
+    static long hash(SourceRecord record) {
+        return hash(record.key(), record.value());
+    }
 
     /** Returns a hash of a key and a value. */
     static long hash(byte @Nullable [] key, byte @Nullable [] value) {
@@ -50,14 +55,19 @@ final class RecordBag {
         return index < size && hashes[index] == hash;
     }
 
-    /** Removes one occurrence of a hash. Returns false if none is left. */
-    boolean take(long hash) {
+    /** Removes one occurrence of a hash. Returns its index, which is less than {@link #size}, or -1 if none is left. */
+    int take(long hash) {
         int index = taken.nextClearBit(firstIndexOf(hash));
-        boolean isFound = index < size && hashes[index] == hash;
-        if (isFound) {
-            taken.set(index);
+        if (index >= size || hashes[index] != hash) {
+            return -1;
         }
-        return isFound;
+        taken.set(index);
+        return index;
+    }
+
+    /** Undoes all calls of {@link #take}. */
+    void putBack() {
+        taken.clear();
     }
 
     /** Returns the number of hashes that have been added. */

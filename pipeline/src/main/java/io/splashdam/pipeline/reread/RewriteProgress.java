@@ -1,7 +1,7 @@
 package io.splashdam.pipeline.reread;
 
 import java.util.List;
-
+import java.util.Map;
 /**
  * Records how far a {@link TopicRewrite} has come. It is stored as JSON, so the names are part of the format. Each list has an
  * offset for each partition. Immutable.
@@ -9,47 +9,53 @@ import java.util.List;
  * @param start where the history begins
  * @param ends where the records end that the step copies, and where their copies begin
  * @param next the next record to copy
- * @param processed the end of the records whose results had been sent before the rewrite; empty if that does not matter
- * @param processedStart where the history began before the rewrite
+ * @param before what was true when the rewrite began
  */
-record RewriteProgress(
-        Step step,
-        List<Long> start,
-        List<Long> ends,
-        List<Long> next,
-        List<Long> processedStart,
-        List<Long> processed) {
+record RewriteProgress(Step step, List<Long> start, List<Long> ends, List<Long> next, Before before) {
 
     /** Names the steps in their order. */
     enum Step {
-        /** The records that stay are copied to the end of the topic. */
-        KEEP,
+        /** The history is copied to the end of the topic, and each copy says whether the new reading replaces it. */
+        MARK,
         /** The sources append their new reading. */
         READ,
-        /** The records that have to come first are copied to the end. */
-        SORT_FIRST,
-        /** All other records are copied behind them. */
-        SORT_REST,
-        /** The records before the start are deleted. */
-        DELETE,
+        /** The first part of the new history is appended. */
+        COPY_FIRST,
+        /** Its other records are appended. */
+        COPY_REST,
+        /** The bookmarks are moved, and the records before the start are deleted. */
+        SWITCH,
         DONE
+    }
+
+    /**
+     * Describes the topic before the rewrite.
+     *
+     * @param ends the end of its history
+     * @param bookmarks the offsets that others have stored, by their names
+     */
+    record Before(List<Long> ends, Map<String, List<Long>> bookmarks) {}
+
+    /** Returns the progress of a rewrite that has yet to copy anything. */
+    static RewriteProgress beginning(List<Long> start, Before before) {
+        return new RewriteProgress(Step.READ, start, start, start, before);
     }
 
     /** Returns the progress at the beginning of a step that copies the history up to some offsets. */
     RewriteProgress copying(Step nextStep, List<Long> upTo) {
-        return new RewriteProgress(nextStep, start, upTo, start, processedStart, processed);
+        return new RewriteProgress(nextStep, start, upTo, start, before);
     }
 
     RewriteProgress withNext(List<Long> offsets) {
-        return new RewriteProgress(step, start, ends, List.copyOf(offsets), processedStart, processed);
+        return new RewriteProgress(step, start, ends, List.copyOf(offsets), before);
     }
 
     /** Returns the progress at the beginning of a step, after the copies have become the history. */
     RewriteProgress afterCopy(Step nextStep) {
-        return new RewriteProgress(nextStep, ends, ends, ends, processedStart, processed);
+        return new RewriteProgress(nextStep, ends, ends, ends, before);
     }
 
-    RewriteProgress withProcessed(List<Long> from, List<Long> upTo) {
-        return new RewriteProgress(step, start, ends, next, from, upTo);
+    RewriteProgress done() {
+        return new RewriteProgress(Step.DONE, start, start, start, new Before(List.of(), Map.of()));
     }
 }

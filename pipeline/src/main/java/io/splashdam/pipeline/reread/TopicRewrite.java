@@ -1,49 +1,52 @@
 package io.splashdam.pipeline.reread;
 
-import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.ConnectRunner;
-import io.splashdam.pipeline.ConnectorState;
-import io.splashdam.pipeline.ConnectorStatus;
-import io.splashdam.pipeline.PipelineException;
-import io.splashdam.pipeline.SourceConnector;
-import io.splashdam.pipeline.SourceRecord;
-import io.splashdam.pipeline.definition.ConnectorDefinition;
-import io.splashdam.pipeline.reread.RewriteProgress.Step;
-import io.splashdam.pipeline.reset.Cluster;
-import io.splashdam.pipeline.task.ConnectorFailures;
-import io.splashdam.pipeline.task.ConnectorHold;
-import io.splashdam.pipeline.task.SourceOffsets;
-import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.log.OutputTransaction;
-import io.splashdam.streams.engine.operator.Row;
-import io.splashdam.streams.engine.plan.ProcessingGuarantee;
-import io.splashdam.streams.engine.time.LoadHeader;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import io.splashdam.pipeline.ConnectRunner;
+import io.splashdam.pipeline.definition.ConnectorDefinition;
+import io.splashdam.pipeline.task.ConnectorFailures;
+import io.splashdam.pipeline.task.ConnectorHold;
+import io.splashdam.pipeline.ConnectorState;
+import io.splashdam.pipeline.ConnectorStatus;
+import io.splashdam.streams.engine.time.CopyHeader;
 import org.apache.kafka.common.header.Header;
+import java.io.IOException;
+import java.util.stream.IntStream;
+import java.util.List;
+import io.splashdam.streams.engine.time.LoadHeader;
+import io.splashdam.streams.engine.log.LogClient;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.Optional;
+import io.splashdam.streams.engine.log.OutputTransaction;
+import io.splashdam.pipeline.PipelineException;
+import java.util.function.Predicate;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.pipeline.SourceConnector;
+import io.splashdam.pipeline.task.SourceOffsets;
+import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.broker.cluster.TopicPartition;
+import java.io.UncheckedIOException;
+import io.splashdam.pipeline.reread.RewriteProgress.Before;
+import io.splashdam.pipeline.reread.RewriteProgress.Step;
 
 /**
- * Replaces the records of some sources in a topic that has to keep others. The topic is never deleted, so producers may continue.
- * Each step appends a new version of the history, and only the last one deletes the earlier versions. It can be repeated after a
- * failure, because the progress is committed together with the copies. Used by one thread.
+ * Replaces the records of some sources in a topic whose history has to stay. The topic is never deleted, so producers may continue.
+ * Each step appends to it, and only the last one deletes the earlier versions of the history. It can be repeated after a failure,
+ * because the progress is committed together with the copies. Used by one thread.
  *
  * <pre>
- *   | old history | kept records, new reading | sorted copy |
- *     deleted       deleted, if it is sorted    only if the order matters
+ *   | old history | marked copy | new reading | new history |
+ *   └────────────── deleted at the end ───────┘
  * </pre>
  *
- * The order matters in two cases. The new rows of a joined table have to precede its later changes. And if a sink must not
- * receive results again, the records that had been processed have to precede all others.
+ * An event that the origin still has keeps its place and its timestamp, so that a replay joins it with the same rows, and does not
+ * send its results again. New and corrected events follow all others. The present rows of a joined table precede all other rows.
  */
 public final class TopicRewrite {
 
@@ -52,86 +55,88 @@ public final class TopicRewrite {
     private static final long MAX_COMMIT_BYTES = 4 << 20;
 
     private final InputTopic topic;
-    private final Cluster cluster;
     private final LogClient logClient;
     private final List<OriginComparison> sources;
     private final Optional<List<Header>> rowMarks;
-    private final Pause pause;
-
-    /** Says up to which offsets a topic had been processed, if a sink must not receive the results of these records again. */
-    public interface Processed {
-
-        /** Returns an offset for each partition, or none if there is no such sink. */
-        List<Long> offsets();
-
-        void moveTo(List<Long> offsets);
-    }
+    private final Bookmarks bookmarks;
 
     /** Waits for a moment, and throws if the pipeline has been stopped. */
     public interface Pause {
         void pause() throws InterruptedException;
     }
 
+    /** Decides about a record of the history. It is called once for each, in the order of each partition. */
+    private interface Selection {
+
+        /** Returns the headers of the record's copy, or null to leave it out. */
+        @Nullable
+        List<Header> headersOf(long offset, SourceRecord record);
+    }
+
     /** @param rowMarks the headers with which rows precede all events; absent unless events look up the records of the topic */
     public TopicRewrite(
-            InputTopic topic, List<OriginComparison> sources, Optional<List<Header>> rowMarks, Pause pause) {
+            InputTopic topic, List<OriginComparison> sources, Optional<List<Header>> rowMarks, Bookmarks bookmarks) {
         this.topic = topic;
-        this.cluster = topic.cluster();
-        this.logClient = cluster.logClient();
+        this.logClient = topic.cluster().logClient();
         this.sources = sources;
         this.rowMarks = rowMarks;
-        this.pause = pause;
+        this.bookmarks = bookmarks;
     }
 
     /** Rewrites the topic. Its readers and sources must be stopped. */
-    public void run(Processed processed) throws InterruptedException {
-        log.info("Topic {} keeps some of its records, while its sources read their input again", topic.name());
+    public void run(Pause pause) throws InterruptedException {
+        log.info("Topic {} keeps its history, while its sources read their input again", topic.name());
         try (OutputTransaction transaction =
                 logClient.transaction(topic.pipelineId(), "rewrite", ProcessingGuarantee.EXACTLY_ONCE)) {
             transaction.open();
-            Optional<RewriteProgress> stored = topic.progress();
-            RewriteProgress progress = stored.isPresent()
-                    ? completeCopies(stored.get(), processed, transaction)
-                    : new RewriteProgress(Step.DONE, beginning(), List.of(), List.of(), List.of(), List.of());
-            if (progress.step() == Step.DONE) {
-                progress = progress.withProcessed(progress.start(), processed.offsets());
-            }
-            progress = keep(store(progress.copying(Step.KEEP, ends())), transaction);
-            sources.forEach(each -> SourceOffsets.restart(
-                    logClient, topic.pipelineId(), each.source().name(), each.offsets()));
-            if (rowMarks.isEmpty() && progress.processed().isEmpty()) {
-                // The next run reads the sources.
-                delete(store(progress.afterCopy(Step.DELETE)));
-                return;
-            }
-            readSources();
-            delete(sort(store(progress.copying(Step.SORT_FIRST, ends())), processed, transaction));
+            RewriteProgress progress = topic.progress()
+                    .map(stored -> completeCopies(stored, transaction))
+                    .orElseGet(() -> beginning(Collections.nCopies(ends().size(), 0L)));
+            progress = mark(store(progress.copying(Step.MARK, ends())), transaction);
+            readSources(pause);
+            switchOver(merge(store(progress.copying(Step.COPY_FIRST, ends())), transaction));
         }
     }
 
+    private RewriteProgress beginning(List<Long> start) {
+        return RewriteProgress.beginning(start, new Before(ends(), bookmarks.read()));
+    }
+
     /** The origins may have changed since an interrupted attempt, so the rewrite begins again when the history is whole. */
-    private RewriteProgress completeCopies(
-            RewriteProgress progress, Processed processed, OutputTransaction transaction) {
+    private RewriteProgress completeCopies(RewriteProgress progress, OutputTransaction transaction) {
         return switch (progress.step()) {
-            case KEEP -> keep(progress, transaction);
-            case SORT_FIRST, SORT_REST -> delete(sort(progress, processed, transaction));
-            case DELETE -> delete(progress);
-            case READ, DONE -> progress;
+            case MARK -> mark(progress, transaction);
+            case READ -> progress;
+            case COPY_FIRST, COPY_REST -> beginning(switchOver(merge(progress, transaction)).start());
+            case SWITCH -> beginning(switchOver(progress).start());
+            case DONE -> beginning(progress.start());
         };
     }
 
-    private RewriteProgress keep(RewriteProgress progress, OutputTransaction transaction) {
-        copy(progress, record -> sources.stream().noneMatch(each -> each.isReplaced(record)), transaction);
+    /** Records which records are replaced. The sources can no longer say that when they have begun their new reading. */
+    private RewriteProgress mark(RewriteProgress progress, OutputTransaction transaction) {
+        copy(progress, transaction, (offset, record) -> {
+            boolean isReplaced = sources.stream().anyMatch(each -> each.isReplaced(record));
+            CopyHeader header = offset < progress.before().ends().get(record.partition())
+                    ? new CopyHeader(offset, isReplaced)
+                    : CopyHeader.of(record.headers());
+            if (header == null) {
+                // The record is from a producer, or from the reading of an interrupted attempt.
+                return isReplaced ? null : CopyHeader.remove(record.headers());
+            }
+            return new CopyHeader(header.formerOffset(), header.isReplaced() || isReplaced).addTo(record.headers());
+        });
         return store(progress.afterCopy(Step.READ));
     }
 
-    private void readSources() throws InterruptedException {
+    private void readSources(Pause pause) throws InterruptedException {
         try (ConnectRunner runner = new ConnectRunner(topic.pipelineId(), logClient)) {
             runner.unwrap(ConnectorFailures.class).leaveToCaller();
             ConnectorHold hold = runner.unwrap(ConnectorHold.class);
             hold.hold();
             for (OriginComparison each : sources) {
                 ConnectorDefinition source = each.source();
+                SourceOffsets.restart(logClient, topic.pipelineId(), source.name(), each.offsets());
                 SourceConnector once = Objects.requireNonNull(source.source()).once();
                 runner.source(source.name(), topic.name(), once, source.settings());
                 rowMarks.ifPresent(marks -> hold.markWith(source.name(), () -> marks));
@@ -150,53 +155,99 @@ public final class TopicRewrite {
         }
     }
 
-    private RewriteProgress sort(RewriteProgress begun, Processed processed, OutputTransaction transaction) {
+    /** Appends the new history in two parts. */
+    private RewriteProgress merge(RewriteProgress begun, OutputTransaction transaction) {
         RewriteProgress progress = begun;
-        if (progress.step() == Step.SORT_FIRST) {
-            copy(progress, comesFirst(progress), transaction);
-            moveBoundary(progress, processed, rowMarks.isEmpty());
-            progress = store(progress.copying(Step.SORT_REST, progress.ends()));
+        if (progress.step() == Step.COPY_FIRST) {
+            if (rowMarks.isPresent()) {
+                copy(progress, transaction, (offset, row) -> isFirstRow(row) ? asFirstRow(row) : null);
+            } else {
+                copyOldEvents(progress, transaction);
+            }
+            progress = store(progress.copying(Step.COPY_REST, progress.ends()));
         }
-        copy(progress, comesFirst(progress).negate(), transaction);
-        // Rows apply to all events, also to those that had been processed.
-        moveBoundary(progress, processed, rowMarks.isPresent());
-        return store(progress.afterCopy(Step.DELETE));
-    }
-
-    private void moveBoundary(RewriteProgress progress, Processed processed, boolean isHere) {
-        if (isHere && !progress.processed().isEmpty()) {
-            processed.moveTo(ends());
-        }
-    }
-
-    /** Returns a test that has to be called once for each record of the history, in the order of each partition. */
-    private Predicate<SourceRecord> comesFirst(RewriteProgress progress) {
         if (rowMarks.isPresent()) {
-            return row -> LoadHeader.timeMs(row.headers(), true) == LoadHeader.timeMs(rowMarks.get(), true);
+            copy(progress, transaction, (offset, row) -> isReplaced(row) || isFirstRow(row) ? null : unchanged(row));
+        } else {
+            copyNewEvents(progress, transaction);
         }
-        // Equal records are interchangeable, but each partition has to choose the same ones in each attempt.
-        List<RecordBag> byPartition =
-                Stream.generate(RecordBag::new).limit(progress.ends().size()).toList();
-        topic.read(
-                progress.processedStart(),
-                progress.processed(),
-                (offset, record) ->
-                        byPartition.get(record.partition()).add(RecordBag.hash(record.key(), record.value())));
-        return record -> byPartition.get(record.partition()).take(RecordBag.hash(record.key(), record.value()));
+        return store(progress.afterCopy(Step.SWITCH));
+    }
+
+    private boolean isFirstRow(SourceRecord row) {
+        return !isReplaced(row)
+                && LoadHeader.timeMs(row.headers(), true) == LoadHeader.timeMs(rowMarks.orElseThrow(), true);
+    }
+
+    /** Such a row precedes all bookmarks. */
+    private static List<Header> asFirstRow(SourceRecord row) {
+        return new CopyHeader(-1, false).addTo(row.headers());
+    }
+
+    /** A replaced event gets the headers of its new reading, by which its source knows it from now on. */
+    private void copyOldEvents(RewriteProgress progress, OutputTransaction transaction) {
+        RecordBag read = bagOf(progress, record -> !isCopy(record));
+        long[] positions = new long[read.size()];
+        try (HeaderFile headers = new HeaderFile()) {
+            topic.read(progress.start(), progress.ends(), (offset, record) -> {
+                if (!isCopy(record)) {
+                    positions[read.take(RecordBag.hash(record))] = headers.write(record.headers());
+                }
+            });
+            read.putBack();
+            copy(progress, transaction, (offset, record) -> {
+                CopyHeader header = CopyHeader.of(record.headers());
+                if (header == null || !header.isReplaced()) {
+                    return header == null ? null : record.headers();
+                }
+                int index = read.take(RecordBag.hash(record));
+                return index < 0 ? null : new CopyHeader(header.formerOffset(), false).addTo(headers.read(positions[index]));
+            });
+        } catch (IOException e) {
+            throw new UncheckedIOException("a temporary file cannot be used: " + e.getMessage(), e);
+        }
+    }
+
+    private void copyNewEvents(RewriteProgress progress, OutputTransaction transaction) {
+        RecordBag replaced = bagOf(progress, TopicRewrite::isReplaced);
+        copy(progress, transaction, (offset, record) ->
+                isCopy(record) || replaced.take(RecordBag.hash(record)) >= 0 ? null : unchanged(record));
+    }
+
+    private RecordBag bagOf(RewriteProgress progress, Predicate<SourceRecord> isSelected) {
+        RecordBag bag = new RecordBag();
+        topic.read(progress.start(), progress.ends(), (offset, record) -> {
+            if (isSelected.test(record)) {
+                bag.add(RecordBag.hash(record));
+            }
+        });
+        return bag;
+    }
+
+    private static boolean isCopy(SourceRecord record) {
+        return CopyHeader.of(record.headers()) != null;
+    }
+
+    private static boolean isReplaced(SourceRecord record) {
+        CopyHeader header = CopyHeader.of(record.headers());
+        return header != null && header.isReplaced();
+    }
+
+    private static List<Header> unchanged(SourceRecord record) {
+        return isCopy(record) ? record.headers() : CopyHeader.remove(record.headers());
     }
 
     /** Appends the selected records of the history, except those that an earlier attempt has appended. */
-    private void copy(RewriteProgress progress, Predicate<SourceRecord> isSelected, OutputTransaction transaction) {
+    private void copy(RewriteProgress progress, OutputTransaction transaction, Selection selection) {
         long maxBytes = Math.min(MAX_COMMIT_BYTES, logClient.maxTransactionBytes() / 2);
         List<Long> next = new ArrayList<>(progress.next());
         Row row = Row.reusable();
         topic.read(progress.start(), progress.ends(), (offset, record) -> {
-            if (isSelected.test(record) && offset >= next.get(record.partition())) {
+            List<Header> headers = selection.headersOf(offset, record);
+            if (headers != null && offset >= next.get(record.partition())) {
                 row.key().wrapBytes(record.key());
                 row.value().wrapBytes(record.value());
-                transaction
-                        .topic(topic.name())
-                        .append(record.partition(), row.reuse(record.timestampMs(), withoutLoad(record), null));
+                transaction.topic(topic.name()).append(record.partition(), row.reuse(record.timestampMs(), headers, null));
                 next.set(record.partition(), offset + 1);
                 if (transaction.bufferedBytes() >= maxBytes) {
                     commit(progress.withNext(next), transaction);
@@ -206,23 +257,18 @@ public final class TopicRewrite {
         commit(progress.withNext(next), transaction);
     }
 
-    /** The load that a record names is over, and its source may have forgotten it. */
-    private static List<Header> withoutLoad(SourceRecord record) {
-        List<Header> headers = record.headers();
-        return LoadHeader.load(headers) == null ? headers : headers.subList(1, headers.size());
-    }
-
     private void commit(RewriteProgress progress, OutputTransaction transaction) {
         topic.provenanceLog().put(topic.progressKey(), progress, transaction);
         transaction.commit();
     }
 
-    private RewriteProgress delete(RewriteProgress progress) {
+    private RewriteProgress switchOver(RewriteProgress progress) {
+        bookmarks.write(new MovedBookmarks(progress.before().bookmarks(), progress.start()).in(topic));
         Map<TopicPartition, Long> start = IntStream.range(0, progress.start().size())
                 .boxed()
                 .collect(Collectors.toMap(number -> new TopicPartition(topic.name(), number), progress.start()::get));
-        cluster.admin().deleteRecords(start);
-        return store(progress.afterCopy(Step.DONE));
+        topic.cluster().admin().deleteRecords(start);
+        return store(progress.done());
     }
 
     private RewriteProgress store(RewriteProgress progress) {
@@ -230,11 +276,7 @@ public final class TopicRewrite {
         return progress;
     }
 
-    private List<Long> beginning() {
-        return Collections.nCopies(logClient.partitionCount(topic.name()), 0L);
-    }
-
     private List<Long> ends() {
-        return cluster.ends(topic.name());
+        return topic.cluster().ends(topic.name());
     }
 }

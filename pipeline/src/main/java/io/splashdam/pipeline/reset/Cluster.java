@@ -134,6 +134,16 @@ public record Cluster(LogClient logClient) {
         write(ResetMarker.topicOf(id), 0, InputHistory.read(logClient, id).entries());
     }
 
+    /** Records how far an application had processed a topic whose records have got other offsets. */
+    public void setProcessed(String id, String topic, List<Long> offsets) {
+        Map<String, String> entries = new HashMap<>();
+        for (int number = 0; number < offsets.size(); number++) {
+            entries.putAll(InputHistory.entryOf(new TopicPartition(topic, number), offsets.get(number), logClient));
+        }
+        logClient.createTopicIfAbsent(ResetMarker.topicOf(id), 1, Map.of("cleanup.policy", "compact"));
+        write(ResetMarker.topicOf(id), 0, entries);
+    }
+
     /** Writes tombstones for the selected keys of a compacted topic. */
     void deleteKeys(String topic, Predicate<String> isSelected) {
         for (int partition = logClient.partitionCount(topic) - 1; partition >= 0; partition--) {

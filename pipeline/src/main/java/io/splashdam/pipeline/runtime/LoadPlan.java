@@ -138,6 +138,11 @@ public final class LoadPlan {
         return rows.contains(topic);
     }
 
+    /** Returns the inputs of the pipeline on which the tables depend that the records of a topic look up. */
+    public List<String> lookedUpBy(String topic) {
+        return paths.lookedUp(topic).stream().flatMap(Step::topics).toList();
+    }
+
     /** Returns true if a new row of a table can change only the results of the events that found no row. */
     public boolean isOnlyLookedUpByKey(String table) {
         return paths.isOnlyLookedUpByKey(table);

@@ -56,6 +56,11 @@ final class RecordPaths {
             return isGlobal ? ((SourceNode) node).topics() : List.of();
         }
 
+        /** Returns the topics of a source. */
+        Stream<String> topics() {
+            return node instanceof SourceNode source ? source.topics().stream() : Stream.empty();
+        }
+
         boolean readsTable() {
             return node instanceof SourceNode source && part.isReadAsTable(source);
         }

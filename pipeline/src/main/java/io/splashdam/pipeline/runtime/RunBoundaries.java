@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *   key: TAB "order" TAB topic TAB id TAB "live"           value: the same for the records that arrived after the last start
  * </pre>
  */
-final class RunBoundaries {
+public final class RunBoundaries {
     private static final String LIVE = "live";
 
     private final LogClient logClient;
@@ -59,6 +59,25 @@ final class RunBoundaries {
     RunBoundaries(LogClient logClient, String pipelineId) {
         this.logClient = logClient;
         this.pipelineId = pipelineId;
+    }
+
+    /** Returns the offsets of all entries of a topic that is not derived, by their keys. */
+    public static Map<String, List<Long>> entriesOf(String topic, LogClient logClient, String pipelineId) {
+        String prefix = new Input(topic, List.of(topic), logClient.topicId(topic)).prefix();
+        return SourceOffsets.entries(logClient, pipelineId).entrySet().stream()
+                .filter(entry -> entry.getKey().startsWith(prefix))
+                .collect(Collectors.toMap(Map.Entry::getKey, entry -> parse(entry.getValue())));
+    }
+
+    /** Gives some of the {@link #entriesOf} a topic other offsets. Ignores all other keys. */
+    public static void move(Map<String, List<Long>> moved, LogClient logClient, String pipelineId) {
+        var boundaries = new RunBoundaries(logClient, pipelineId);
+        moved.forEach((key, starts) -> {
+            if (key.startsWith(SourceOffsets.ORDER_PREFIX)) {
+                boundaries.put(key, format(starts));
+            }
+        });
+        boundaries.write();
     }
 
     /** Reads the boundaries of some inputs. Those of a topic that has been emptied are deleted by the next {@link #write}. */

@@ -96,11 +96,16 @@ public final class InputHistory {
             if (offset > 0
                     && partition.partition() < logClient.partitionCount(partition.topic())
                     && logClient.endOffset(partition) > 0) {
-                entries.put(
-                        ResetMarker.PROCESSED + partition.topic() + "/" + partition.partition(),
-                        offset + " " + logClient.topicId(partition.topic()));
+                entries.putAll(entryOf(partition, offset, logClient));
             }
         }
         return entries;
+    }
+
+    /** Returns the entry of the {@link ResetMarker} that says how far a partition had been processed. */
+    public static Map<String, String> entryOf(TopicPartition partition, long offset, LogClient logClient) {
+        return Map.of(
+                ResetMarker.PROCESSED + partition.topic() + "/" + partition.partition(),
+                offset + " " + logClient.topicId(partition.topic()));
     }
 }
