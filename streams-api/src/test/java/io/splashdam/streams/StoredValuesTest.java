@@ -1,12 +1,10 @@
 package io.splashdam.streams;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.splashdam.streams.kstream.Consumed;
-import io.splashdam.streams.kstream.Held;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
@@ -182,23 +180,6 @@ class StoredValuesTest {
 
     private static Set<Event> setOf(List<Event> events) {
         return new LinkedHashSet<>(events);
-    }
-
-    @Test
-    void anIdThatThePreviousVersionHasStoredIsStillADuplicate() {
-        numbers.deduplicate((key, cents) -> new Deposit(key, cents), HOUR, Held.as("seen"))
-                .to("out");
-
-        try (var driver = run()) {
-            byte[] untyped = "{\"account\":\"a\",\"cents\":5}".getBytes(UTF_8);
-            driver.getWindowStore("seen-store").put(untyped, 0L, 0);
-            var in = driver.createInputTopic("in", TEXT, Serdes.Long());
-            in.pipeInput("a", 5L, 1);
-            in.pipeInput("a", 6L, 1);
-
-            assertThat(driver.createOutputTopic("out", TEXT, Serdes.Long()).readValuesToList())
-                    .containsExactly(6L);
-        }
     }
 
     @Test

@@ -67,7 +67,8 @@ final class Chain {
     /** Returns the greatest committed offsets of the inputs. Those that have never been read are missing. */
     Map<String, List<Long>> processed() {
         Map<TopicPartition, Long> present = new HashMap<>();
-        applications.forEach(part -> addGreatest(log.latestCommittedOffsets(part.stage().id()), present));
+        applications.forEach(
+                part -> addGreatest(log.latestCommittedOffsets(part.stage().id()), present));
         recipients.forEach(recipient -> addGreatest(recipient.offsets(log), present));
         // A renamed application has no offsets of its own.
         Map<TopicPartition, Long> former = new HashMap<>();

@@ -65,7 +65,8 @@ final class Effects {
 
     /** Returns true if {@link #record} stores a boundary. */
     boolean hasBoundary() {
-        return pending.isPresent() || !(recipients.isEmpty() || chain.processed().isEmpty());
+        return pending.isPresent()
+                || !(recipients.isEmpty() || chain.processed().isEmpty());
     }
 
     /** Returns true if the boundary lies in an input topic, so that a rewrite has to keep its processed records first. */
@@ -185,12 +186,14 @@ final class Effects {
     }
 
     private boolean hasSameTopics(Part part) {
-        Map<TopicPartition, Long> offsets = log.latestCommittedOffsets(part.stage().id());
+        Map<TopicPartition, Long> offsets =
+                log.latestCommittedOffsets(part.stage().id());
         Set<String> globals = Objects.requireNonNull(part.stage().application()).globals();
         return Stream.concat(part.stage().reads().stream(), application(part).writtenTopics().stream())
                         .allMatch(topic -> log.partitionCount(topic) > 0)
                 && part.stage().reads().stream()
-                        .allMatch(topic -> Chain.has(offsets, topic) || globals.contains(topic) || !log.hasRecords(topic));
+                        .allMatch(topic ->
+                                Chain.has(offsets, topic) || globals.contains(topic) || !log.hasRecords(topic));
     }
 
     /**
@@ -265,7 +268,10 @@ final class Effects {
                 .forEach(each -> shareGroups.put(each.group(), each.topics()));
         var boundary = new Boundary(
                 processed, unread, replaced, shareGroups, Set.of(), ClosedWindows.areClosedAt(processed, review));
-        pending.map(first -> first.followedBy(boundary)).orElse(boundary).withEmptied(emptied).write(review.provenanceLog);
+        pending.map(first -> first.followedBy(boundary))
+                .orElse(boundary)
+                .withEmptied(emptied)
+                .write(review.provenanceLog);
     }
 
     private static PipelineApplication application(Part part) {

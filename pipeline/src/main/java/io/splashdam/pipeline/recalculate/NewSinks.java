@@ -60,7 +60,8 @@ final class NewSinks {
         }
         long count = 0;
         for (String topic : recipient.topics()) {
-            if (inherited.keySet().stream().noneMatch(partition -> partition.topic().equals(topic))) {
+            if (inherited.keySet().stream()
+                    .noneMatch(partition -> partition.topic().equals(topic))) {
                 count += Replay.skip(recipient, topic, Chain.ends(log, topic), log);
             }
         }

@@ -11,7 +11,6 @@ import io.splashdam.pipeline.reset.ResetOperation;
 import io.splashdam.pipeline.reset.StageKind;
 import io.splashdam.pipeline.reset.Stopped;
 import io.splashdam.pipeline.task.SourceOffsets;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;

@@ -1,10 +1,10 @@
 package io.splashdam.pipeline.runtime;
 
-import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.definition.PipelineParts;
+import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.log.LogClient;
@@ -84,7 +84,9 @@ public final class LimitedRun {
             Map<TopicPartition, Long> found = log.logEndOffsets(Set.copyOf(partitions));
             ends.put(
                     topic,
-                    partitions.stream().map(each -> found.getOrDefault(each, 0L)).toList());
+                    partitions.stream()
+                            .map(each -> found.getOrDefault(each, 0L))
+                            .toList());
         }
         instance.limit().set(ends);
     }
@@ -108,8 +110,8 @@ public final class LimitedRun {
                 .flatMap(app -> app.unwrap(Lifecycle.class).started().threads().stream())
                 .collect(Collectors.toMap(thread -> thread, StreamThread::followPause));
         while (pauses.entrySet().stream()
-                .anyMatch(each ->
-                        each.getValue().getCount() > 0 && !each.getKey().hasEnded())) {
+                .anyMatch(
+                        each -> each.getValue().getCount() > 0 && !each.getKey().hasEnded())) {
             run.pause();
         }
     }

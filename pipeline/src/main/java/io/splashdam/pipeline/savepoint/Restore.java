@@ -73,9 +73,7 @@ final class Restore {
         Path directory = operation.directory();
         if (!Files.isDirectory(directory)) {
             throw new PipelineException(
-                    Reason.NOT_FOUND,
-                    Remedy.flagOrJava("--to-savepoint", "savepoint") + " " + directory
-                            + ": there is no such directory; check the path");
+                    Reason.NOT_FOUND, "savepoint " + directory + ": there is no such directory; check the path");
         }
         this.cluster = request.cluster();
         this.request = request;

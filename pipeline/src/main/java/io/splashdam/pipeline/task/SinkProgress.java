@@ -78,7 +78,8 @@ final class SinkProgress {
 
     /** Returns the offsets of a partition that the sink does not write. */
     OmittedOffsets omitted(TopicPartition partition) {
-        return omitted.computeIfAbsent(partition, any -> OmittedOffsets.of(committedMetadata.getOrDefault(partition, "")));
+        return omitted.computeIfAbsent(
+                partition, any -> OmittedOffsets.of(committedMetadata.getOrDefault(partition, "")));
     }
 
     private long entry(TopicPartition partition, String name, long otherwise) {
@@ -190,7 +191,11 @@ final class SinkProgress {
             if (first > 0) {
                 entries.put(FIRST, first);
             }
-            metadata.put(partition, omitted(partition).addTo(new CommitMetadata(stamp.partitionTimeMs(), entries)).encode());
+            metadata.put(
+                    partition,
+                    omitted(partition)
+                            .addTo(new CommitMetadata(stamp.partitionTimeMs(), entries))
+                            .encode());
         });
         transaction.offsets(offsets);
         transaction.offsetMetadata(metadata);

@@ -61,7 +61,7 @@ class LargeStateIT {
             }
             try (Pipeline pipeline = definition.build(Embedded.on(broker))) {
                 measure("savepoint", () -> pipeline.savepoint(temp.resolve("saved")));
-                measure("reset to the savepoint", () -> pipeline.rollback(temp.resolve("saved")));
+                measure("rollback", () -> pipeline.rollback(temp.resolve("saved")));
                 measure("rescale", () -> pipeline.rescale(4));
                 assertThat(IntStream.range(0, 4)
                                 .mapToLong(task -> broker.client().endOffset("p-a-counts-changelog", task))

@@ -68,7 +68,7 @@ class PostgresSampleIT {
 
     @Test
     @Tag("soak")
-    void theTablesAreEqualAtTheEndOfARunAndAfterAReset() throws Exception {
+    void theTablesAreEqualAtTheEndOfARunAndAfterARecalculation() throws Exception {
         run(0, true);
     }
 
@@ -172,7 +172,7 @@ class PostgresSampleIT {
         assertThat(rows(shop, "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots"))
                 .hasSize(1);
         machine.start("recalculate samples/postgres/orders.properties --embedded data --reread shop"
-                        + " --allow source.shop --set source.shop.end.quiet.ms=5000")
+                        + " --allow source.shop --set sink.report.table.owned=true --set source.shop.end.quiet.ms=5000")
                 .awaitExit(0);
     }
 
