@@ -331,6 +331,12 @@ final class TaskContext {
         }
 
         @Override
+        public boolean readsTableTopic() {
+            return part.sources().stream()
+                    .anyMatch(source -> node.parents().contains(source.name()) && topology.isReadAsTable(part, source));
+        }
+
+        @Override
         public boolean areResultsObserved() {
             return part.childrenOf(node.name()).stream().anyMatch(child -> order.needsOrder(part, child.name()));
         }

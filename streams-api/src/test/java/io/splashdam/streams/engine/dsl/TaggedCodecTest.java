@@ -119,7 +119,7 @@ class TaggedCodecTest {
 
     @Test
     @SuppressWarnings("Incomparable") // The map stays empty.
-    void keysAndValuesHaveTheBytesOfThePreviousVersion() {
+    void keysAndValuesKeepTheirStoredBytes() {
         var basket = new Basket(List.of(ROUTE), new TreeSet<>(Set.of(Size.LARGE)), Map.of(1L, BigDecimal.TEN), null);
         var history = new History(ROUTE, new TreeMap<>(), 1);
         List<Object> keys = List.of(ROUTE, Size.SMALL, basket, history, new Pair<>(EnumSet.allOf(Size.class), null));
