@@ -186,7 +186,7 @@ class ResetIT {
         before.forEach(appended::remove);
         assertThat(consumeSums("--share", "workers")).isNotEmpty().containsExactlyInAnyOrderElementsOf(appended);
 
-        recalculate("--all --allow topic.sums");
+        recalculate("--all --resend workers");
         assertThat(consumeSums("--share", "workers"))
                 .isNotEmpty()
                 .containsExactlyInAnyOrderElementsOf(consumeSums("--from-beginning"));
