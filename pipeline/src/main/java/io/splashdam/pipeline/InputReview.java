@@ -3,6 +3,7 @@ package io.splashdam.pipeline;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+
 /**
  * Compares what a source has read with what its origin has now, and says how it would read its origin again. Each text names a
  * file or table, has no final period, and stands for at most a few of them. Immutable.

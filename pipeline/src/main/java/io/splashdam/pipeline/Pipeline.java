@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -253,7 +254,7 @@ public final class Pipeline implements AutoCloseable {
 
     /** Like {@link #recalculate()}, with options. */
     public Recalculation recalculate(RecalculateOptions options) {
-        return run.recalculate(options.allowed, options.includesAll);
+        return run.recalculate(options.allowed, options.includesAll, Set.of());
     }
 
     /**

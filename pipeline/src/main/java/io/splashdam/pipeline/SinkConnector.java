@@ -42,6 +42,24 @@ public interface SinkConnector {
     }
 
     /**
+     * Returns the id of the log that {@link #setOwner} has recorded for a pipeline, and changes nothing. The result is absent if
+     * the target is missing or empty. A pipeline with another log is refused. Called at each start, so it has to be fast.
+     *
+     * @param pipeline the id of the pipeline. The {@linkplain Context#id ids} of its sinks begin with it and a hyphen
+     */
+    default Optional<String> owner(String pipeline) throws IOException {
+        return Optional.empty();
+    }
+
+    /**
+     * Records in the target that the results of a pipeline come from a log. If another log was recorded, its open sinks must
+     * not write any more. Called each time before a pipeline opens the sink. Failures are those of {@link #open}.
+     *
+     * @param log a text of at most 36 characters
+     */
+    default void setOwner(String pipeline, String log) throws IOException {}
+
+    /**
      * Returns true if the target has been removed since the sink was last opened, and the sink would not write the earlier records
      * again by itself. Called at each start of a sink that has written records, so it has to be fast.
      *

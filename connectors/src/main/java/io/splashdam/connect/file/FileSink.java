@@ -189,6 +189,16 @@ public record FileSink(
     }
 
     @Override
+    public Optional<String> owner(String pipeline) throws IOException {
+        return new FolderOwner(directory, pipeline).find();
+    }
+
+    @Override
+    public void setOwner(String pipeline, String log) throws IOException {
+        new FolderOwner(directory, pipeline).set(log);
+    }
+
+    @Override
     public Optional<ScratchTarget> scratchTarget(String id, Path temporary) {
         var copy = new FileSink(
                 temporary.resolve(id), extension, rollBytes, rollMs, format, types, folders, zone, skipsNullValues);

@@ -87,7 +87,18 @@ final class DirectReplacement implements Sink {
         session.transact(() -> {
             session.connection().rollback();
             ownership = null;
-            TableDefinition.apply(sink, session.connection(), records, TableCatalog::newMarker);
+            String marker = new TableCatalog(session, table.found()).marker();
+            TableDefinition.apply(sink, session.connection(), records, new TableDefinition.Listener() {
+                @Override
+                public String beforeCreate() {
+                    return TableCatalog.newMarker();
+                }
+
+                @Override
+                public void onColumn(String name, String definition) throws SQLException {
+                    replacement.claims.recordColumn(marker, name);
+                }
+            });
         });
         if (hasWrittenRows) {
             throw new RetriableFailure(sink.system() + " has got a new column, so its replacement begins again", null);

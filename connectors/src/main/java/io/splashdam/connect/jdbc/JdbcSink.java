@@ -139,6 +139,16 @@ public record JdbcSink(
     }
 
     @Override
+    public Optional<String> owner(String pipeline) throws IOException {
+        return new TableLog(this, pipeline).find();
+    }
+
+    @Override
+    public void setOwner(String pipeline, String log) throws IOException {
+        new TableLog(this, pipeline).set(log);
+    }
+
+    @Override
     public Optional<ScratchTarget> scratchTarget(String id, Path directory) {
         return Optional.of(
                 database.url().startsWith(SqliteFile.PREFIX)

@@ -26,6 +26,9 @@ final class JdbcSinkWriter implements Sink {
     private final TableClaims claims;
     private final BatchWriter rows;
 
+    /** The marker of the table that the sink writes or is creating. */
+    private String marker = TableCatalog.NO_MARKER;
+
     private JdbcSinkWriter(JdbcSink sink, String id, SinkSession session) throws IOException, SQLException {
         this.sink = sink;
         this.id = id;
@@ -46,8 +49,8 @@ final class JdbcSinkWriter implements Sink {
 
     private void takeOver(SinkConnector.Context context) throws IOException, SQLException {
         offsets.create();
-        String marker = rows.hasTable() ? catalog().marker() : TableCatalog.NO_MARKER;
-        boolean startsOver = offsets.hasAny() && checkForOtherTable(marker);
+        marker = rows.hasTable() ? catalog().marker() : TableCatalog.NO_MARKER;
+        boolean startsOver = offsets.hasAny() && checkForOtherTable();
         Map<String, String> newTopics = new HashMap<>();
         for (Map.Entry<String, String> topic : context.topicIds().entrySet()) {
             if (!startsOver && offsets.hasAnyOfEarlierTopic(topic.getKey(), topic.getValue())) {
@@ -79,7 +82,7 @@ final class JdbcSinkWriter implements Sink {
      *
      * @throws IOException if rows could be inserted twice
      */
-    private boolean checkForOtherTable(String marker) throws IOException, SQLException {
+    private boolean checkForOtherTable() throws IOException, SQLException {
         if (!rows.hasTable()) {
             log.warn(
                     "Table {} does not exist; {} creates it, and writes its topics from their beginning",
@@ -139,9 +142,14 @@ final class JdbcSinkWriter implements Sink {
     private final class Progress implements BatchWriter.Listener {
         @Override
         public String beforeCreate() throws SQLException {
-            String marker = TableCatalog.newMarker();
+            marker = TableCatalog.newMarker();
             claims.recordCreated(marker);
             return marker;
+        }
+
+        @Override
+        public void onColumn(String name, String definition) throws SQLException {
+            claims.recordColumn(marker, name);
         }
 
         @Override
@@ -151,7 +159,7 @@ final class JdbcSinkWriter implements Sink {
 
         @Override
         public void onTableFound(DatabaseTable table) throws SQLException {
-            String marker = new TableCatalog(session, table).marker();
+            marker = new TableCatalog(session, table).marker();
             session.commit();
             claims.recordWritten(marker);
         }

@@ -114,6 +114,11 @@ final class SinkOffsets {
         epochs.put(partition, Long.parseLong(found.get(1)));
     }
 
+    /** Keeps all open instances of the sink from committing. */
+    void fence() throws SQLException {
+        session.update("UPDATE " + sink.offsetTable() + " SET epoch = epoch + 1 WHERE connector = ? AND part >= 0", id);
+    }
+
     /** Returns the offsets that were committed before this instance was opened. */
     Map<TopicPartition, Long> positions() {
         return Map.copyOf(positions);

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +26,8 @@ import org.slf4j.LoggerFactory;
  *   records ─► staging table ─┬─ it has only additional columns ─► add them; DELETE, INSERT … SELECT, offsets
  *                             └─ it differs otherwise ───────────► DROP TABLE, RENAME, offsets
  * </pre>
+ *
+ * If the user has added columns to a table with a key, the rows that remain are updated, so that they keep these values.
  */
 final class StagedReplacement implements Sink {
     private static final Logger log = LoggerFactory.getLogger(StagedReplacement.class);
@@ -123,18 +124,19 @@ final class StagedReplacement implements Sink {
                 rows.hasTable() ? DatabaseTable.find(sink.database(), session.connection(), staging) : null;
         List<String> grants = List.of();
         if (old != null) {
-            var comparison = new TableChanges(sink, session.connection(), old, replacement.request.fieldTypes());
+            var comparison = ownership.changes(old);
             List<String> changes = fresh == null ? comparison.expected() : comparison.comparedWith(fresh);
             if (changes.isEmpty() || !ownership.isDefinedByRecords()) {
-                replaceRows(old, fresh);
+                replaceRows(ownership, old, fresh);
                 replacement.commit(ownership, ownership.marker(), nextOffsets);
                 return;
             }
-            grants = prepareDrop(old, changes);
+            grants = prepareDrop(ownership, old, changes);
         }
         session.commit();
         if (old != null) {
             execute("DROP TABLE " + old.sql());
+            replacement.claims.forgetColumns(ownership.marker());
         }
         if (fresh == null) {
             // A fresh run has no table either. The first record creates it.
@@ -146,19 +148,22 @@ final class StagedReplacement implements Sink {
     }
 
     /** Returns the grants of a table that has to be created again, and fails if anything else would be lost with it. */
-    private List<String> prepareDrop(DatabaseTable old, List<String> changes) throws IOException, SQLException {
-        TableCatalog catalog = new TableCatalog(session, old);
-        List<String> dependents = catalog.dependents();
+    private List<String> prepareDrop(TableOwnership ownership, DatabaseTable old, List<String> changes)
+            throws IOException, SQLException {
+        List<String> dependents = ownership.dependents(old);
         if (!dependents.isEmpty()) {
             throw new IOException(sink.database() + ": " + TableOwnership.cannotBeDropped(sink, changes, dependents)
                     + ". Then start again");
         }
-        return catalog.grants();
+        return new TableCatalog(session, old).grants();
     }
 
     private void rename(DatabaseTable fresh, List<String> grants) throws SQLException {
         // H2 and MySQL commit at each change of a table, so the entry must precede it.
         replacement.claims.recordCreated(stagingMarker);
+        for (String column : fresh.columnNames()) {
+            replacement.claims.recordColumn(stagingMarker, column);
+        }
         if (fresh.dialect() == Dialect.SQLITE) {
             // Otherwise SQLite refuses while a view names a table that does not exist.
             session.execute("PRAGMA legacy_alter_table = ON");
@@ -172,17 +177,20 @@ final class StagedReplacement implements Sink {
         }
     }
 
-    private void replaceRows(DatabaseTable old, @Nullable DatabaseTable fresh) throws IOException, SQLException {
+    private void replaceRows(TableOwnership ownership, DatabaseTable old, @Nullable DatabaseTable fresh)
+            throws IOException, SQLException {
         session.commit();
-        List<String> columns = fresh == null ? List.of() : addColumns(old, fresh);
-        session.execute("DELETE FROM " + old.sql());
         if (fresh == null) {
+            session.execute("DELETE FROM " + old.sql());
             return;
         }
-        String selected = fresh.columns().stream().map(DatabaseColumn::quoted).collect(Collectors.joining(", "));
+        var copy = new RowCopy(fresh, old, addColumns(ownership.marker(), old, fresh));
+        boolean keepsValues =
+                !sink.keyColumns().isEmpty() && !old.columns().stream().allMatch(ownership::hasCreated);
         try {
-            session.execute("INSERT INTO " + old.sql() + " (" + String.join(", ", columns) + ") SELECT " + selected
-                    + " FROM " + staging);
+            for (String sql : keepsValues ? copy.byKey(sink.keyColumns(), ownership::hasCreated) : copy.all()) {
+                session.execute(sql);
+            }
         } catch (SQLException e) {
             if (SqlFailure.isUnrelatedToRow(e)) {
                 throw e;
@@ -196,12 +204,13 @@ final class StagedReplacement implements Sink {
      *
      * @return for each column of the staging table, its name in the old table
      */
-    private List<String> addColumns(DatabaseTable old, DatabaseTable fresh) throws SQLException {
+    private List<String> addColumns(String marker, DatabaseTable old, DatabaseTable fresh) throws SQLException {
         JsonRow present = new JsonRow(old.columnNames());
         List<String> names = new ArrayList<>();
         for (DatabaseColumn column : fresh.columns()) {
             int index = present.index(column.name());
             if (index < 0) {
+                replacement.claims.recordColumn(marker, column.name());
                 execute("ALTER TABLE " + old.sql() + " ADD COLUMN "
                         + definitions.get(column.name().toLowerCase(Locale.ROOT)));
                 session.commit();

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 /**
  * Finds the reasons why a table has to be created again to equal that of a fresh run: another key, another type or a removed
@@ -21,14 +22,24 @@ final class TableChanges {
     private final Connection connection;
     private final DatabaseTable table;
     private final Map<String, FieldType> fieldTypes;
+    private final List<DatabaseColumn> createdColumns;
     private final List<String> reasons = new ArrayList<>();
 
-    /** @param fieldTypes the fields of the new values; empty if their class is unknown */
-    TableChanges(JdbcSink sink, Connection connection, DatabaseTable table, Map<String, FieldType> fieldTypes) {
+    /**
+     * @param fieldTypes the fields of the new values; empty if their class is unknown
+     * @param isCreated selects the columns that a sink has created. The others stay as they are
+     */
+    TableChanges(
+            JdbcSink sink,
+            Connection connection,
+            DatabaseTable table,
+            Map<String, FieldType> fieldTypes,
+            Predicate<DatabaseColumn> isCreated) {
         this.sink = sink;
         this.connection = connection;
         this.table = table;
         this.fieldTypes = fieldTypes;
+        this.createdColumns = table.columns().stream().filter(isCreated).toList();
     }
 
     /** Returns the reasons that follow from the settings and the class of the values. */
@@ -37,7 +48,7 @@ final class TableChanges {
         List<String> fields = List.copyOf(fieldTypes.keySet());
         JsonRow known = new JsonRow(fields);
         boolean knowsColumns = !fields.isEmpty() || !sink.columns().isEmpty();
-        for (DatabaseColumn column : table.columns()) {
+        for (DatabaseColumn column : createdColumns) {
             int index = known.index(column.name());
             if (knowsColumns && !isNamed(column)) {
                 addRemoved(column);
@@ -52,7 +63,7 @@ final class TableChanges {
     List<String> comparedWith(DatabaseTable fresh) throws SQLException {
         compareKey();
         JsonRow names = new JsonRow(fresh.columnNames());
-        for (DatabaseColumn column : table.columns()) {
+        for (DatabaseColumn column : createdColumns) {
             int index = names.index(column.name());
             if (index < 0 && !isNamed(column)) {
                 addRemoved(column);

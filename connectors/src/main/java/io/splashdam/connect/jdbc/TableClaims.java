@@ -14,12 +14,16 @@ import java.util.Optional;
  *   shop-out    table prices     -1     the marker of the table that the sink's offsets belong to
  *   shop-out    table prices     -2     the marker with which the sink has created the table
  *   shop-out    table prices     -3     the next replacement has to write into the table itself
+ *   shop        table prices     -4     the id of the log from which this pipeline writes the table
+ *   shop-out    MARKER price     -5     the marker of a table in which the sink has created this column
  * </pre>
  */
 final class TableClaims {
     private static final int WRITES = -1;
     private static final int HAS_CREATED = -2;
     private static final int REFUSED_COPY = -3;
+    private static final int LOG = -4;
+    private static final int HAS_CREATED_COLUMN = -5;
     private static final String PREFIX = "table ";
     private static final int MAX_NAME_CHARS = 240;
 
@@ -74,6 +78,44 @@ final class TableClaims {
         }
     }
 
+    /** Records that the sink creates a column. A table without a marker is never dropped, and needs no such entry. */
+    void recordColumn(String marker, String column) throws SQLException {
+        if (!marker.equals(TableCatalog.NO_MARKER)) {
+            String entry = marker + " " + column.toLowerCase(Locale.ROOT);
+            session.update("DELETE FROM " + offsetTable + ofSink(HAS_CREATED_COLUMN) + " AND topic = ?", id, entry);
+            insert(entry, HAS_CREATED_COLUMN, marker);
+        }
+    }
+
+    /** Returns the columns that sinks have created in the table with a marker, in lower case. */
+    List<String> createdColumns(String marker) throws SQLException {
+        String query = "SELECT topic FROM " + offsetTable + " WHERE part = " + HAS_CREATED_COLUMN + " AND topic_id = ?";
+        return session.texts(query, marker).stream()
+                .map(entry -> entry.substring(marker.length() + 1))
+                .toList();
+    }
+
+    /** Removes the entries of the columns of a table that has been dropped. */
+    void forgetColumns(String marker) throws SQLException {
+        session.update(
+                "DELETE FROM " + offsetTable + " WHERE part = " + HAS_CREATED_COLUMN + " AND topic_id = ?", marker);
+    }
+
+    /** Returns the log from which the table is written. The id of this object must be that of a pipeline. */
+    Optional<String> log() throws SQLException {
+        return session
+                .texts("SELECT topic_id FROM " + offsetTable + ofSink(LOG) + " AND topic = ?", id, PREFIX + name)
+                .stream()
+                .findFirst();
+    }
+
+    void recordLog(String log) throws SQLException {
+        String update = "UPDATE " + offsetTable + " SET topic_id = ?" + ofSink(LOG) + " AND topic = ?";
+        if (session.update(update, log, id, PREFIX + name) == 0) {
+            insert(LOG, log);
+        }
+    }
+
     /** Returns the sinks that have created the table with a marker. */
     List<String> creators(String marker) throws SQLException {
         return sinks(HAS_CREATED, "topic_id", marker);
@@ -112,11 +154,15 @@ final class TableClaims {
     }
 
     private void insert(int kind, String marker) throws SQLException {
+        insert(PREFIX + name, kind, marker);
+    }
+
+    private void insert(String topic, int kind, String marker) throws SQLException {
         session.update(
                 "INSERT INTO " + offsetTable
                         + " (next_offset, epoch, connector, topic, part, topic_id) VALUES (-1, 0, ?, ?, ?, ?)",
                 id,
-                PREFIX + name,
+                topic,
                 kind,
                 marker);
     }

@@ -61,8 +61,8 @@ final class TableDefinition {
         /** Returns the {@linkplain TableCatalog#marker marker} of the new table. Called in the transaction that creates it. */
         String beforeCreate() throws SQLException;
 
-        /** Called with the SQL for each new column. */
-        default void onColumn(String name, String definition) {}
+        /** Called with the SQL for each new column, in the transaction that creates it. */
+        default void onColumn(String name, String definition) throws SQLException {}
 
         /** Receives advice on the settings. A replacement ignores it, because the first run has logged it. */
         default void advise(String advice) {}
@@ -189,6 +189,7 @@ final class TableDefinition {
     }
 
     private void create() throws IOException, SQLException {
+        String marker = listener.beforeCreate();
         List<String> parts = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {
             parts.add(column(i));
@@ -200,7 +201,7 @@ final class TableDefinition {
         if (!keys.isEmpty()) {
             parts.add("PRIMARY KEY (" + String.join(", ", keys) + ")");
         }
-        parts.add("CONSTRAINT " + listener.beforeCreate() + " CHECK (1 = 1)");
+        parts.add("CONSTRAINT " + marker + " CHECK (1 = 1)");
         execute("CREATE TABLE " + tableName(sink, connection) + " (" + String.join(", ", parts) + ")");
         warnOfGuesses(0);
         if (keys.isEmpty()) {

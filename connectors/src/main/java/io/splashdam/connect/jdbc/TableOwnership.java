@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,7 @@ final class TableOwnership {
     private final String marker;
     private final List<String> writers;
     private final boolean isCreatedBySink;
+    private final List<String> createdColumns;
 
     TableOwnership(JdbcSink sink, Replacement.Request request, SinkSession session) throws IOException, SQLException {
         this.sink = sink;
@@ -35,6 +37,7 @@ final class TableOwnership {
         boolean hasClaims = DatabaseTable.find(sink.database(), session.connection(), sink.offsetTable(), true) != null;
         this.writers = hasClaims ? claims.writers(marker) : List.of();
         this.isCreatedBySink = hasClaims && claims.creators(marker).stream().anyMatch(this::isThisSink);
+        this.createdColumns = isCreatedBySink ? claims.createdColumns(marker) : List.of();
     }
 
     /** Implements {@link JdbcSink#replacement}. */
@@ -72,6 +75,25 @@ final class TableOwnership {
         return sink.createsTable() && (table == null || isCreatedBySink);
     }
 
+    /** Returns true if a sink has created a column of its own table. Other columns are never dropped or changed. */
+    boolean hasCreated(DatabaseColumn column) {
+        return createdColumns.contains(column.name().toLowerCase(Locale.ROOT));
+    }
+
+    /** Returns what would be lost or broken if the table were dropped, such as {@code view totals} or {@code column note}. */
+    List<String> dependents(DatabaseTable existing) throws SQLException {
+        List<String> all = new ArrayList<>(new TableCatalog(session, existing).dependents());
+        existing.columns().stream()
+                .filter(column -> !hasCreated(column))
+                .forEach(column -> all.add("column " + column.name() + ", which the sink has not created"));
+        return all;
+    }
+
+    /** Returns the comparison of the table with the new results. */
+    TableChanges changes(DatabaseTable existing) {
+        return new TableChanges(sink, session.connection(), existing, request.fieldTypes(), this::hasCreated);
+    }
+
     /** Returns the renamed or removed sinks that have written the table. */
     List<String> formerWriters() {
         return writers.stream().filter(request.formerIds()::contains).toList();
@@ -96,7 +118,7 @@ final class TableOwnership {
         TableCatalog catalog = new TableCatalog(session, table);
         Optional<Obstacle> obstacle = obstacle(catalog);
         if (obstacle.isEmpty() && isDefinedByRecords()) {
-            return ofCreatedTable(table, catalog);
+            return ofCreatedTable(table);
         }
         Optional<String> mismatch = mismatch(table);
         if (mismatch.isPresent()) {
@@ -143,12 +165,12 @@ final class TableOwnership {
         return Optional.empty();
     }
 
-    private Replacement ofCreatedTable(DatabaseTable existing, TableCatalog catalog) throws SQLException {
-        List<String> changes = new TableChanges(sink, session.connection(), existing, request.fieldTypes()).expected();
+    private Replacement ofCreatedTable(DatabaseTable existing) throws SQLException {
+        List<String> changes = changes(existing).expected();
         if (changes.isEmpty()) {
             return replacedRows();
         }
-        List<String> dependents = catalog.dependents();
+        List<String> dependents = dependents(existing);
         return dependents.isEmpty()
                 ? new Replacement(
                         Kind.OWN, sink.system() + " is created again, because " + String.join(" and ", changes))

@@ -6,6 +6,7 @@ import io.splashdam.pipeline.Sink;
 import io.splashdam.pipeline.SinkConnector;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -71,8 +72,12 @@ final class TableReplacement {
         if (ownership.isCreatedBySink()) {
             claims.recordCreated(marker);
         }
+        List<String> columns = claims.createdColumns(marker);
         for (String former : ownership.formerWriters()) {
             session.execute(claims.statementToForget(former));
+        }
+        for (String column : columns) {
+            claims.recordColumn(marker, column);
         }
         session.commit();
     }

@@ -64,7 +64,9 @@ class LoadOnDatabaseIT {
         return Pipeline.builder("shop")
                 .set("embedded", directory.resolve("data").toString())
                 .set("state.dir", directory.resolve("state").toString())
-                .source("orders", DataFiles.feed(directory.resolve("orders.csv")).as(CsvLines.of("id")))
+                .source(
+                        "orders",
+                        DataFiles.feed(directory.resolve("orders.csv")).as(CsvLines.of("id")))
                 .application(
                         "copy",
                         builder -> builder.withTypes(LoadOnDatabaseIT.class).stream("orders", Consumed.of(Order.class))

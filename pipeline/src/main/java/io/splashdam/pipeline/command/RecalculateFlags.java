@@ -21,6 +21,15 @@ public final class RecalculateFlags {
     private List<String> allowed = new ArrayList<>();
 
     @Option(
+            names = "--take-over",
+            split = ",",
+            paramLabel = "SINK",
+            description =
+                    "Replace the table or folder of a sink, such as sink.revenue, although another log has written it."
+                            + " That log is refused from then on. Repeatable.")
+    private List<String> takenOver = new ArrayList<>();
+
+    @Option(
             names = "--close-windows",
             description =
                     "Close the last windows and write their final results. Later records of these windows are late.")
@@ -32,6 +41,10 @@ public final class RecalculateFlags {
 
     Set<String> allowed() {
         return Set.copyOf(allowed);
+    }
+
+    Set<String> takenOver() {
+        return Set.copyOf(takenOver);
     }
 
     Runner.Goal goal() {

@@ -82,7 +82,9 @@ public final class Runner {
     /** Discards the results that differ from those of a fresh run, and then runs like {@link #run(Goal, RunReport)}. */
     public boolean recalculate(RecalculateFlags flags, RunReport report) {
         return run(flags.goal(), report, run -> {
-            if (run.recalculate(flags.allowed(), flags.includesAll()).steps().isEmpty()) {
+            if (run.recalculate(flags.allowed(), flags.includesAll(), flags.takenOver())
+                    .steps()
+                    .isEmpty()) {
                 report.onProgress("No change has been noticed; --all recalculates everything.");
             }
         });

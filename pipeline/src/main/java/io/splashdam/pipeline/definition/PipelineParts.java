@@ -2,6 +2,7 @@ package io.splashdam.pipeline.definition;
 
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
+import io.splashdam.pipeline.SinkConnector;
 import io.splashdam.pipeline.plugin.PluginDefinition;
 import io.splashdam.pipeline.row.TopicWriters;
 import io.splashdam.state.remedy.Remedy;
@@ -126,6 +127,17 @@ public record PipelineParts(
     /** Returns a copy with these declared topics. */
     public PipelineParts withTopics(List<TopicDefinition> declared) {
         return new PipelineParts(id, applications, connectors, declared, plugins);
+    }
+
+    /** Returns the sinks by their names, without those of plugins. */
+    public Map<String, SinkConnector> sinks() {
+        Map<String, SinkConnector> sinks = new TreeMap<>();
+        for (ConnectorDefinition each : connectors) {
+            if (each.sink() != null) {
+                sinks.put(each.name(), each.sink());
+            }
+        }
+        return sinks;
     }
 
     /** Returns the topics that applications and connectors name. */

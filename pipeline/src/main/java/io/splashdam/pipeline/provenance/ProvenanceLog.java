@@ -11,7 +11,9 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.BiFunction;
 
 /**
@@ -22,11 +24,13 @@ import java.util.function.BiFunction;
  *   key: source NAME, application ID or sink NAME      value: a {@link Provenance}
  *   key: replace/sink NAME                             value: the fingerprint of a sink that has to replace its target
  *   key: skip/PART/TOPIC_ID/RECORD                     value: the time at which a user has allowed to skip the record
+ *   key: log/ID                                        value: the time at which an instance has proposed this id of the log
  * </pre>
  */
 public record ProvenanceLog(LogClient logClient, String pipelineId) {
     private static final String REPLACE = "replace/";
     private static final String SKIP = "skip/";
+    private static final String LOG = "log/";
     private static final ObjectMapper JSON =
             new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
@@ -47,7 +51,7 @@ public record ProvenanceLog(LogClient logClient, String pipelineId) {
         values().forEach((key, value) -> {
             if (key.startsWith(REPLACE)) {
                 entries.replacing().put(key.substring(REPLACE.length()), value);
-            } else if (!key.startsWith(SKIP)) {
+            } else if (!key.contains("/")) {
                 entries.parts().put(key, parse(value));
             }
         });
@@ -57,6 +61,31 @@ public record ProvenanceLog(LogClient logClient, String pipelineId) {
     private Map<String, String> values() {
         // A request for the topic itself would fail if the pipeline has no permission for this name.
         return logClient.topics().contains(topic()) ? CompactedTopic.read(logClient, topic()) : Map.of();
+    }
+
+    /** Returns the random id of the pipeline's log, unless it has none yet. */
+    public Optional<String> logId() {
+        return firstLogId(values());
+    }
+
+    /**
+     * Returns the id of the log, and creates it if necessary. Instances that start at once each propose an id, and the first
+     * one in the topic counts. Compaction keeps that order, because each proposal has its own key.
+     */
+    public String createLogId() {
+        return logId().orElseGet(() -> {
+            Instant now = Instant.now();
+            CompactedTopic.write(
+                    logClient, pipelineId, topic(), Map.of(LOG + UUID.randomUUID(), now), now.toEpochMilli());
+            return firstLogId(CompactedTopic.read(logClient, topic())).orElseThrow();
+        });
+    }
+
+    private static Optional<String> firstLogId(Map<String, String> values) {
+        return values.keySet().stream()
+                .filter(key -> key.startsWith(LOG))
+                .map(key -> key.substring(LOG.length()))
+                .findFirst();
     }
 
     /** Records that a user has allowed a part to skip a record. */

@@ -73,6 +73,10 @@ public final class CheckedRun implements AutoCloseable {
 
     /** Returns what a run to the end would do, and what a recalculation would do. Changes nothing. */
     public PipelinePlan plan() {
+        return run.complete(reviewedPlan());
+    }
+
+    private PipelinePlan reviewedPlan() {
         return reviewing(reviewer -> {
             Review review = reviewer.reviewWithConflicts();
             Recalculation onChange = keys.isOnChange()
@@ -101,14 +105,16 @@ public final class CheckedRun implements AutoCloseable {
     }
 
     /** Discards the results that differ from those of a fresh run, or throws a {@link PipelineException} with the obstacles. */
-    public Recalculation recalculate(Set<String> alsoAllowed, boolean includesAll) {
+    public Recalculation recalculate(Set<String> alsoAllowed, boolean includesAll, Set<String> takenOver) {
+        TakeOver takeOver = reviewing(reviewer -> new TakeOver(run, takenOver));
         Set<String> all = new TreeSet<>(keys.allowed());
         all.addAll(alsoAllowed);
-        Recalculation result = reviewing(
-                reviewer -> reviewer.recalculate(review -> RecalculationPlan.ofCommand(review, all, includesAll), all));
+        Recalculation result = reviewing(reviewer -> reviewer.recalculate(
+                review -> RecalculationPlan.ofCommand(takeOver.addConflicts(review), all, includesAll), all));
         if (!result.obstacles().isEmpty()) {
             throw Refusals.impossible(result);
         }
+        takeOver.finish();
         isAsked = true;
         allowed = all;
         recalculation = result;

@@ -207,6 +207,10 @@ final class Review {
         }
     }
 
+    void addConflict(Part part, String text) {
+        addFound(part, Cause.CONFLICT, text);
+    }
+
     private void add(Part part, String change) {
         entries.put(part.key(), entry(part).with(new Reason(Cause.CHANGED, change)));
     }

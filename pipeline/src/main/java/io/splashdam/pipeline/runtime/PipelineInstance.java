@@ -7,6 +7,8 @@ import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.definition.TopicDefinition;
 import io.splashdam.pipeline.pause.PausedParts;
+import io.splashdam.pipeline.provenance.ProvenanceLog;
+import io.splashdam.pipeline.provenance.TargetOwner;
 import io.splashdam.pipeline.task.ConnectorFailures;
 import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.pipeline.task.ConnectorSites;
@@ -122,6 +124,7 @@ public final class PipelineInstance implements AutoCloseable {
         supervise(isEnding);
         apps.forEach(KafkaStreams::pause);
         connectors.unwrap(ConnectorHold.class).hold();
+        connectors.unwrap(ConnectorHold.class).setOwner(targetOwner());
         check().forEach(topic -> {
             logClient.createTopicIfAbsent(topic.name(), topic.partitions(), EventTimeTopics.settings(topic.settings()));
             // An embedded broker logs it itself.
@@ -194,6 +197,10 @@ public final class PipelineInstance implements AutoCloseable {
     void release() {
         apps.forEach(KafkaStreams::resume);
         connectors.unwrap(ConnectorHold.class).release();
+    }
+
+    public TargetOwner targetOwner() {
+        return new TargetOwner(new ProvenanceLog(logClient, parts.id()));
     }
 
     public PausedParts paused() {

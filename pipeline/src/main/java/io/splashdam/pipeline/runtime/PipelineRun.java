@@ -5,6 +5,7 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.PipelinePlan;
 import io.splashdam.pipeline.PipelineSummary;
+import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.plugin.PluginDefinition;
@@ -109,6 +110,19 @@ public final class PipelineRun implements AutoCloseable {
         }
     }
 
+    /** Adds the refusal for the targets of another log to a plan. */
+    public PipelinePlan complete(PipelinePlan plan) {
+        try {
+            return instance.targetOwner()
+                    .refusal(parts.sinks())
+                    .map(refusal ->
+                            new PipelinePlan(plan.applications(), plan.states(), Recalculation.NONE, false, refusal))
+                    .orElse(plan);
+        } catch (RuntimeException e) {
+            throw failure(e);
+        }
+    }
+
     /** Returns what the pipeline has done so far, also after it has been closed. */
     public PipelineSummary summary() {
         return RunTotals.of(parts, instance.apps(), instance.connectors().status());
@@ -167,6 +181,7 @@ public final class PipelineRun implements AutoCloseable {
             leaveHost = host.beforeClose(this::close);
         }
         try {
+            instance.targetOwner().expectOwn(parts.sinks());
             servers.open(definition, instance, connection);
             steps.beforeChecks();
             expectRunning();
@@ -420,8 +435,10 @@ public final class PipelineRun implements AutoCloseable {
         ConnectorFailures failures = instance.connectors().unwrap(ConnectorFailures.class);
         return instance.connectors().status().stream()
                 .filter(each -> each.state() == ConnectorState.FAILED)
-                .map(each -> new PipelineException(
-                        Reason.FAILED, each.name() + ": " + each.error(), failures.of(each.name())))
+                .map(each -> failures.of(each.name()) instanceof PipelineException refusal
+                        ? refusal
+                        : new PipelineException(
+                                Reason.FAILED, each.name() + ": " + each.error(), failures.of(each.name())))
                 .findFirst()
                 .orElse(null);
     }

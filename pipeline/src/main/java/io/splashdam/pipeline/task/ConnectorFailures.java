@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.task;
 
+import io.splashdam.pipeline.PipelineException;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,7 +43,9 @@ public final class ConnectorFailures {
         byName.put(name, failure);
         if (areReportedByCaller) {
             log.debug("Connector {} has failed", name, failure);
-        } else if (failure instanceof IOException || failure instanceof BadRecordException) {
+        } else if (failure instanceof IOException
+                || failure instanceof PipelineException
+                || failure instanceof BadRecordException) {
             log.error("Connector {} has failed: {}", name, error);
         } else {
             log.error("Connector {} has failed: {}", name, error, failure);

@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.task;
 
 import io.splashdam.pipeline.ConnectorState;
+import io.splashdam.pipeline.provenance.TargetOwner;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,11 +11,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps the connectors of a runner from copying records until their pipeline is ready for them. Thread-safe. */
 public final class ConnectorHold {
     private final List<ConnectorTask> tasks = new CopyOnWriteArrayList<>();
     private final Map<String, PendingReplacement> replacements = new HashMap<>();
+    private @Nullable TargetOwner owner;
     private boolean isHeld;
 
     public ConnectorHold() {}
@@ -25,7 +28,15 @@ public final class ConnectorHold {
         if (replacement != null && task instanceof SinkTask sink) {
             sink.setReplacement(replacement);
         }
+        if (owner != null && task instanceof SinkTask sink) {
+            sink.setOwner(owner);
+        }
         tasks.add(task);
+    }
+
+    /** Lets the sinks that are started later check and record to which log their targets belong. */
+    public synchronized void setOwner(TargetOwner ofTargets) {
+        owner = ofTargets;
     }
 
     /** Lets a sink that is started later replace its target. */

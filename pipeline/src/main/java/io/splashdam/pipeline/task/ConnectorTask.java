@@ -4,6 +4,7 @@ import io.splashdam.broker.failure.FailureText;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.ConnectorStatus;
+import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.RetriableFailure;
 import io.splashdam.pipeline.SourceOutput;
 import io.splashdam.streams.engine.log.CommitFailure;
@@ -421,7 +422,9 @@ public abstract class ConnectorTask implements Runnable {
     }
 
     private static boolean needsNewProcess(Throwable failure) {
-        return failure instanceof LogAccessFailure || failure instanceof OutOfMemoryError;
+        return failure instanceof LogAccessFailure
+                || failure instanceof PipelineException
+                || failure instanceof OutOfMemoryError;
     }
 
     private static String messageOf(Throwable failure) {

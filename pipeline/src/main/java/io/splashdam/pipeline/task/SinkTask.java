@@ -9,6 +9,7 @@ import io.splashdam.pipeline.RewindableSink;
 import io.splashdam.pipeline.Sink;
 import io.splashdam.pipeline.SinkConnector;
 import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.pipeline.provenance.TargetOwner;
 import io.splashdam.streams.engine.commit.EndOffsetCheck;
 import io.splashdam.streams.engine.commit.OffsetRenewal;
 import io.splashdam.streams.engine.log.Election;
@@ -90,6 +91,9 @@ public final class SinkTask extends ConnectorTask {
 
     /** Null if the target need not be replaced. */
     private volatile @Nullable PendingReplacement pendingReplacement;
+
+    /** Null if the sink is not a part of a pipeline. */
+    private volatile @Nullable TargetOwner owner;
 
     /** Null unless the open sink is replacing its target. */
     private @Nullable SinkReplacement replacement;
@@ -174,6 +178,11 @@ public final class SinkTask extends ConnectorTask {
         pendingReplacement = due;
     }
 
+    /** Must be called before the task starts. */
+    void setOwner(TargetOwner ofTarget) {
+        owner = ofTarget;
+    }
+
     /** Returns null if the target need not be replaced, or has been replaced. */
     private @Nullable PendingReplacement dueReplacement() {
         PendingReplacement due = pendingReplacement;
@@ -206,6 +215,10 @@ public final class SinkTask extends ConnectorTask {
         PendingReplacement due = dueReplacement();
         if (due != null && !due.isReleased()) {
             return;
+        }
+        TargetOwner ofTarget = owner;
+        if (ofTarget != null) {
+            ofTarget.claim(name, connector);
         }
         String deadLetterTopic = settings.deadLetterTopic();
         if (deadLetterTopic != null) {
@@ -318,6 +331,21 @@ public final class SinkTask extends ConnectorTask {
 
     @Override
     boolean work() throws IOException {
+        try {
+            return copy();
+        } catch (RetriableFailure e) {
+            throw e;
+        } catch (IOException e) {
+            // A target that another log has taken over refuses the writes of this sink.
+            TargetOwner ofTarget = owner;
+            if (ofTarget != null) {
+                ofTarget.expectOwn(Map.of(name, connector));
+            }
+            throw e;
+        }
+    }
+
+    private boolean copy() throws IOException {
         if (sink == null) {
             return openIfReleased();
         }

@@ -1,18 +1,19 @@
 package io.splashdam.pipeline.task;
 
-import java.util.HashSet;
-import java.util.function.IntToLongFunction;
-import java.util.List;
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.plan.ProcessingGuarantee;
-import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.log.RecordSource;
-import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.log.RowReceiver;
-import java.util.Set;
 import io.splashdam.streams.engine.log.SourceBatch;
-import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.operator.RecordBatch;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntToLongFunction;
+
 /** Reads the committed records of a topic between two offsets. It keeps no state. */
 public record TopicScan(LogClient logClient, String topic) {
 
@@ -26,8 +27,7 @@ public record TopicScan(LogClient logClient, String topic) {
         try (RecordSource source = logClient.source(ProcessingGuarantee.EXACTLY_ONCE)) {
             for (int number = 0; number < ends.size(); number++) {
                 TopicPartition partition = new TopicPartition(topic, number);
-                long first =
-                        Math.max(from.applyAsLong(number), logClient.beginningOffset(partition));
+                long first = Math.max(from.applyAsLong(number), logClient.beginningOffset(partition));
                 if (first < ends.get(number)) {
                     source.assign(partition, first);
                     open.add(partition);

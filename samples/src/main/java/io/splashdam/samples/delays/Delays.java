@@ -58,7 +58,9 @@ public final class Delays {
     /** Reads two CSV files in a directory, and writes the ranking to files beside them. */
     public static PipelineBuilder pipeline(Path files, int partitions) {
         return Pipeline.builder("delays")
-                .source("airlines", DataFiles.feed(files.resolve("airlines.csv")).as(CsvLines.of("carrier")))
+                .source(
+                        "airlines",
+                        DataFiles.feed(files.resolve("airlines.csv")).as(CsvLines.of("carrier")))
                 .source("flights", DataFiles.feed(files.resolve("flights.csv")).as(CsvLines.of("carrier")))
                 .topic("flights", partitions)
                 .application("clean", Delays::clean)

@@ -69,6 +69,15 @@ public record Remedy(String tool, String program, String java) {
                 "`pipeline.recalculate(new RecalculateOptions()" + calls + ")`");
     }
 
+    /** Names the recalculation that gives the targets of some sinks to this log. It has no form in Java. */
+    public static Remedy takeOver(String sinks) {
+        String flag = "--take-over " + sinks;
+        return new Remedy(
+                "`splashdam recalculate FILE " + flag + "`",
+                "this program's `recalculate " + flag + "`",
+                "the arguments `recalculate " + flag + "` of PipelineBuilder.main");
+    }
+
     public static Remedy returnToSavepoint(String directory) {
         String arguments = "reset --to-savepoint " + directory;
         return command(arguments, "returnToSavepoint(Path.of(" + literal(directory) + "))")

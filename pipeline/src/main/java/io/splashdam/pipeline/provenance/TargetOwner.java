@@ -1,0 +1,75 @@
+package io.splashdam.pipeline.provenance;
+
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.SinkConnector;
+import io.splashdam.state.remedy.Remedy;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps a pipeline from writing to the targets that the same pipeline has written from another log (ADR 214). Thread-safe. */
+public record TargetOwner(ProvenanceLog provenanceLog) {
+    private static final Logger log = LoggerFactory.getLogger(TargetOwner.class);
+
+    /** Returns true if a target has results of another log. A target that is not available is checked when its sink opens. */
+    public boolean isOfOtherLog(SinkConnector sink) {
+        try {
+            return hasOtherOwner(sink);
+        } catch (IOException e) {
+            log.debug("The owner of {} is unknown", sink.system(), e);
+            return false;
+        }
+    }
+
+    /** The target is asked first, because another instance may be creating the id of the log. */
+    private boolean hasOtherOwner(SinkConnector sink) throws IOException {
+        Optional<String> owner = sink.owner(provenanceLog.pipelineId());
+        return owner.isPresent() && !owner.equals(provenanceLog.logId());
+    }
+
+    /** Returns the refusal for those of the sinks, by their names, whose targets have results of another log. */
+    public Optional<PipelineException> refusal(Map<String, SinkConnector> sinks) {
+        Map<String, SinkConnector> refused = new TreeMap<>(sinks);
+        refused.values().removeIf(sink -> !isOfOtherLog(sink));
+        return refused.isEmpty() ? Optional.empty() : Optional.of(describe(refused));
+    }
+
+    /** Throws the {@link #refusal}, if there is one. */
+    public void expectOwn(Map<String, SinkConnector> sinks) {
+        Optional<PipelineException> refusal = refusal(sinks);
+        if (refusal.isPresent()) {
+            throw refusal.get();
+        }
+    }
+
+    /** Records this log in the target of a sink that is about to open, or throws the refusal. */
+    public void claim(String name, SinkConnector sink) throws IOException {
+        if (hasOtherOwner(sink)) {
+            throw describe(Map.of(name, sink));
+        }
+        takeOver(sink);
+    }
+
+    /** Records this log in a target, also if the target has results of another log. */
+    public void takeOver(SinkConnector sink) throws IOException {
+        sink.setOwner(provenanceLog.pipelineId(), provenanceLog.createLogId());
+    }
+
+    private PipelineException describe(Map<String, SinkConnector> sinks) {
+        String targets = sinks.entrySet().stream()
+                .map(each -> each.getValue().system() + " (sink." + each.getKey() + ")")
+                .collect(Collectors.joining(" and "));
+        String names = sinks.keySet().stream().map(name -> "sink." + name).collect(Collectors.joining(","));
+        return new PipelineException(
+                PipelineException.Reason.CONFLICT,
+                "pipeline " + provenanceLog.pipelineId() + " has written " + targets + " from another log."
+                        + " This may be a copy of the program, or it has got a new data directory or another cluster.\n"
+                        + "To keep those results, use the log that wrote them, or give this copy a target of its own.\n"
+                        + "To replace them with the results of this log, which may lack older input, use "
+                        + Remedy.takeOver(names) + ". The other log is refused from then on");
+    }
+}
