@@ -7,6 +7,7 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.ResetMarker;
+import io.splashdam.streams.engine.task.Outputs;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes the compacted topic {@code ID-splashdam-provenance} of a pipeline. Thread-safe, but the last write of an
@@ -23,6 +25,8 @@ import java.util.function.BiFunction;
  * <pre>
  *   key: source NAME, application ID or sink NAME      value: a {@link Provenance}
  *   key: replace/sink NAME                             value: the fingerprint of a sink that has to replace its target
+ *   key: rewrite/TOPIC/TOPIC_ID                        value: where the history of a rewritten topic begins
+ *   key: unmatched/TOPIC                               value: the end offsets of a table when an event may have lacked a row
  *   key: skip/PART/TOPIC_ID/RECORD                     value: the time at which a user has allowed to skip the record
  *   key: log/ID                                        value: the time at which an instance has proposed this id of the log
  * </pre>
@@ -52,7 +56,7 @@ public record ProvenanceLog(LogClient logClient, String pipelineId) {
             if (key.startsWith(REPLACE)) {
                 entries.replacing().put(key.substring(REPLACE.length()), value);
             } else if (!key.contains("/")) {
-                entries.parts().put(key, parse(value));
+                entries.parts().put(key, parse(value, Provenance.class));
             }
         });
         return entries;
@@ -88,6 +92,23 @@ public record ProvenanceLog(LogClient logClient, String pipelineId) {
                 .findFirst();
     }
 
+    /** Returns the value of a key that contains a slash, and so describes no part. */
+    public <T> Optional<T> value(String key, Class<T> type) {
+        return Optional.ofNullable(values().get(key)).map(json -> parse(json, type));
+    }
+
+    /** Sets the value of a key. Null deletes it. */
+    public void put(String key, @Nullable Object value) {
+        String json = value == null ? "" : JSON.valueToTree(value).toString();
+        CompactedTopic.write(logClient, pipelineId, topic(), Map.of(key, json), System.currentTimeMillis());
+    }
+
+    /** Sets such a value with the next commit of a transaction. The topic must exist. */
+    public void put(String key, Object value, Outputs transaction) {
+        String json = JSON.valueToTree(value).toString();
+        transaction.topic(topic()).append(0, CompactedTopic.row(key, json, System.currentTimeMillis()));
+    }
+
     /** Records that a user has allowed a part to skip a record. */
     public void allowSkip(String partAndRecord) {
         Instant now = Instant.now();
@@ -99,9 +120,9 @@ public record ProvenanceLog(LogClient logClient, String pipelineId) {
         return values().containsKey(SKIP + partAndRecord);
     }
 
-    private Provenance parse(String json) {
+    private <T> T parse(String json, Class<T> type) {
         try {
-            return JSON.readValue(json, Provenance.class);
+            return JSON.readValue(json, type);
         } catch (JsonProcessingException e) {
             throw new PipelineException(
                     PipelineException.Reason.CONFLICT,
