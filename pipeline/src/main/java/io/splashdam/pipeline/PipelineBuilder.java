@@ -13,6 +13,7 @@ import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -136,6 +137,18 @@ public final class PipelineBuilder {
     public PipelineBuilder topic(String name, int partitions, Map<String, ?> settings) {
         settings.forEach((key, value) -> set("topic." + name + "." + key, value));
         return topic(name, partitions);
+    }
+
+    /**
+     * Limits how long the log keeps the input. Without this call, the topics that the pipeline creates for sources and producers
+     * keep all records, so that a recalculation can replay them. With it, older events are deleted, even if they are unread, and a
+     * table loses the older versions of its rows.
+     *
+     * <p>Each start applies the present limit, or its absence, to the input topics that the pipeline has created. Settings that are
+     * {@linkplain #topic(String, int, Map) declared} for a topic take precedence. The key is {@code keep.input}.
+     */
+    public PipelineBuilder keepInput(Duration time) {
+        return set(PipelineSettings.KEEP_INPUT, time.toString());
     }
 
     /**

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param states what happens to each store, and to each repartition topic that exists
  * @param recalculation why the results differ from those of a fresh run, and what a recalculation would do
  * @param isRecalculatedAtStart true if the next run to the end recalculates by itself
+ * @param storage the input that the pipeline keeps
  * @param refusal what a start would throw, or null if it would succeed
  */
 public record PipelinePlan(
@@ -18,6 +19,7 @@ public record PipelinePlan(
         List<State> states,
         Recalculation recalculation,
         boolean isRecalculatedAtStart,
+        Storage storage,
         @Nullable RuntimeException refusal) {
     /**
      * Describes how the application with the id {@code application} runs.
@@ -60,6 +62,42 @@ public record PipelinePlan(
      */
     public record State(
             String application, String name, String state, String outcome, boolean conflict, String problem) {}
+
+    /**
+     * Describes the input that the log keeps.
+     *
+     * @param inputs the existing topics that only sources and producers write
+     * @param replayed what the steps of the plan's recalculation read from the present topics; without steps, all input
+     * @param findings warnings about the free space
+     */
+    public record Storage(List<Input> inputs, Size replayed, List<String> findings) {
+        /** Describes a log without input. */
+        public static final Storage NONE = new Storage(List.of(), Size.ZERO, List.of());
+    }
+
+    /**
+     * Describes an input topic.
+     *
+     * @param bytesPerDay its average growth; -1 if the pipeline has not created it, or has measured it for less than a day
+     * @param keptMs for how long it keeps all records after the next start; -1 without a limit
+     */
+    public record Input(String topic, Size size, long bytesPerDay, long keptMs) {}
+
+    /**
+     * Holds the size of topics.
+     *
+     * @param records the number of offsets, which includes transaction markers and the gaps of compaction
+     * @param bytes the size of one replica on the disk; -1 without the permission to describe the cluster
+     */
+    public record Size(long records, long bytes) {
+        /** The size of no topic. */
+        public static final Size ZERO = new Size(0, 0);
+
+        /** Returns the sum. */
+        public Size plus(Size other) {
+            return new Size(records + other.records, bytes < 0 || other.bytes < 0 ? -1 : bytes + other.bytes);
+        }
+    }
 
     @Override
     public String toString() {

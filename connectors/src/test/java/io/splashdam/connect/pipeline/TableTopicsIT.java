@@ -37,8 +37,22 @@ class TableTopicsIT {
     Path temp;
 
     @Test
-    void aTableIsCompactedAfterAWeek() throws Exception {
-        var compacted = Map.of("cleanup.policy", "compact", "min.compaction.lag.ms", "604800000");
+    void aTableThatCanBeCalculatedAgainIsCompactedAfterAWeek() throws Exception {
+        PipelineBuilder pipeline = Pipeline.builder("p")
+                .set("state.dir", temp.resolve("state"))
+                .topic("raw", 1)
+                .application("first", builder -> builder.withTypes(Shop.class).stream("raw", SHOPS)
+                        .to("shops"))
+                .application("second", builder -> builder.withTypes(Shop.class).table("shops", SHOPS));
+
+        assertThat(settings(pipeline))
+                .isEqualTo(Map.of("cleanup.policy", "compact", "min.compaction.lag.ms", "604800000"));
+    }
+
+    @Test
+    void aTableOfTheInputKeepsTheVersionsOfItsRows() throws Exception {
+        var compacted = Map.of(
+                "cleanup.policy", "compact,delete", "retention.ms", "-1", "min.compaction.lag.ms", "" + Long.MAX_VALUE);
 
         assertThat(settings(reading(builder -> builder.table("shops", SHOPS)))).isEqualTo(compacted);
         assertThat(settings(reading(builder -> builder.globalTable("shops", SHOPS))))
@@ -65,9 +79,9 @@ class TableTopicsIT {
     }
 
     @Test
-    void streamsAndDeclaredPoliciesStayAsTheyAre() throws Exception {
+    void streamsAndDeclaredRetentionsAreNotCompacted() throws Exception {
         assertThat(settings(reading(builder -> builder.stream("shops", SHOPS).to("changes"))))
-                .isEmpty();
+                .isEqualTo(UNLIMITED);
         assertThat(settings(reading(builder -> builder.table("shops", SHOPS)).topic("shops", 1, UNLIMITED)))
                 .isEqualTo(UNLIMITED);
     }

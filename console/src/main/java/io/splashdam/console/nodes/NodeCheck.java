@@ -7,6 +7,7 @@ import io.splashdam.console.http.Permission;
 import io.splashdam.console.report.NodeReport;
 import io.splashdam.console.report.NodeState;
 import io.splashdam.console.snapshot.Snapshot;
+import io.splashdam.console.snapshot.TopicState;
 import io.splashdam.console.watch.Check;
 import io.splashdam.console.watch.Finding;
 import io.splashdam.console.watch.Subject;
@@ -31,6 +32,7 @@ public record NodeCheck(Supplier<BrokerConfig> config) implements Check {
     public List<Finding> findings(Snapshot snapshot) {
         List<Finding> found = new ArrayList<>();
         snapshot.nodes().forEach(node -> check(node, snapshot.image().broker(node.id()), found));
+        snapshot.nodes().forEach(node -> checkKeptTopics(node, snapshot, found));
         Trouble.allOf(snapshot, config.get()).stream()
                 .collect(Collectors.groupingBy(Trouble::kind))
                 .forEach((kind, troubles) -> found.add(finding(kind, troubles)));
@@ -68,6 +70,27 @@ public record NodeCheck(Supplier<BrokerConfig> config) implements Check {
                     subject,
                     "node.disk",
                     "Its disk is " + percent + "% full. Add space, or lower the retention of large topics."));
+        }
+    }
+
+    /** Topics that only grow are reported when they have used half of the space that they can get. */
+    private static void checkKeptTopics(NodeState node, Snapshot snapshot, List<Finding> found) {
+        NodeReport report = node.report();
+        if (report == null || report.disk().usableBytes() < 0) {
+            return;
+        }
+        long keptBytes = 0;
+        for (NodeReport.Replica replica : report.replicas()) {
+            TopicState topic = snapshot.topics().get(replica.topic());
+            keptBytes += topic != null && topic.keepsEverything() ? replica.bytes() : 0;
+        }
+        if (keptBytes > report.disk().usableBytes()) {
+            found.add(Finding.slow(
+                    Subject.ofNode(node.id()),
+                    "node.kept",
+                    "Topics that keep all records take " + Words.number((double) (keptBytes >> 20))
+                            + " MiB, which is more than its disk has left. Add space, limit the input of pipelines with"
+                            + " keep.input (keepInput in Java), or set retention.ms for other topics."));
         }
     }
 

@@ -37,6 +37,21 @@ public record TopicState(TopicImage image, Map<Integer, Replica> leaders, double
                 || name.endsWith("-splashdam-reset");
     }
 
+    /** Returns true if the topic's own settings neither delete nor compact any record, as for the input of a pipeline. */
+    public boolean keepsEverything() {
+        Map<String, String> settings = image.configs();
+        return !isInternal()
+                && "-1".equals(settings.get("retention.ms"))
+                && settings.getOrDefault("retention.bytes", "-1").equals("-1")
+                && (!settings.getOrDefault("cleanup.policy", "").contains("compact")
+                        || String.valueOf(Long.MAX_VALUE).equals(settings.get("min.compaction.lag.ms")));
+    }
+
+    /** Returns the bytes that a day at the present rate appends, if the records are as large as those so far. */
+    public double bytesPerDay() {
+        return offsets() == 0 ? 0 : rate * 86_400 * bytes() / offsets();
+    }
+
     /** Returns the number of offsets, which includes transaction markers and the gaps of compaction. */
     public long offsets() {
         return leaders.values().stream()

@@ -31,8 +31,10 @@ public final class TopicsApi {
             int replicas,
             int unknownPartitions,
             boolean isCompacted,
+            boolean keepsEverything,
             long offsets,
             long bytes,
+            double bytesPerDay,
             double rate) {}
 
     /** {@code log} is the replica of the leader, or null if that has not reported. */
@@ -94,8 +96,10 @@ public final class TopicsApi {
                 replicas,
                 unknownPartitions(topic),
                 admin.configOf(image).isCompacted(),
+                topic.keepsEverything(),
                 topic.offsets(),
                 topic.bytes(),
+                topic.bytesPerDay(),
                 topic.rate());
     }
 

@@ -32,6 +32,7 @@ class NodeCheckTest {
     private int damagedNode;
     private int fencedNode;
     private long freePercent = 50;
+    private long replicaBytes;
 
     @Test
     void aThrottledMoveIsNormalButItsThrottleMustEndWithIt() {
@@ -68,6 +69,17 @@ class NodeCheckTest {
         assertThat(kinds()).containsOnly("node.disk");
     }
 
+    @Test
+    void keptInputIsReportedWhenItExceedsTheFreeSpace() {
+        freePercent = 45;
+        replicaBytes = 46;
+        assertThat(kinds()).isEmpty();
+        settings = Map.of("retention.ms", "-1");
+        assertThat(kinds()).containsOnly("node.kept");
+        replicaBytes = 45;
+        assertThat(kinds()).isEmpty();
+    }
+
     private List<String> kinds() {
         int leader = isr.isEmpty() ? -1 : isr.get(0);
         var partition =
@@ -77,7 +89,7 @@ class NodeCheckTest {
         for (int id : partition.replicas()) {
             brokers.put(id, new BrokerImage(id, 0, Map.of(), null, id == fencedNode, false));
             var replica =
-                    new Replica("orders", 0, id == leader, 0, 0, 0, 0, 0, 0, id == damagedNode ? "wrong CRC" : "");
+                    new Replica("orders", 0, id == leader, 0, 0, 0, 0, 0, replicaBytes, id == damagedNode ? "wrong CRC" : "");
             nodes.add(new NodeState(id, id == fencedNode ? null : report(replica), ""));
         }
         var topic = new TopicImage(new UUID(1, 1), "orders", settings, List.of(partition));

@@ -5,8 +5,11 @@ import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.recalculate.Refusals;
 import io.splashdam.shell.Json;
 import io.splashdam.shell.Table;
+import io.splashdam.shell.Words;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Prints the result of {@code run --plan}. */
@@ -37,7 +40,7 @@ public record PlanReport(PrintStream out, boolean isJson) {
         List<PipelinePlan.State> rows = plan.states();
         if (isJson) {
             out.println(Json.line(
-                    Stream.of(rows.stream(), plan.applications().stream().map(Tasks::new), changes(plan))
+                    Stream.of(rows.stream(), plan.applications().stream().map(Tasks::new), changes(plan), storage(plan))
                             .flatMap(each -> each)
                             .toList()));
         } else if (rows.isEmpty()) {
@@ -53,6 +56,7 @@ public record PlanReport(PrintStream out, boolean isJson) {
             table.print(out);
         }
         if (!isJson) {
+            printStorage(plan);
             printRecalculation(plan);
         }
         if (plan.refusal() != null) {
@@ -63,6 +67,43 @@ public record PlanReport(PrintStream out, boolean isJson) {
     private static Stream<Recalculation> changes(PipelinePlan plan) {
         return Stream.of(plan.recalculation())
                 .filter(each -> !each.differences().isEmpty());
+    }
+
+    private static Stream<PipelinePlan.Storage> storage(PipelinePlan plan) {
+        return Stream.of(plan.storage()).filter(each -> !each.inputs().isEmpty());
+    }
+
+    private void printStorage(PipelinePlan plan) {
+        PipelinePlan.Storage storage = plan.storage();
+        if (storage.inputs().isEmpty()) {
+            return;
+        }
+        Table table = new Table("INPUT", "RECORDS", "SIZE", "PER DAY", "KEPT");
+        storage.inputs()
+                .forEach(input -> table.row(
+                        input.topic(),
+                        input.size().records(),
+                        bytes(input.size().bytes()),
+                        bytes(input.bytesPerDay()),
+                        kept(input.keptMs())));
+        table.print(out);
+        PipelinePlan.Size replayed = storage.replayed();
+        out.println((plan.recalculation().steps().isEmpty() ? "A recalculation of everything" : "The recalculation")
+                + " reads about " + Words.count(replayed.records(), "record")
+                + (replayed.bytes() < 0 ? "" : " (" + Words.bytes(replayed.bytes()) + ")") + " from the log.");
+        storage.findings().forEach(each -> out.println(each + "."));
+    }
+
+    private static String bytes(long bytes) {
+        return bytes < 0 ? "-" : Words.bytes(bytes);
+    }
+
+    private static String kept(long ms) {
+        Duration time = Duration.ofMillis(ms);
+        if (ms <= 0) {
+            return ms < 0 ? "forever" : "the last row of each key";
+        }
+        return time.toDays() > 1 ? Words.count(time.toDays(), "day") : time.toString().substring(2).toLowerCase(Locale.ROOT);
     }
 
     private void printRecalculation(PipelinePlan plan) {

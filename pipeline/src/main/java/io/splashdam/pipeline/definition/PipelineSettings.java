@@ -11,6 +11,8 @@ import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.StreamsConfig;
 import java.io.File;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,6 +41,7 @@ import org.slf4j.LoggerFactory;
  * @param topics the keys that declare topics
  * @param broker the settings of the embedded broker, without the prefix {@code broker.}
  * @param recalculation the keys about recalculations and the versions of code
+ * @param keepInput for how long input is kept; null without a limit
  * @param worker the keys for the worker of Kafka Connect: {@code plugins}, {@code connect} and {@code connect.*}
  */
 public record PipelineSettings(
@@ -55,7 +58,10 @@ public record PipelineSettings(
         Map<String, String> topics,
         Map<String, String> broker,
         RecalculationKeys recalculation,
+        @Nullable Duration keepInput,
         Map<String, String> worker) {
+    public static final String KEEP_INPUT = "keep.input";
+
     private static final Logger log = LoggerFactory.getLogger(PipelineSettings.class);
     private static final Pattern CLIENT_KEY =
             Pattern.compile("(security|sasl|ssl|((main|restore|global)\\.)?consumer|producer|admin)\\..*"
@@ -98,6 +104,7 @@ public record PipelineSettings(
         Map<String, String> worker = take(left, key -> hasPlugins && key.matches("plugins|connect(\\..*)?"));
         Map<String, String> topics = take(left, TopicKeys::isDeclaration);
         RecalculationKeys recalculation = RecalculationKeys.take(left);
+        String keepInput = left.remove(KEEP_INPUT);
         Map<String, String> broker = broker(take(left, key -> key.startsWith("broker.")));
         String console = console(left.remove("console"), embedded == null ? Map.of() : broker, http);
         String schemas = left.remove("schemas");
@@ -131,7 +138,22 @@ public record PipelineSettings(
                 topics,
                 broker,
                 recalculation,
+                keepInput == null ? null : keptTime(keepInput.strip()),
                 worker);
+    }
+
+    /** There is no unit "m", because a user who means months would lose the input after minutes. */
+    private static Duration keptTime(String text) {
+        try {
+            Duration time = Duration.parse(text.replaceFirst("^(\\d+)d$", "P$1D").replaceFirst("^(\\d+)h$", "PT$1H"));
+            if (time.toMillis() > 0) {
+                return time;
+            }
+        } catch (DateTimeParseException | ArithmeticException e) {
+            // The exception below reports it.
+        }
+        throw usage(KEEP_INPUT + "=" + text + ": expected days or hours above 0, such as 90d or 12h;"
+                + " without the key, all input is kept");
     }
 
     /** Replaces the placeholders in a setting of clients. Connectors and brokers replace their own. */
@@ -202,6 +224,7 @@ public record PipelineSettings(
                     + "; give every application a name");
         }
         if (OPTIONS.contains(key)
+                || key.equals(KEEP_INPUT)
                 || key.matches("bootstrap\\.servers|(source|sink|broker)\\..*")
                 || TopicKeys.isDeclaration(key)) {
             throw usage(prefix + key + ": applies to the whole pipeline; write " + key);

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  *   key: rewrite/TOPIC/TOPIC_ID                        value: where the history of a rewritten topic begins
  *   key: unmatched/TOPIC                               value: the end offsets of a table when an event may have lacked a row
  *   key: skip/PART/TOPIC_ID/RECORD                     value: the time at which a user has allowed to skip the record
+ *   key: input/topics                                  value: the input topics that the pipeline has created, with their settings
  *   key: log/ID                                        value: the time at which an instance has proposed this id of the log
  * </pre>
  */

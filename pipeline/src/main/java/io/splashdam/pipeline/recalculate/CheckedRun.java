@@ -3,6 +3,7 @@ package io.splashdam.pipeline.recalculate;
 import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelinePlan;
+import io.splashdam.pipeline.PipelinePlan.Storage;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.Recalculation.Obstacle;
@@ -103,12 +104,12 @@ public final class CheckedRun implements AutoCloseable {
                 // The present state is about to be deleted, so it says nothing about the start.
                 PipelineException refusal =
                         onChange.obstacles().isEmpty() ? null : Refusals.impossible(onChange, Set.of());
-                return new PipelinePlan(List.of(), List.of(), shown, refusal == null, refusal);
+                return new PipelinePlan(List.of(), List.of(), shown, refusal == null, Storage.NONE, refusal);
             }
             PipelinePlan start = run.plan();
             RuntimeException refusal =
                     start.refusal() == null && isBlocked(review) ? Refusals.blocked(review) : start.refusal();
-            return new PipelinePlan(start.applications(), start.states(), shown, false, refusal);
+            return new PipelinePlan(start.applications(), start.states(), shown, false, Storage.NONE, refusal);
         });
     }
 

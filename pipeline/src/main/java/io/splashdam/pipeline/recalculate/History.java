@@ -33,7 +33,7 @@ final class History {
             return false;
         }
         Map<TopicPartition, Long> first = cluster.offsets(topic, Start.BEGINNING);
-        if (first.values().stream().allMatch(offset -> offset == 0) || !deletes()) {
+        if (first.values().stream().allMatch(offset -> offset == 0) || cluster.logClient().keepsRows(topic)) {
             return false;
         }
         List<Long> start = input.historyStart();
@@ -57,13 +57,6 @@ final class History {
                 sinceMs.isPresent()
                         ? "its history is complete only from " + Instant.ofEpochMilli(sinceMs.getAsLong()) + " on"
                         : "its records have expired");
-    }
-
-    private boolean deletes() {
-        return cluster.logClient()
-                .topicSettings(topic)
-                .getOrDefault("cleanup.policy", "delete")
-                .contains("delete");
     }
 
     private OptionalLong firstTimestampMs(TopicPartition partition) {

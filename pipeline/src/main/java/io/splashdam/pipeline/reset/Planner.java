@@ -7,7 +7,7 @@ import io.splashdam.pipeline.ResetReport;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.TopicDefinition;
 import io.splashdam.pipeline.plugin.PluginDefinition;
-import io.splashdam.pipeline.runtime.TableTopics;
+import io.splashdam.pipeline.runtime.TopicRetention;
 import io.splashdam.state.remedy.Remedy;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -131,7 +131,7 @@ final class Planner {
         Journal.Topic wanted = before != null ? before : cluster.describe(topic);
         PipelineDefinition definition = request.definition();
         if (definition != null) {
-            Map<String, String> settings = new TableTopics(definition.parts()).renewed(topic, wanted.config());
+            Map<String, String> settings = new TopicRetention(definition.parts()).renewed(topic, wanted.config());
             wanted = new Journal.Topic(wanted.partitions(), wanted.replicationFactor(), settings);
         }
         for (TopicDefinition declared : request.declared()) {

@@ -33,6 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -118,26 +119,35 @@ public final class PipelineInstance implements AutoCloseable {
      * {@link #release} is called, so that a program can stop first if a store, file or table cannot be opened.
      *
      * @param isEnding true if the sources end when they have read all existing data
+     * @param keepInput the limit for the input topics, or null
      */
-    void startHeld(boolean isEnding) {
+    void startHeld(boolean isEnding, @Nullable Duration keepInput) {
         PipelineParts started = isEnding ? parts.once() : parts;
         supervise(isEnding);
         apps.forEach(KafkaStreams::pause);
         connectors.unwrap(ConnectorHold.class).hold();
         connectors.unwrap(ConnectorHold.class).setOwner(targetOwner());
-        check().forEach(topic -> {
-            logClient.createTopicIfAbsent(topic.name(), topic.partitions(), EventTimeTopics.settings(topic.settings()));
-            // An embedded broker logs it itself.
-            if (logClient.host() == null) {
-                log.info("Created topic {} with partitions={}", topic.name(), logClient.partitionCount(topic.name()));
-            }
-        });
+        prepareTopics(check(), keepInput);
         apps.forEach(KafkaStreams::start);
         started.connectors().forEach(this::start);
         log.info(
                 "Started pipeline {} with {} connectors",
                 parts.id(),
                 parts.connectors().size() + parts.plugins().size());
+    }
+
+    private void prepareTopics(List<TopicDefinition> missing, @Nullable Duration keepInput) {
+        var kept = new KeptInput(parts, keepInput, logClient);
+        kept.beforeCreating(missing, System.currentTimeMillis());
+        for (TopicDefinition topic : missing) {
+            logClient.createTopicIfAbsent(topic.name(), topic.partitions(), EventTimeTopics.settings(topic.settings()));
+            // An embedded broker logs it itself.
+            if (logClient.host() == null) {
+                log.info("Created topic {} with partitions={}", topic.name(), logClient.partitionCount(topic.name()));
+            }
+        }
+        kept.apply(System.currentTimeMillis());
+        new InputReport(parts, kept, logClient).findings().forEach(finding -> log.warn("{}", finding));
     }
 
     private void supervise(boolean isEnding) {

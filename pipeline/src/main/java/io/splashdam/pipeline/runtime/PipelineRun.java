@@ -110,14 +110,20 @@ public final class PipelineRun implements AutoCloseable {
         }
     }
 
-    /** Adds the refusal for the targets of another log to a plan. */
+    /** Adds the kept input, and the refusal for the targets of another log, to a plan. */
     public PipelinePlan complete(PipelinePlan plan) {
         try {
-            return instance.targetOwner()
-                    .refusal(parts.sinks())
-                    .map(refusal ->
-                            new PipelinePlan(plan.applications(), plan.states(), Recalculation.NONE, false, refusal))
-                    .orElse(plan);
+            Optional<PipelineException> refusal = instance.targetOwner().refusal(parts.sinks());
+            Recalculation recalculation = refusal.isPresent() ? Recalculation.NONE : plan.recalculation();
+            var kept = new KeptInput(parts, definition.settings().keepInput(), instance.logClient());
+            return new PipelinePlan(
+                    plan.applications(),
+                    plan.states(),
+                    recalculation,
+                    plan.isRecalculatedAtStart() && refusal.isEmpty(),
+                    new InputReport(parts, kept, instance.logClient())
+                            .describe(recalculation, System.currentTimeMillis()),
+                    refusal.isPresent() ? refusal.get() : plan.refusal());
         } catch (RuntimeException e) {
             throw failure(e);
         }
@@ -244,7 +250,7 @@ public final class PipelineRun implements AutoCloseable {
 
     private void startHeld(boolean isEnding) {
         try {
-            instance.startHeld(isEnding);
+            instance.startHeld(isEnding, definition.settings().keepInput());
         } catch (StartFailure e) {
             if (e.kind() == StartFailure.Kind.CHANGED_STATE) {
                 PlanPreview.throwConflicts(parts, instance.previews());

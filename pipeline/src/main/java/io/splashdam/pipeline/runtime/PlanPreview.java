@@ -4,6 +4,7 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.PipelinePlan;
 import io.splashdam.pipeline.PipelinePlan.State;
+import io.splashdam.pipeline.PipelinePlan.Storage;
 import io.splashdam.pipeline.PipelinePlan.Tasks;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.definition.PipelineParts;
@@ -31,9 +32,9 @@ final class PlanPreview {
         try {
             throwConflicts(parts, previews);
             previews.forEach(StartPreview::verify);
-            return new PipelinePlan(tasks, states, Recalculation.NONE, false, null);
+            return new PipelinePlan(tasks, states, Recalculation.NONE, false, Storage.NONE, null);
         } catch (StreamsException e) {
-            return new PipelinePlan(tasks, states, Recalculation.NONE, false, PipelineRun.failure(e));
+            return new PipelinePlan(tasks, states, Recalculation.NONE, false, Storage.NONE, PipelineRun.failure(e));
         }
     }
 

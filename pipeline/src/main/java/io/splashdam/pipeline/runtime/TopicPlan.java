@@ -31,7 +31,7 @@ final class TopicPlan {
 
     private final PipelineParts parts;
     private final LogClient logClient;
-    private final TableTopics tables;
+    private final TopicRetention retention;
     private final Map<String, List<String>> readers;
     private final Map<String, List<String>> writers;
     private final Map<String, TopicDefinition> declared = new TreeMap<>();
@@ -44,7 +44,7 @@ final class TopicPlan {
     private TopicPlan(PipelineParts parts, LogClient logClient) {
         this.parts = parts;
         this.logClient = logClient;
-        this.tables = new TableTopics(parts);
+        this.retention = new TopicRetention(parts);
         this.readers = parts.readers();
         this.writers = parts.writers();
         parts.topics().forEach(topic -> declared.put(topic.name(), topic));
@@ -269,12 +269,7 @@ final class TopicPlan {
         }
         TopicDefinition given = declared.get(topic);
         settings.putAll(given == null ? Map.of() : given.settings());
-        tables.defaults(topic, settings).forEach(settings::putIfAbsent);
-        for (ConnectorDefinition connector : parts.connectors()) {
-            if (connector.source() != null && connector.topic().equals(topic)) {
-                connector.source().topicDefaults().forEach(settings::putIfAbsent);
-            }
-        }
+        retention.defaults(topic, settings).forEach(settings::putIfAbsent);
         return new TopicDefinition(topic, partitions, settings);
     }
 }

@@ -161,7 +161,7 @@ class SameResultsIT {
 
     /** Holds the instances until each of them has tasks of both applications. */
     private void runToTheEnd() throws InterruptedException {
-        pipelines.forEach(each -> each.startHeld(false));
+        pipelines.forEach(each -> each.startHeld(false, null));
         await().pollInterval(Duration.ofMillis(10))
                 .atMost(TIMEOUT)
                 .until(() -> pipelines.stream()

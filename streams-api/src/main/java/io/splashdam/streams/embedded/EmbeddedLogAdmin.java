@@ -5,8 +5,10 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.config.ConfigChange;
 import io.splashdam.broker.coordinator.group.ListedGroup;
 import io.splashdam.broker.local.GroupOffsets.Committed;
+import io.splashdam.broker.partition.Partition;
 import io.splashdam.streams.engine.log.LogAdmin;
 import io.splashdam.streams.engine.log.LogClient.Commit;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +77,22 @@ record EmbeddedLogAdmin(Broker broker) implements LogAdmin {
     @Override
     public Map<String, String> ownSettings(String topic) {
         return Objects.requireNonNull(broker.image().topic(topic), topic).configs();
+    }
+
+    @Override
+    public Map<String, Long> sizesBytes(Set<String> topics) {
+        return broker.partitions().all().stream()
+                .filter(partition -> topics.contains(partition.topic()))
+                .collect(Collectors.toMap(Partition::topic, each -> each.log().sizeBytes(), Long::sum));
+    }
+
+    @Override
+    public long usableBytes() {
+        try {
+            return broker.directory().disk().space().usableBytes();
+        } catch (IOException e) {
+            return -1;
+        }
     }
 
     @Override

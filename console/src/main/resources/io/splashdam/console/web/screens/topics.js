@@ -15,13 +15,16 @@ export default ({ path: [name, tab], params }) => name
 
 const atLeast = (topic, figure) => `${topic.unknownPartitions ? 'at least ' : ''}${figure}`
 
-const traits = topic => [topic.isInternal && 'internal', topic.isCompacted && 'compacted'].filter(Boolean).join(', ')
+const traits = topic => [topic.isInternal && 'internal', topic.keepsEverything ? 'kept forever' : topic.isCompacted && 'compacted'].filter(Boolean).join(', ')
+
+const growth = topic => topic.keepsEverything ? `${bytes(Math.round(topic.bytesPerDay))} a day` : ''
 
 const COLUMNS = [
   { title: 'Topic', sort: 'name', cell: row => html`
     <a href=${href(path`topics/${row.name}`)} title=${row.name}>${row.name}</a> <span class="dim">${traits(row)}</span>` },
   { title: 'Messages in', sort: 'rate', isNumber: true, cell: row => rate(row.rate) },
   { title: 'Size', sort: 'bytes', isNumber: true, cell: row => atLeast(row, bytes(row.bytes)) },
+  { title: 'Growth', isNumber: true, cell: growth },
   { title: 'Offsets', sort: 'offsets', isNumber: true, cell: row => atLeast(row, rough(row.offsets)) },
   { title: 'Partitions', sort: 'partitions', isNumber: true, cell: row => number(row.partitions) },
   { title: 'Replicas', isNumber: true, cell: row => row.replicas }]
@@ -75,7 +78,7 @@ function Topic({ name, tab }) {
   const { data: topic, error } = usePoll(base)
   const current = TABS.find(({ id }) => id === tab) ?? TABS[0]
   const facts = topic && [count(topic.partitions, 'partition'), count(topic.replicas, 'replica'), traits(topic),
-    atLeast(topic, bytes(topic.bytes)), rate(topic.rate)]
+    atLeast(topic, bytes(topic.bytes)), growth(topic), rate(topic.rate)]
   const { hasSchemas } = useSession()
   const tabs = TABS.filter(({ id }) => id !== 'schemas' || hasSchemas)
     .map(({ id, text }) => [text, href(id ? `${base}/${id}` : base), id === current.id])

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.kafka;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogAdmin;
 import io.splashdam.streams.engine.log.LogClient.Commit;
 import java.time.InstantSource;
@@ -15,11 +16,13 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
@@ -94,6 +97,41 @@ record KafkaLogAdmin(KafkaCluster cluster, SharedAdminClient admin) implements L
         return cluster.config(topic).entries().stream()
                 .filter(entry -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG)
                 .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value));
+    }
+
+    @Override
+    public Map<String, Long> sizesBytes(Set<String> topics) {
+        Map<String, Map<Integer, Long>> largest = new HashMap<>();
+        logDirectories().stream()
+                .flatMap(directory -> directory.replicaInfos().entrySet().stream())
+                .filter(replica -> topics.contains(replica.getKey().topic()))
+                .forEach(replica -> largest.computeIfAbsent(replica.getKey().topic(), any -> new HashMap<>())
+                        .merge(replica.getKey().partition(), replica.getValue().size(), Math::max));
+        Map<String, Long> sizes = new HashMap<>();
+        largest.forEach((topic, partitions) -> {
+            if (partitions.size() == cluster.partitionCount(topic)) {
+                sizes.put(topic, partitions.values().stream().mapToLong(Long::longValue).sum());
+            }
+        });
+        return sizes;
+    }
+
+    /** Returns none if the user may not describe the cluster, or a broker does not answer. Sizes are only for information. */
+    private List<LogDirDescription> logDirectories() {
+        try {
+            List<Integer> brokers =
+                    admin.call("listing brokers", client -> client.describeCluster().nodes()).stream()
+                            .map(Node::id)
+                            .toList();
+            return admin
+                    .call("reading the sizes of topics", client -> client.describeLogDirs(brokers).allDescriptions())
+                    .values()
+                    .stream()
+                    .flatMap(ofBroker -> ofBroker.values().stream())
+                    .toList();
+        } catch (LogAccessFailure e) {
+            return List.of();
+        }
     }
 
     @Override

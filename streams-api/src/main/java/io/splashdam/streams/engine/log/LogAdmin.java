@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Provides the operations that only a reset needs. They block, and may be called by any thread. */
+/** Provides the operations that only resets, recalculations and plans need. They block, and may be called by any thread. */
 public interface LogAdmin {
     /** Returns the ids of all groups except share groups, and for each of them whether it has members. */
     Map<String, Boolean> groups();
@@ -21,6 +21,14 @@ public interface LogAdmin {
 
     /** Returns the settings that were set for an existing topic, without the defaults of the brokers. */
     Map<String, String> ownSettings(String topic);
+
+    /** Returns the size of one replica of existing topics. A topic is missing if the brokers do not report all its partitions. */
+    Map<String, Long> sizesBytes(Set<String> topics);
+
+    /** Returns the free space on the disk of an embedded broker, or -1 if it is unknown. */
+    default long usableBytes() {
+        return -1;
+    }
 
     /** Aborts the open transactions with these ids, and fences their producers. */
     void fence(Predicate<String> isSelected);

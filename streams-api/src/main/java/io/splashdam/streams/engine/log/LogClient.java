@@ -120,6 +120,15 @@ public interface LogClient extends LogConnection {
         return Map.of();
     }
 
+    /** Returns true if an existing topic is compacted, and its retention never deletes the last record of a key. */
+    default boolean keepsRows(String topic) {
+        Map<String, String> settings = topicSettings(topic);
+        String policy = settings.getOrDefault("cleanup.policy", "delete");
+        boolean isUnlimited = "-1".equals(settings.get("retention.ms"))
+                && settings.getOrDefault("retention.bytes", "-1").equals("-1");
+        return policy.contains("compact") && (isUnlimited || !policy.contains("delete"));
+    }
+
     /**
      * Returns a new source. It reads only committed records, unless {@code guarantee} and the settings of this client
      * allow others.

@@ -1,0 +1,162 @@
+package io.splashdam.pipeline.runtime;
+
+import static io.splashdam.pipeline.definition.PipelineSettings.KEEP_INPUT;
+import static io.splashdam.pipeline.runtime.TopicRetention.CLEANUP;
+import static io.splashdam.streams.engine.plan.EventTimeTopics.AFTER_MAX_MS;
+
+import io.splashdam.pipeline.definition.PipelineParts;
+import io.splashdam.pipeline.definition.TopicDefinition;
+import io.splashdam.pipeline.provenance.ProvenanceLog;
+import io.splashdam.streams.engine.log.LogAccessFailure;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.plan.EventTimeTopics;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Applies {@code keep.input} to the input topics that a pipeline has created (ADR 215). It changes a setting only while the topic
+ * has the value that the pipeline has given to it. Used by one thread, for one start or plan.
+ */
+final class KeptInput {
+    private static final Logger log = LoggerFactory.getLogger(KeptInput.class);
+    private static final String KEY = "input/topics";
+
+    private final TopicRetention retention;
+    private final @Nullable Duration limit;
+    private final LogClient logClient;
+    private final ProvenanceLog provenanceLog;
+    private Map<String, Created> created;
+
+    /**
+     * Describes an input topic that the pipeline has created. It is stored as JSON, so the names are part of the format.
+     *
+     * @param settings the values that the pipeline has given to it
+     * @param sinceMs the time from which its growth is measured
+     * @param sinceBytes its size at that time, or -1 if that is unknown. The first start that finds records replaces a 0, so
+     *     that the first load does not count as growth
+     */
+    record Created(Map<String, String> settings, long sinceMs, long sinceBytes) {}
+
+    record Stored(Map<String, Created> topics) {}
+
+    KeptInput(PipelineParts parts, @Nullable Duration limit, LogClient logClient) {
+        this.retention = new TopicRetention(parts);
+        this.limit = limit;
+        this.logClient = logClient;
+        this.provenanceLog = new ProvenanceLog(logClient, parts.id());
+        this.created =
+                provenanceLog.value(KEY, Stored.class).map(Stored::topics).orElse(Map.of());
+    }
+
+    Set<String> topics() {
+        return retention.inputs();
+    }
+
+    /** Returns null if the pipeline has not created the topic. */
+    @Nullable
+    Created created(String topic) {
+        return created.get(topic);
+    }
+
+    /** Records the inputs among some topics. It precedes their creation, so that a crash cannot leave an unknown topic. */
+    void beforeCreating(List<TopicDefinition> missing, long nowMs) {
+        Map<String, Created> next = new TreeMap<>(created);
+        for (TopicDefinition topic : missing) {
+            if (topics().contains(topic.name())) {
+                next.put(topic.name(), new Created(EventTimeTopics.settings(topic.settings()), nowMs, 0));
+            }
+        }
+        store(next);
+    }
+
+    /** Changes the topics. The entry follows, because it cannot be written while the disk is full. */
+    void apply(long nowMs) {
+        Map<String, Created> next = new TreeMap<>(created);
+        for (String topic : topics()) {
+            Created before = created.get(topic);
+            if (before != null) {
+                next.put(topic, apply(topic, before, nowMs));
+            } else if (limit != null) {
+                log.info("{} does not apply to topic {}, which this pipeline has not created", KEEP_INPUT, topic);
+            }
+        }
+        store(next);
+    }
+
+    private Created apply(String topic, Created before, long nowMs) {
+        Map<String, String> changes = changes(topic);
+        if (changes.isEmpty()) {
+            return before.sinceBytes() == 0 && logClient.hasRecords(topic)
+                    ? new Created(before.settings(), nowMs, sizeBytes(topic))
+                    : before;
+        }
+        Map<String, String> settings = new TreeMap<>(before.settings());
+        try {
+            changes.forEach((key, value) -> {
+                logClient.setTopicSetting(topic, key, value);
+                settings.put(key, value);
+            });
+            log.info("The input topic {} has got {}", topic, changes);
+        } catch (LogAccessFailure e) {
+            log.warn("The input topic {} needs {}; set that with `splashdam configs`: {}", topic, changes, e.getMessage());
+        }
+        return new Created(settings, nowMs, 0);
+    }
+
+    /** Returns the settings that a start gives to an existing topic, in the order in which no step can remove a row. */
+    Map<String, String> changes(String topic) {
+        // The order is retention.ms, min.compaction.lag.ms, cleanup.policy.
+        Map<String, String> changes = new TreeMap<>(Comparator.reverseOrder());
+        Created before = created.get(topic);
+        if (before == null) {
+            return changes;
+        }
+        if (before.settings().containsKey(CLEANUP) && !retention.declared(topic).containsKey(CLEANUP)) {
+            changes.put(CLEANUP, "delete");
+        }
+        changes.putAll(retention.ofInput(topic, limit));
+        changes.entrySet().removeAll(before.settings().entrySet());
+        if (!changes.isEmpty()) {
+            Map<String, String> present = logClient.admin().ownSettings(topic);
+            changes.entrySet().removeIf(change -> !mayChange(topic, change, before.settings(), present));
+        }
+        return changes;
+    }
+
+    /** A topic that someone else has created again lacks the pipeline's limit for timestamps. */
+    private static boolean mayChange(
+            String topic, Map.Entry<String, String> change, Map<String, String> given, Map<String, String> present) {
+        String value = present.get(change.getKey());
+        boolean isAsGiven = Objects.equals(given.get(AFTER_MAX_MS), present.get(AFTER_MAX_MS))
+                && (Objects.equals(given.get(change.getKey()), value)
+                        || change.getValue().equals(value));
+        if (!isAsGiven) {
+            log.warn(
+                    "The input topic {} does not get {} from {}, because someone else has changed the topic;"
+                            + " set or declare the value that you want",
+                    topic,
+                    change,
+                    KEEP_INPUT);
+        }
+        return isAsGiven;
+    }
+
+    private long sizeBytes(String topic) {
+        return logClient.admin().sizesBytes(Set.of(topic)).getOrDefault(topic, -1L);
+    }
+
+    private void store(Map<String, Created> next) {
+        if (!next.equals(created)) {
+            provenanceLog.put(KEY, new Stored(next));
+            created = next;
+        }
+    }
+}
