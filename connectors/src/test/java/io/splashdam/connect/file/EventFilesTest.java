@@ -10,6 +10,7 @@ import io.splashdam.connect.InterceptedFileSystem;
 import io.splashdam.connect.InterceptedFileSystem.Call;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.Source;
+import io.splashdam.pipeline.SourceRecord;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.Charset;
@@ -46,7 +47,7 @@ class EventFilesTest extends DataFilesFixture {
                 files("**/*.txt"), List.of("a.txt", "b.txt", "x/g.txt", "x/y/f.txt"),
                 files("*/*.txt"), List.of("x/g.txt"),
                 files(".d.txt"), List.of(".d.txt"),
-                DataFiles.feed(directory), List.of("a.txt", "b.txt", "c.csv"));
+                DataFiles.mirror(directory), List.of("a.txt", "b.txt", "c.csv"));
 
         for (var selection : expected.entrySet()) {
             out.offsets.clear();
@@ -163,13 +164,13 @@ class EventFilesTest extends DataFilesFixture {
     }
 
     @Test
-    void aDeletedFileIsALossUntilItReturns() throws IOException {
+    void aDeletedFileIsAnEditUntilItIsAccepted() throws IOException {
         write("a", "one\n");
         run(files("*"));
         Files.delete(path("a"));
-        assertThat(run(files("*"))).isEmpty();
+        assertStops(files("*"), "a was deleted");
         accept(files("*"));
-        assertThat(review(files("*")).losses()).containsExactly(path("a") + " was deleted");
+        assertNoFindings(files("*"));
         write("a", "one\ntwo\n");
 
         assertNoFindings(files("*"));
@@ -183,7 +184,6 @@ class EventFilesTest extends DataFilesFixture {
         run(files("*"));
 
         assertStops(files("a"), "b is no longer selected");
-        assertThat(review(files("a")).losses()).isEmpty();
 
         accept(files("a"));
         assertNoFindings(files("a"));
@@ -251,11 +251,11 @@ class EventFilesTest extends DataFilesFixture {
             assertThat(follow(source, 4)).containsExactly("one");
             append("a", "o\n");
             assertThat(follow(source, 4)).containsExactly("two");
-            assertThat(out.offsets.values()).singleElement().asString().endsWith("racy true");
+            assertThat(out.offsets.get("event-file:" + path("a"))).endsWith("racy true");
             assertNoFindings(files("a"));
 
             assertThat(follow(source, 60_000)).isEmpty();
-            assertThat(out.offsets.values()).singleElement().asString().endsWith("racy false");
+            assertThat(out.offsets.get("event-file:" + path("a"))).endsWith("racy false");
         }
     }
 
@@ -346,7 +346,7 @@ class EventFilesTest extends DataFilesFixture {
             write(i + ".csv", "id\n" + i + "\n");
         }
         List<Path> opened = new ArrayList<>();
-        DataFiles events = DataFiles.feed(InterceptedFileSystem.intercept(directory, (call, path) -> {
+        DataFiles events = DataFiles.mirror(InterceptedFileSystem.intercept(directory, (call, path) -> {
                     if (call == Call.OPEN) {
                         opened.add(path);
                     }
@@ -374,30 +374,62 @@ class EventFilesTest extends DataFilesFixture {
     }
 
     @Test
-    void theSourceContinuesAtThePositionOfFileTail() throws IOException {
+    void aServicePausesAfterAFileWasDeletedButWaitsForItsReturn() throws IOException {
         write("a", "one\n");
-        run(FileTail.of(path("a")));
-        append("a", "two\n");
+        write("b", "two\n");
+        try (Source source = files("*").open(Map.of())) {
+            follow(source, 400);
+            Files.delete(path("a"));
+            follow(source, 4000);
+            write("a", "one\nthree\n");
+            assertThat(follow(source, 60_000)).containsExactly("three");
+            Files.delete(path("a"));
 
-        assertNoFindings(files("a"));
-        assertThat(run(files("a"))).containsExactly("two");
-        assertThat(out.offsets).hasSize(1);
+            assertThatThrownBy(() -> follow(source, 60_000)).hasMessageContainingAll("a was deleted", "recalculate");
+        }
     }
 
     @Test
-    void aRotatedLogIsAnEditAndALoss() throws IOException {
+    void anExportWithOtherFileNamesReplacesTheRecordsOfTheSourceOnly() throws IOException {
+        write("part-a", "one\ntwo\n");
+        write("other", "of another source\n");
+        run(files("other"));
+        out.offsets.clear();
+        out.add("", SourceRecord.of(null, "of a producer".getBytes(UTF_8)));
+        run(files("part-*"));
+        Files.delete(path("part-a"));
+        write("part-b", "one\n2\n");
+
+        assertStops(files("part-*"), "part-a was deleted");
+        reread(files("part-*"));
+
+        assertThat(topic()).containsExactly("of another source", "of a producer", "one", "2");
+        assertThat(out.records).filteredOn(review(files("elsewhere")).isReplaced()).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aFolderThatSparkIsWritingIsAnObstacle(boolean isTable) throws IOException {
+        DataFiles events = files("**/*.csv").as(CsvLines.of("id"));
+        DataFiles files = isTable ? events.asTable() : events;
+        write("part-0.csv", "id\n1\n");
+        write("_temporary/0/part-1.csv", "id\n2\n");
+
+        assertThat(review(files).obstacles()).singleElement().asString().contains("still writing", "_temporary");
+        assertThatThrownBy(() -> run(files)).hasMessageContaining("still writing");
+        assertThat(run(feed("**/*.csv").as(CsvLines.of("id")))).hasSize(1);
+    }
+
+    @Test
+    void theRecordsOfAnotherTypeOfSourceCannotBeReplaced() throws IOException {
         write("a", "one\n");
-        run(FileTail.of(path("a")));
-        Files.move(path("a"), path("a.1"));
-        write("a", "two\n");
         run(FileTail.of(path("a")));
 
         assertStops(files("a"), "another type of source");
-        assertThat(review(files("a")).losses()).hasSize(1);
+        assertThat(review(files("a")).obstacles()).hasSize(1);
 
         accept(files("a"));
-        append("a", "three\n");
-        assertThat(run(files("a"))).containsExactly("three");
-        assertThat(review(files("a")).losses()).hasSize(1);
+        append("a", "two\n");
+        assertThat(run(files("a"))).containsExactly("two");
     }
 }

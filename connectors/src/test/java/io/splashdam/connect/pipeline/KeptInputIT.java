@@ -12,6 +12,8 @@ import io.splashdam.connect.jdbc.Database;
 import io.splashdam.connect.jdbc.JdbcTableSource;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.PipelinePlan;
+import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.engine.log.LogClient;
@@ -173,6 +175,26 @@ class KeptInputIT {
         assertThat(printed.toString(UTF_8))
                 .containsPattern("orders +2 +[1-9]\\d* B .* 30 days")
                 .containsPattern("A recalculation of everything reads about 2 records \\([1-9]\\d* B\\)");
+    }
+
+    @Test
+    void aRemoteLogGetsTheLimitAndReportsItsSizes() throws Exception {
+        try (Splashdam splashdam = open()) {
+            run(program(), splashdam);
+            try (var orders = TopicWriter.of(splashdam, "orders", Serdes.String(), Serdes.String())) {
+                orders.write("a", "1");
+            }
+            PipelineBuilder limited = program().keepInput(Duration.ofDays(30));
+
+            try (Pipeline remote = limited.build(LogConnection.to(splashdam.listen(0), Map.of()))) {
+                PipelinePlan.Size size = remote.plan().storage().replayed();
+                assertThat(size.records()).isEqualTo(1);
+                assertThat(size.bytes()).isPositive();
+                remote.runToEndKeepingWindows();
+            }
+
+            assertThat(settings(splashdam, "orders")).isEqualTo(Map.of("retention.ms", MONTH_MS));
+        }
     }
 
     @Test

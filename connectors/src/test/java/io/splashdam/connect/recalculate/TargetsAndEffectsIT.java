@@ -3,6 +3,7 @@ package io.splashdam.connect.recalculate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.splashdam.pipeline.RecalculateOptions;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.file.DataFiles;
@@ -11,12 +12,10 @@ import io.splashdam.connect.jdbc.Database;
 import io.splashdam.connect.jdbc.JdbcSink;
 import io.splashdam.connect.jdbc.JdbcTableSource;
 import io.splashdam.pipeline.ConnectSettings;
-import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.Recalculation;
-import io.splashdam.pipeline.ResetOptions;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.kstream.Consumed;
@@ -73,29 +72,6 @@ class TargetsAndEffectsIT {
     }
 
     @Test
-    void resetThatSkipsInputDoesNotReplaceTheTable() throws Exception {
-        run(program(SHOP));
-
-        change(program(SHOP), pipeline -> pipeline.reset(new ResetOptions().toLatest()));
-
-        assertThat(run(program(SHOP).recalculateOnChange()).differences())
-                .extracting(Difference::part)
-                .containsExactly("sink.revenue-sink");
-        expectFresh(SHOP);
-    }
-
-    @Test
-    void resetCancelsAReplacement() throws Exception {
-        run(program(SHOP));
-        change(program(SHOP.withFactor(2)), Pipeline::recalculate);
-
-        change(program(SHOP), pipeline -> pipeline.reset(new ResetOptions().toLatest()));
-
-        run(program(SHOP));
-        expectFresh(SHOP);
-    }
-
-    @Test
     void resultsThatAreAboutToBeReplacedCannotBeAccepted() throws Exception {
         run(program(SHOP));
         change(program(SHOP.withFactor(2)), Pipeline::recalculate);
@@ -124,7 +100,7 @@ class TargetsAndEffectsIT {
         run(program(shop));
 
         Files.move(folder, folder.resolveSibling("first"));
-        assertThat(run(program(shop)).toString()).contains("sink.files is mixed", "has been removed");
+        assertThat(run(program(shop)).toString()).contains("sink.files is stale", "has been removed");
         assertThat(run(program(shop).recalculateOnChange()).recalculation().parts())
                 .containsExactly("sink.files");
         expectFresh(shop);
@@ -183,7 +159,9 @@ class TargetsAndEffectsIT {
         execute("UPDATE prices SET cents = 350");
         run(writing.apply("changes"));
 
-        assertThatThrownBy(() -> run(writing.apply("history"))).hasMessageContaining("earlier versions of its rows");
+        assertThat(run(writing.apply("history")).application("log").written()).isEqualTo(2);
+        assertThatThrownBy(() -> change(writing.apply("history"), pipeline -> pipeline.recalculate(new RecalculateOptions().reread("prices"))))
+                .hasMessageContaining("earlier version");
     }
 
     private PipelineBuilder program(Shop shop) {

@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.runtime;
 
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
@@ -197,6 +198,7 @@ public final class PipelineRun implements AutoCloseable {
             awaitOpen();
             instance.paused().onOpen();
             launcher.onOpen(servers.addresses() + worker);
+            steps.beforeLoad();
             PipelineLoad.run(parts, instance, this, isEnding);
             instance.release();
             if (!isEnding) {
@@ -209,6 +211,26 @@ public final class PipelineRun implements AutoCloseable {
             close();
             throw wasClosed ? closed(e) : failure(e);
         }
+    }
+
+    /** Returns a run of some parts that has not started, and that stops when this one is closed or stopped. */
+    PipelineRun with(PipelineParts some) {
+        boolean wasClosed = isClosed;
+        var other = new PipelineRun(new PipelineDefinition(definition.settings(), some), connection, new Launcher() {
+            @Override
+            public boolean keepsRunning() {
+                return (wasClosed || !isClosed) && launcher.keepsRunning();
+            }
+        });
+        other.leaveFailureToCaller();
+        return other;
+    }
+
+    /** Opens all parts as for a run to the end, but neither servers nor plugins. No record flows. */
+    void openHeld() throws InterruptedException {
+        isStarted = true;
+        instance.startHeld(true, definition.settings().keepInput());
+        awaitOpen();
     }
 
     private PipelineException closed(@Nullable Throwable cause) {
@@ -250,10 +272,11 @@ public final class PipelineRun implements AutoCloseable {
 
     private void startHeld(boolean isEnding) {
         try {
+            instance.apps().forEach(app -> ReplayOrder.timesOf(app).await());
             instance.startHeld(isEnding, definition.settings().keepInput());
         } catch (StartFailure e) {
             if (e.kind() == StartFailure.Kind.CHANGED_STATE) {
-                PlanPreview.throwConflicts(parts, instance.previews());
+                PlanPreview.throwConflicts(parts, instance.previews(), Remedy.recalculate(!isEnding));
             }
             throw e;
         }

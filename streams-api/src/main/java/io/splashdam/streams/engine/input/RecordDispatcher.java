@@ -211,6 +211,9 @@ public final class RecordDispatcher {
      * be read for now. Must be called before each poll.
      */
     public Set<TopicPartition> prepareRead() {
+        if (context.awaitsReplayTimes()) {
+            return Set.copyOf(queues.keySet());
+        }
         scanner.followLoads();
         refresh();
         awaited.clear();
@@ -264,15 +267,27 @@ public final class RecordDispatcher {
         groups.forEach(ConnectedTasks::refresh);
     }
 
+    public boolean isPaused() {
+        return isPaused;
+    }
+
+    /** Returns true while the input has a limit. */
+    public boolean hasInputLimit() {
+        return context.isStopped();
+    }
+
     /** Advances event time as far as it can without records. Returns true if that has forwarded some. */
     public boolean advanceClocks() {
         boolean hasForwarded = false;
         advances++;
         if (!context.arrivals().isEmpty()) {
             queues.values().forEach(RecordQueue::reportQueued);
+            queues.values().forEach(RecordQueue::followLimit);
         }
         context.arrivals().forEach(each -> each.onWallClock(context.nowMs()));
-        committedTimes.poll(tasks, context.nowMs());
+        if (!context.isStopped()) {
+            committedTimes.poll(tasks, context.nowMs());
+        }
         writerProgress.finish(queues.values());
         for (ConnectedTasks group : groups) {
             GroupClock clock = group.clock();
