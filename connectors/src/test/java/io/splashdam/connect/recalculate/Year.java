@@ -139,8 +139,8 @@ final class Year implements AutoCloseable {
                 List.of("sales", "revenue", "large", "alerts").forEach(topic -> ShopFiles.expire(splashdam, topic));
             }
             case 3 -> origins.whileEmpty(this::runOnEmptyExport);
-            case 4 -> {} // LAPTOP
-            case 5 -> {} // REREAD
+            case 4 -> runOnLaptop();
+            case 5 -> rereadShops();
             default -> {}
         }
     }

@@ -86,6 +86,15 @@ public record Remedy(String tool, String program, String java) {
                         "`splashdam recalculate FILE" + flags + "`", "this program's `recalculate" + flags + "`", call);
     }
 
+    /** Names the recalculation that gives the targets of some sinks to this log. It has no form in Java. */
+    public static Remedy takeOver(String sinks) {
+        String flag = "--take-over " + sinks;
+        return new Remedy(
+                "`splashdam recalculate FILE " + flag + "`",
+                "this program's `recalculate " + flag + "`",
+                "the arguments `recalculate " + flag + "` of PipelineBuilder.main");
+    }
+
     private static String listOption(String flag, List<String> values) {
         return values.isEmpty() ? "" : " " + flag + " " + String.join(",", values);
     }
