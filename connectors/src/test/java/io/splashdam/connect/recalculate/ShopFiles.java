@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /** Holds the input of a {@link Shop}, writes it to files, and compares the outputs with those of a plain loop. */
 final class ShopFiles {
-    static final Instant OPENING = Instant.parse("2026-03-02T09:00:00Z");
+    static final Instant OPENING = Instant.parse("2025-03-03T09:00:00Z");
 
     final Path directory;
     final Map<String, String> cities = new TreeMap<>(Map.of("s1", "Oslo", "s2", "Bergen", "s3", "Oslo"));
