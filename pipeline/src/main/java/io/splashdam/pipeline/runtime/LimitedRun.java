@@ -128,7 +128,8 @@ public final class LimitedRun {
             throws InterruptedException {
         apps.forEach(KafkaStreams::resume);
         var running = new PipelineParts(parts.id(), applications, sinks, List.of());
-        try (var end = new PipelineEnd(running, apps, instance.connectors(), instance.limitedLog(), closesWindows)) {
+        try (var end = new PipelineEnd(
+                running, apps, instance.connectors(), instance.limitedLog(), PipelineEnd.ofEndedInput(closesWindows))) {
             while (!isDoneElsewhere.getAsBoolean() && !end.advance()) {
                 run.pause();
             }

@@ -43,6 +43,7 @@ final class PipelineEnd implements AutoCloseable {
     private final LogClient logClient;
     private final List<Stage> stages;
     private final boolean hasCycle;
+    private final CatchUp.Goal goal;
 
     /** The stages whose windows are closed. */
     private final List<Stage> stateful;
@@ -60,18 +61,24 @@ final class PipelineEnd implements AutoCloseable {
             List<KafkaStreams> apps,
             ConnectRunner connectors,
             LogClient logClient,
-            boolean closesWindows) {
+            CatchUp.Goal goal) {
         this.parts = parts;
         this.apps = apps;
         this.connectors = connectors;
         this.logClient = logClient;
         this.stages = Stage.inOrder(parts, apps);
         this.hasCycle = Stage.hasCycle(stages);
+        this.goal = goal;
         this.stateful = stages.stream()
-                .filter(stage -> closesWindows
+                .filter(stage -> goal == CatchUp.Goal.END
                         && stage.part() != null
                         && !stage.part().stores().isEmpty())
                 .toList();
+    }
+
+    /** Returns the goal of a run whose input has ended. */
+    static CatchUp.Goal ofEndedInput(boolean closesWindows) {
+        return closesWindows ? CatchUp.Goal.END : CatchUp.Goal.END_KEEPING_WINDOWS;
     }
 
     /**
@@ -130,7 +137,7 @@ final class PipelineEnd implements AutoCloseable {
                 || catchingUp.await(
                         app.unwrap(Lifecycle.class),
                         STEP_TIMEOUT,
-                        stateful.isEmpty() ? CatchUp.Goal.END_KEEPING_WINDOWS : CatchUp.Goal.END);
+                        goal == CatchUp.Goal.END && stateful.isEmpty() ? CatchUp.Goal.END_KEEPING_WINDOWS : goal);
     }
 
     /** Returns the end offsets of the topics between the stages. Live input from outside does not delay the end. */

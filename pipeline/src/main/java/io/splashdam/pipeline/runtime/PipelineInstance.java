@@ -16,6 +16,7 @@ import io.splashdam.pipeline.task.SinkClasses;
 import io.splashdam.pipeline.task.StartLoad;
 import io.splashdam.schemas.client.RegistryClient;
 import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.engine.app.CatchUp;
 import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.app.StartPreview;
 import io.splashdam.streams.engine.app.Supervision;
@@ -245,7 +246,8 @@ public final class PipelineInstance implements AutoCloseable {
     /** Waits for the sources, and then until no record is left. Returns false on timeout or after a failure. */
     boolean awaitDrained(BooleanSupplier areSourcesDone, Duration timeout) throws InterruptedException {
         long deadlineNs = System.nanoTime() + TimeUnit.NANOSECONDS.convert(timeout);
-        try (PipelineEnd end = end(false)) {
+        // More input may follow, so the inputs keep holding time.
+        try (PipelineEnd end = new PipelineEnd(parts, apps, connectors, logClient, CatchUp.Goal.PRESENT)) {
             while (!(areSourcesDone.getAsBoolean() && end.advance())) {
                 if (hasStopped() || paused.failure() != null || System.nanoTime() - deadlineNs > 0) {
                     return false;
@@ -262,7 +264,7 @@ public final class PipelineInstance implements AutoCloseable {
      * @param closesWindows true if the last windows are closed, as by {@link KafkaStreams#endInput}
      */
     PipelineEnd end(boolean closesWindows) {
-        return new PipelineEnd(parts, apps, connectors, logClient, closesWindows);
+        return new PipelineEnd(parts, apps, connectors, logClient, PipelineEnd.ofEndedInput(closesWindows));
     }
 
     /** Returns true if a connector has failed, or an application has failed or has been closed. */

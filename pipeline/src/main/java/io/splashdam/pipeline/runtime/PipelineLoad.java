@@ -11,7 +11,7 @@ import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.pipeline.task.StartLoad;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.log.LoadLog;
-import io.splashdam.streams.engine.log.LoadState;
+import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -72,6 +72,7 @@ final class PipelineLoad {
     /** Blocks until the pipeline can be {@linkplain PipelineInstance#release released}. */
     static void run(PipelineParts parts, PipelineInstance instance, PipelineRun run, boolean isEnding)
             throws InterruptedException {
+        endLoadsOfRemovedSources(parts, instance.logClient());
         LoadPlan plan = new LoadPlan(parts, isEnding, interruptedTopics(parts, instance.logClient()));
         var order = new ReplayOrder(parts, plan, instance, instance.apps());
         if (plan.awaited().isEmpty()) {
@@ -80,6 +81,27 @@ final class PipelineLoad {
             new PipelineLoad(parts, instance, run, plan, order, isEnding).run();
         }
         order.onLoaded(isEnding);
+    }
+
+    private static void endLoadsOfRemovedSources(PipelineParts parts, LogClient logClient) {
+        Set<String> sources = parts.connectors().stream()
+                .filter(ConnectorDefinition::isSource)
+                .map(ConnectorDefinition::name)
+                .collect(Collectors.toSet());
+        try {
+            for (String removed :
+                    new LoadLog(logClient, parts.id()).endLoadsExcept(sources, System.currentTimeMillis())) {
+                log.warn(
+                        "Source {} was removed before it had finished its load. Windows no longer wait for the rest",
+                        removed);
+            }
+        } catch (LogAccessFailure e) {
+            // A pipeline without sources needs no permission for the topic of their offsets.
+            if (!sources.isEmpty() || LogAccessFailure.isTimeout(e)) {
+                throw e;
+            }
+            log.debug("The loads of earlier sources cannot be read", e);
+        }
     }
 
     /** Lets the sources of some topics copy their existing data. The applications stay paused. */
@@ -226,20 +248,12 @@ final class PipelineLoad {
             // The copy of a topic never ends.
             return plan.copies.contains(source.topic()) && load != StartLoad.OPEN;
         }
-        SourceWait.Result result = wait.next(status.state(), load, status.records() + status.rejected(), nowMs());
-        if (result == SourceWait.Result.STALLED) {
-            log.warn(
-                    "The applications no longer wait for {}, which has copied nothing for {} s. Joins can miss its rows,"
-                            + " and its records can be late",
-                    source,
-                    LoadState.MAX_STALL_MS / 1_000);
-        }
-        return result != SourceWait.Result.WAIT;
+        return wait.hasCopied(load, nowMs());
     }
 
     private SourceWait newWait(ConnectorDefinition source) {
-        boolean fillsTable = plan.tables.contains(source.topic());
-        return new SourceWait(fillsTable, fillsTable && times.firstLoads().contains(source.topic()), nowMs());
+        String topic = source.topic();
+        return new SourceWait(plan.tables.contains(topic) && times.firstLoads().contains(topic), nowMs());
     }
 
     private ConnectorState state(ConnectorDefinition source) {

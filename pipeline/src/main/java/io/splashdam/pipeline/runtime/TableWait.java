@@ -6,7 +6,6 @@ import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.CatchUp;
 import io.splashdam.streams.engine.app.ContinuedCatchUp;
 import io.splashdam.streams.engine.app.Lifecycle;
-import io.splashdam.streams.engine.log.LoadState;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.topology.Reachable;
@@ -28,6 +27,9 @@ import org.slf4j.LoggerFactory;
 final class TableWait {
     private static final Logger log = LoggerFactory.getLogger(TableWait.class);
     private static final long END_OFFSETS_TIMEOUT_MS = 1_000;
+
+    /** The start no longer waits for an application that is not paused, and has made no progress for this time. */
+    private static final long MAX_STALL_MS = 300_000;
 
     private final List<PipelineApplication> applications;
     private final List<KafkaStreams> running;
@@ -139,12 +141,12 @@ final class TableWait {
                 lowest = Math.min(lowest, work);
                 lastScanned = scanned;
                 progressNs = System.nanoTime();
-            } else if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - progressNs) >= LoadState.MAX_STALL_MS) {
+            } else if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - progressNs) >= MAX_STALL_MS) {
                 log.warn(
                         "The start no longer waits for the tables of {}, which has made no progress for {} s. Joins can"
                                 + " miss their rows",
                         app,
-                        LoadState.MAX_STALL_MS / 1_000);
+                        MAX_STALL_MS / 1_000);
                 return;
             }
             run.pauseInLoad();

@@ -54,10 +54,10 @@ final class SourceLoads {
     /**
      * Returns the header for the next record of a partition, or null. Only its first record in a transaction needs one.
      *
-     * @param isAtStart true until the source has copied what existed at its start
+     * @param isOfRunToEnd false in a service
      */
     @Nullable
-    Header header(int partition, boolean isAtStart) {
+    Header header(int partition, boolean isOfRunToEnd) {
         if (!isLoading || namedPartitions.get(partition)) {
             return null;
         }
@@ -65,7 +65,7 @@ final class SourceLoads {
             // The time keeps the numbers ascending even if the offsets have been deleted.
             state = new LoadState(Math.max(state.number() + 1, clock.millis()), 0, true);
         }
-        return LoadHeader.naming(new Load(origin, state.number(), isAtStart));
+        return LoadHeader.naming(new Load(origin, state.number(), isOfRunToEnd));
     }
 
     /** Called when a record with the {@link #header} has been appended. */

@@ -284,7 +284,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         row.key().wrapBytes(record.key());
         row.value().wrapBytes(record.value());
         long timestampMs = record.timestampMs() < 0 ? clock.millis() : record.timestampMs();
-        Header loadName = loads.header(partition, startLoad != StartLoad.ENDED);
+        Header loadName = loads.header(partition, !supervisor().isService() && startLoad != StartLoad.ENDED);
         RuntimeException refusal = output.refusal(row.reuse(timestampMs, headersOf(record, loadName), null));
         addPending(bytesOf(record));
         if (refusal != null) {

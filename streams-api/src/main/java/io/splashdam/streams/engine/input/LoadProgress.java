@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out when the loads end for which the inputs of a thread wait (ADR 177).
+ * Finds out when the loads end for which the inputs of a thread wait (ADR 177). Only the log ends a load, and no timer does (ADR 212).
  *
  * <p>Owned by the stream thread, which never waits for the log. One read at a time runs on another thread, and owns
  * {@link #logs} and {@link #hasWarned}.
@@ -47,6 +47,9 @@ final class LoadProgress {
 
     private record Wait(LoadState state, long sinceMs, long progressMs) {}
 
+    /** Says since when a load has been open without progress. */
+    record Stall(Load.Origin origin, long sinceMs) {}
+
     LoadProgress(LogClient logClient) {
         this.logClient = logClient;
     }
@@ -61,6 +64,19 @@ final class LoadProgress {
         return endedNumbers.getOrDefault(origin, 0L);
     }
 
+    /** Returns the one of some loads that has made no progress for the longest time, or null if none is known to be open. */
+    @Nullable
+    Stall longestStall(Set<Load> loads) {
+        Stall longest = null;
+        for (Load load : loads) {
+            Wait wait = waits.get(load);
+            if (wait != null && wait.state.isOpen() && (longest == null || wait.progressMs < longest.sinceMs)) {
+                longest = new Stall(load.origin(), wait.progressMs);
+            }
+        }
+        return longest;
+    }
+
     /** Takes the result of the last read, and begins another one if it is due. Returns true if a load has made progress. */
     boolean poll(Set<Load> awaited, long nowMs) {
         hasAdvanced = false;
@@ -72,7 +88,7 @@ final class LoadProgress {
         }
         for (Load load : awaited) {
             if (load.number() > endedNumber(load.origin())) {
-                checkStall(load, waits.computeIfAbsent(load, any -> new Wait(LoadState.NONE, nowMs, nowMs)), nowMs);
+                waits.computeIfAbsent(load, any -> new Wait(LoadState.NONE, nowMs, nowMs));
             }
         }
         waits.keySet().removeIf(load -> load.number() <= endedNumber(load.origin()));
@@ -98,18 +114,6 @@ final class LoadProgress {
         if (wait != null && !wait.state.equals(state)) {
             waits.put(load, new Wait(state, wait.sinceMs, nowMs));
             hasAdvanced = true;
-        }
-    }
-
-    private void checkStall(Load load, Wait wait, long nowMs) {
-        if (nowMs - wait.progressMs >= LoadState.MAX_STALL_MS) {
-            log.warn(
-                    "Source {} of pipeline {} has not continued its load for {} s. Windows no longer wait for it, so its"
-                            + " remaining records can be late",
-                    load.origin().source(),
-                    load.origin().pipeline(),
-                    LoadState.MAX_STALL_MS / 1_000);
-            setEnded(load.origin(), load.number());
         }
     }
 

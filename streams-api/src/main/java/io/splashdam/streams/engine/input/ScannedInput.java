@@ -15,6 +15,7 @@ import io.splashdam.streams.engine.time.ReplayTimes;
 import io.splashdam.streams.engine.time.TimedPosition;
 import java.util.Collection;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Connects the {@link InputHold} of a partition with its queue and with the {@link InputScanner}.
@@ -48,6 +49,8 @@ final class ScannedInput {
 
     /** The first round that began after the end of the latest load. */
     private long roundAfterLoad;
+
+    private LoadProgress.@Nullable Stall stall;
 
     /** @param reader extracts the timestamps, and is used for nothing else */
     ScannedInput(InputOrder order, InputHold hold, TaskInput reader, InputContext context) {
@@ -91,7 +94,7 @@ final class ScannedInput {
     /** Called when a record that names a load has been read for the task. */
     void onLoad(Load load) {
         if (hold.rule().hasProducers() && loads.add(load)) {
-            if (load.isAtStart()) {
+            if (load.isOfRunToEnd()) {
                 hold.onPaused();
             } else {
                 hold.onLoad();
@@ -105,6 +108,11 @@ final class ScannedInput {
         return loads.all();
     }
 
+    /** Returns the awaited load that has made no progress for the longest time, or null if none is known to be open. */
+    LoadProgress.@Nullable Stall stall() {
+        return stall;
+    }
+
     /** Lets the scan continue if a load has made progress or has ended. */
     void followLoads(LoadProgress progress, boolean hasAdvanced) {
         if (loads.removeEnded(progress::endedNumber)) {
@@ -114,6 +122,7 @@ final class ScannedInput {
         } else if (hasAdvanced) {
             awaitsMore = false;
         }
+        stall = progress.longestStall(loads.all());
     }
 
     /** Returns the round in which the records of a load count as arrived. An earlier promise does not cover the rest of the load. */
@@ -165,6 +174,10 @@ final class ScannedInput {
                     ? PositionHeader.NO_WRITER
                     : PositionHeader.read(records.headers(index), partition().partition(), ignored);
             long offset = batch.offset(index);
+            Load load = LoadHeader.load(records.headers(index));
+            if (load != null) {
+                hold.onScannedLoad(offset, load);
+            }
             long timestampMs = order.extractsTimestamps()
                     ? reader.extractTimestamp(records, index, partition(), offset, hold.scannedTimeMs(writer))
                     : records.timestampMs(index);

@@ -17,9 +17,6 @@ public record LoadState(long number, long transactions, boolean isOpen) {
     /** The state of a source that has never had a load. */
     public static final LoadState NONE = new LoadState(0, 0, false);
 
-    /** A load is no longer awaited after its source has committed nothing for this time. */
-    public static final long MAX_STALL_MS = 300_000;
-
     /** Precedes the name of the source in a key. */
     public static final String KEY_PREFIX = "\tload\t";
 
@@ -35,6 +32,11 @@ public record LoadState(long number, long transactions, boolean isOpen) {
                 Long.parseLong(parts.group(1)),
                 Long.parseLong(parts.group(2)),
                 parts.group(3).equals("open"));
+    }
+
+    /** Returns the state of this load if it ends without further records. */
+    public LoadState ended() {
+        return new LoadState(number, transactions, false);
     }
 
     public String text() {

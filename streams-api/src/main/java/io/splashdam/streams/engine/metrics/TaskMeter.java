@@ -222,7 +222,7 @@ public final class TaskMeter {
 
     public Waiting waiting() {
         Waiting now = waiting;
-        return now.durationMs() == 0
+        return now.durationMs() == 0 || !now.cause().isEmpty()
                 ? now
                 : new Waiting(now.durationMs(), now.inputs(), now.otherInputs(), causeOfWait);
     }

@@ -46,6 +46,12 @@ public final class InputHold {
     /** The records from this offset on did not exist when the task or its pipeline started. */
     private long firstArrivalOffset;
 
+    /** The number of the latest load that a scan has found. */
+    private long loadNumber;
+
+    /** The offset at which that load begins, if a service has copied it. Another file may follow it, even if it existed at the start. */
+    private long serviceLoadOffset = Long.MAX_VALUE;
+
     /** True if the first scan reads what existed at a start, and not a later load. */
     private boolean scansExisting = true;
 
@@ -191,6 +197,14 @@ public final class InputHold {
         }
     }
 
+    /** Called for each scanned record that names a load. */
+    public void onScannedLoad(long offset, Load load) {
+        if (load.number() > loadNumber && wait.hasProducers()) {
+            loadNumber = load.number();
+            serviceLoadOffset = load.isOfRunToEnd() ? Long.MAX_VALUE : offset;
+        }
+    }
+
     /** Called for each scanned record that is not ordered by its timestamp. Newer records of other partitions can precede it. */
     public void onScannedRow(long offset, long timestampMs) {
         unread.add(offset, timestampMs);
@@ -233,10 +247,11 @@ public final class InputHold {
     /** Called before a record of a producer is processed, if its timestamp can advance time. */
     public void onRecord(long offset, long timestampMs) {
         boolean isArrival = offset >= firstArrivalOffset;
-        arrivals.onRecord(timestampMs, isArrival);
+        boolean mayBeFollowed = isArrival || offset >= serviceLoadOffset;
+        arrivals.onRecord(timestampMs, mayBeFollowed);
         newestMs = Math.max(newestMs, timestampMs);
         // The wait passes while the task works through what it has scanned, and more can arrive behind that meanwhile.
-        if (isArrival
+        if (mayBeFollowed
                 && offset < scannedOffset
                 && arrivals.elapsedMs() - scannedAtMs > wait.waitMs() / SCANS_PER_WAIT) {
             scanFurther();

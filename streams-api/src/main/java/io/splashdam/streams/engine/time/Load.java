@@ -4,9 +4,9 @@ package io.splashdam.streams.engine.time;
  * Identifies what a source has found in one listing or snapshot (ADR 177).
  *
  * @param number is greater for each later load of the same source
- * @param isAtStart true if the data existed when the source started
+ * @param isOfRunToEnd true if the source stops at the end of its data. Otherwise another load may follow at any moment
  */
-public record Load(Origin origin, long number, boolean isAtStart) {
+public record Load(Origin origin, long number, boolean isOfRunToEnd) {
     /** A source of a pipeline. */
     public record Origin(String pipeline, String source) {}
 }

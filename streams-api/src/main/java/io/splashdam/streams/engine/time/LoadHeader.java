@@ -23,8 +23,8 @@ public final class LoadHeader {
 
     private static final byte FOR_TABLES = -1;
     private static final byte FOR_ALL = -2;
-    private static final byte NAME_AT_START = -3;
-    private static final byte NAME_OF_LATER = -4;
+    private static final byte NAME_IN_RUN_TO_END = -3;
+    private static final byte NAME_IN_SERVICE = -4;
     private static final int BYTES = 1 + Long.BYTES;
 
     private LoadHeader() {}
@@ -33,7 +33,7 @@ public final class LoadHeader {
     public static Header naming(Load load) {
         byte[] origin = (load.origin().pipeline() + "\t" + load.origin().source()).getBytes(UTF_8);
         ByteBuffer value = ByteBuffer.allocate(BYTES + origin.length)
-                .put(load.isAtStart() ? NAME_AT_START : NAME_OF_LATER)
+                .put(load.isOfRunToEnd() ? NAME_IN_RUN_TO_END : NAME_IN_SERVICE)
                 .putLong(load.number())
                 .put(origin);
         return new RecordHeader(PositionHeader.KEY, value.array());
@@ -45,7 +45,7 @@ public final class LoadHeader {
             return null;
         }
         byte[] value = headers.get(0).value();
-        if (value == null || value.length <= BYTES || (value[0] != NAME_AT_START && value[0] != NAME_OF_LATER)) {
+        if (value == null || value.length <= BYTES || (value[0] != NAME_IN_RUN_TO_END && value[0] != NAME_IN_SERVICE)) {
             return null;
         }
         String origin = new String(value, BYTES, value.length - BYTES, UTF_8);
@@ -56,7 +56,7 @@ public final class LoadHeader {
         return new Load(
                 new Load.Origin(origin.substring(0, tab), origin.substring(tab + 1)),
                 ByteBuffer.wrap(value).getLong(1),
-                value[0] == NAME_AT_START);
+                value[0] == NAME_IN_RUN_TO_END);
     }
 
     /** @param isOnlyForTables true if streams that read the same topic keep the order of its timestamps */

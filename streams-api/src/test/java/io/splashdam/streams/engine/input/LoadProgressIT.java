@@ -44,14 +44,23 @@ class LoadProgressIT {
     }
 
     @Test
-    void loadIsAwaitedForFiveMinutesAfterItsLastProgress() {
+    void loadIsAwaitedHoweverLongItMakesNoProgress() {
+        record(new LoadState(7, 1, true));
+
+        assertThat(isAwaitedAt(1)).isTrue();
+        assertThat(isAwaitedAt(7)).isTrue();
+        assertThat(isAwaitedAt(100_000)).isTrue();
+    }
+
+    @Test
+    void loadEndsWhenThePositionOfItsSourceIsDeleted() {
         record(new LoadState(7, 1, true));
         assertThat(isAwaitedAt(1)).isTrue();
-        record(new LoadState(7, 2, true));
-        assertThat(isAwaitedAt(5)).isTrue();
 
-        assertThat(isAwaitedAt(9)).isTrue();
-        assertThat(isAwaitedAt(10)).isFalse();
+        CompactedTopic.write(
+                logClient, "revenue", "revenue-connect-offsets", Map.of(LoadState.KEY_PREFIX + "orders", ""), 0);
+
+        assertThat(isAwaitedAt(2)).isFalse();
     }
 
     @Test

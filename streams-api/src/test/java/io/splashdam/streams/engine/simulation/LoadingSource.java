@@ -26,7 +26,6 @@ final class LoadingSource implements Disruption {
     private static final Load.Origin ORIGIN = new Load.Origin("files", "source");
     private static final String OFFSETS = ORIGIN.pipeline() + KnownPartitions.CONNECTOR_TOPIC_SUFFIX;
 
-    /** All pauses of a load together stay far below {@link LoadState#MAX_STALL_MS}. */
     private static final int MAX_PAUSE_STEPS = 80;
 
     private static final long PAUSE_STEP_MS = 200;
