@@ -37,6 +37,14 @@ public record DroppedRecords(String operator, String label, Cause cause, long co
                         + " Materialized.as(Stores.persistentVersionedKeyValueStore(name, history))."
                         + " Joined.withGracePeriod then lets events wait for delayed rows"),
 
+        /**
+         * The record was not dropped, but a result that it could have changed had been released. Its partner in a join had been forwarded
+         * as unmatched, a session that it extends had closed, or {@code deduplicate} had forgotten the records of its time.
+         */
+        LATE_FOR_RESULT(
+                "arrived after a result that they could have changed",
+                "Use a longer grace period or late.records.wait.ms, or a longer period for deduplicate"),
+
         /** The record was late, and {@code withLateRecords} has received it. Only {@link KafkaStreams#savedRecords} has this cause. */
         SAVED_LATE("arrived too late", "They have given no results"),
 
@@ -104,6 +112,7 @@ public record DroppedRecords(String operator, String label, Cause cause, long co
             case SAVED_LATE -> "saved";
             case DELETED -> "missed";
             case LATE_FOR_TABLE -> "joined";
+            case LATE_FOR_RESULT -> "processed";
             default -> "dropped";
         };
     }

@@ -37,6 +37,8 @@ import org.junit.jupiter.params.provider.CsvSource;
         initialValue      | a:k:10 a:x:20                             | 1 1           | 1 1           | 1 2
         expiredSession    | a:k:10 a:x:25 a:k:18                      | 10+18         | 10+18         | ''
         sessionAtItsLimit | a:k:10 a:x:20 a:k:20                      | ''            | ''            | 10+20
+        suppressedAtLimit | a:k:10 a:k:10 a:x:11                      | 10 10+10 11   | 10 10+10 11   | 10+10
+        joinAtItsLimit    | a:k:10 a:x:30 b:y:30 b:k:20               | ''            | ''            | 10+20
         unmatched         | a:k:10 a:k:15 a:k:18 a:k:21 a:k:26        | 10+null       | 10+null       | 10+null 15+null
         unmatched         | a:x:10 a:k:15 a:x:18 a:x:21 b:y:26 b:k:16 | 10+null 15+16 | 10+null 15+16 | 10+null 15+null 15+16
         unmatched         | b:k:10 b:x:50 a:y:51 a:k:10               | 10+null       | 10+null       | ''

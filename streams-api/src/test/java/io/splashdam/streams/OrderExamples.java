@@ -6,6 +6,8 @@ import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.SessionWindows;
+import io.splashdam.streams.kstream.SlidingWindows;
+import io.splashdam.streams.kstream.Suppressed;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.processor.PunctuationType;
 import io.splashdam.streams.processor.TimestampExtractor;
@@ -16,6 +18,7 @@ import io.splashdam.streams.processor.api.Record;
 import io.splashdam.streams.state.KeyValueStore;
 import io.splashdam.streams.state.SessionStore;
 import io.splashdam.streams.state.Stores;
+import io.splashdam.streams.state.WindowStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -105,6 +108,23 @@ final class OrderExamples {
     void sessionAtItsLimit() {
         sessions(Materialized.<String, String>as(Stores.inMemorySessionStore("sessions", TEN))
                 .withCachingDisabled());
+    }
+
+    void suppressedAtLimit() {
+        observe(stream("a")
+                .groupByKey()
+                .windowedBy(SlidingWindows.ofTimeDifferenceWithNoGrace(TEN))
+                .reduce(
+                        (first, second) -> first + "+" + second,
+                        Materialized.<String, String, WindowStore<Bytes, byte[]>>as("windows")
+                                .withCachingDisabled())
+                .suppress(Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded()))
+                .toStream((window, value) -> window.key()));
+    }
+
+    void joinAtItsLimit() {
+        observe(stream("a")
+                .join(stream("b"), (left, right) -> left + "+" + right, JoinWindows.ofTimeDifferenceWithNoGrace(TEN)));
     }
 
     void unmatched() {

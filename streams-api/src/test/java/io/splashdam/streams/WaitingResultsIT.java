@@ -51,7 +51,7 @@ class WaitingResultsIT {
         "sliding, 4, 72001",
         "session, 2, 132001",
         "suppressed windows, 2, 121000",
-        "suppressed sessions, 2, 132000",
+        "suppressed sessions, 2, 132001",
         "time limit, 2, 130000",
         "left join, 3, 131001",
         "grace join, 3, 130000"

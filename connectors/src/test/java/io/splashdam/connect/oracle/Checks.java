@@ -100,8 +100,11 @@ final class Checks {
         List<Row> rows = full.orders().rows().stream().limit(MAX_LIVE_ROWS).toList();
         Scenario scenario = prepare(full.withOrders(List.of()));
         try (var log = openLog()) {
-            long dropped = count(serve(scenario, rows, log));
-            dropped += count(runToEnd(scenario, log));
+            List<DroppedRecords> reports = new ArrayList<>(serve(scenario, rows, log));
+            reports.addAll(runToEnd(scenario, log));
+            long dropped = count(reports.stream()
+                    .filter(report -> report.cause() != DroppedRecords.Cause.LATE_FOR_RESULT)
+                    .toList());
             List<String> saved = windows.savesLateRecords() ? savedIds(log) : List.of();
             long counted = scenario.output().read(log).stream()
                     .mapToLong(line -> Long.parseLong(line.substring(line.indexOf(' ') + 1)))
@@ -109,8 +112,7 @@ final class Checks {
 
             String outcome = counted + " counted, " + saved.size() + " saved, " + dropped + " dropped";
             assertThat(counted + saved.size() + dropped).as(outcome).isEqualTo(rows.size());
-            // A session that has closed is not extended by a later record, although SQL would merge the two.
-            if (dropped == 0 && (saved.isEmpty() || windows.kind() != Windowing.Kind.SESSIONS)) {
+            if (reports.isEmpty()) {
                 requireResultsOfSql(scenario.withOrders(without(rows, saved)), log);
             }
             return outcome;

@@ -224,9 +224,13 @@ public final class Runner {
         }
     }
 
-    /** Returns the line of the summary. Records that are late for a table are not dropped. */
+    /** Returns the line of the summary. Records that are late for a table or a result are not dropped. */
     static String describe(DroppedRecords records) {
-        String verb = records.cause() == DroppedRecords.Cause.LATE_FOR_TABLE ? "joined" : "dropped";
+        String verb = switch (records.cause()) {
+            case LATE_FOR_TABLE -> "joined";
+            case LATE_FOR_RESULT -> "processed";
+            default -> "dropped";
+        };
         return verb + " records=" + records.count() + " cause="
                 + records.cause().id() + " operator=" + records.label();
     }

@@ -64,7 +64,7 @@ final class LossRecorder {
     /** The entry precedes the commit of the record, so that no kill can hide the loss. */
     private void onFirstDrop(Part part, DroppedRecords first) {
         switch (first.cause()) {
-            case LATE, LATE_PARTITION_BEHIND, LATE_FOR_SOME_WINDOWS, LATE_FOR_TABLE, SAVED_LATE ->
+            case LATE, LATE_PARTITION_BEHIND, LATE_FOR_SOME_WINDOWS, LATE_FOR_RESULT, LATE_FOR_TABLE, SAVED_LATE ->
                 record(part, new Reason(causeOfLate(part), LATE));
             case DELETED -> record(part, new Reason(Cause.DROPPED, DELETED, part + ": " + DELETED));
             default -> {

@@ -105,6 +105,7 @@ final class RunTotals {
                 app,
                 cause -> cause != Cause.DEAD_LETTER
                         && cause != Cause.LATE_FOR_SOME_WINDOWS
+                        && cause != Cause.LATE_FOR_RESULT
                         && cause != Cause.LATE_FOR_TABLE);
         return new Counts(name, id(app), read, written, sum(app.savedRecords().stream()) + deadLetters, lost);
     }

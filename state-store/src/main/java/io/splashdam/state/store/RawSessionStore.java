@@ -193,6 +193,21 @@ public final class RawSessionStore extends SegmentedStore {
         return new SessionCursor(store, null, null, fromMs, Long.MAX_VALUE, latestEndMs);
     }
 
+    /**
+     * Returns the end of a session of a key that ends between two times, both inclusive, or -1 if there is none. It also finds the
+     * expired sessions that {@link StoreTime#retainFrom} has kept.
+     */
+    public long findRetainedEndMs(byte[] key, long earliestEndMs, long latestEndMs) {
+        try (SessionCursor cursor = new SessionCursor(store, key, key, earliestEndMs, latestEndMs, latestEndMs)) {
+            while (cursor.next()) {
+                if (cursor.endMs() <= latestEndMs) {
+                    return cursor.endMs();
+                }
+            }
+        }
+        return -1;
+    }
+
     /** Returns the latest end of a session in the last segment with sessions, or -1 if there is none. */
     public long latestEndMs() {
         long latestMs = -1;

@@ -213,7 +213,7 @@ final class StoreSegments {
     }
 
     private long firstNeeded() {
-        return firstKept == 0 ? 0 : Math.min(firstKept, store.time().joinedFromMs() / shape.segmentMs());
+        return firstKept == 0 ? 0 : Math.min(firstKept, store.time().retainedFromMs() / shape.segmentMs());
     }
 
     /**
@@ -377,7 +377,7 @@ final class StoreSegments {
         long retainedMs = Math.min(minRetainedMs(), Math.max(0, keptMs) - shape.retentionMs());
         long firstMs = Math.min(
                 Math.max(firstKept * shape.segmentMs(), retainedMs),
-                store.time().joinedFromMs());
+                store.time().retainedFromMs());
         // The final result of a session is read one millisecond after it has expired.
         return firstMs > 0 ? firstMs - 1 : Long.MIN_VALUE;
     }

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 public final class StoreTime {
     private final RawStore store;
     private final StoreSegments storeSegments;
-    private final List<LongSupplier> joinLimitsMs = new ArrayList<>();
+    private final List<LongSupplier> retainedLimitsMs = new ArrayList<>();
     private @Nullable LongUnaryOperator clock;
-    private long joinedFromMs = Long.MAX_VALUE;
+    private long retainedFromMs = Long.MAX_VALUE;
 
     StoreTime(RawStore store, StoreSegments storeSegments) {
         this.store = store;
@@ -66,14 +66,14 @@ public final class StoreTime {
      *
      * @param limitMs returns a time that is not negative and never goes back. It is read with each commit
      */
-    public void keepForJoin(LongSupplier limitMs) {
-        joinLimitsMs.add(limitMs);
-        joinedFromMs = 0;
+    public void retainFrom(LongSupplier limitMs) {
+        retainedLimitsMs.add(limitMs);
+        retainedFromMs = 0;
     }
 
-    /** Returns the earliest {@linkplain #keepForJoin limit of a join} at the last commit, or {@link Long#MAX_VALUE}. */
-    public long joinedFromMs() {
-        return joinedFromMs;
+    /** Returns the earliest {@linkplain #retainFrom limit} at the last commit, or {@link Long#MAX_VALUE}. */
+    public long retainedFromMs() {
+        return retainedFromMs;
     }
 
     /** Returns a time from which earlier runs have deleted no segment, judging by the entries that they have left. */
@@ -87,8 +87,8 @@ public final class StoreTime {
     }
 
     void onCommitted() {
-        if (!joinLimitsMs.isEmpty()) {
-            joinedFromMs = joinLimitsMs.stream()
+        if (!retainedLimitsMs.isEmpty()) {
+            retainedFromMs = retainedLimitsMs.stream()
                     .mapToLong(LongSupplier::getAsLong)
                     .min()
                     .orElseThrow();

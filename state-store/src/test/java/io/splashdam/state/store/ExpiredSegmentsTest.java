@@ -54,7 +54,7 @@ class ExpiredSegmentsTest {
         StateBackend backend = new MemoryBackend(1);
         StateStores stores = new StateStores(List.of(spec), backend, CACHE_BYTES);
         long[] limitMs = {7 * MINUTE_MS + 1_000};
-        stores.store("windows").time().keepForJoin(() -> limitMs[0]);
+        stores.store("windows").time().retainFrom(() -> limitMs[0]);
 
         for (int minute = 0; minute < 10; minute++) {
             windows(stores).put(KEY, minute * MINUTE_MS + 1_000, VALUE);

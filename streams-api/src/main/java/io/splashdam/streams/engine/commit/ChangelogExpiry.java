@@ -108,7 +108,7 @@ public final class ChangelogExpiry {
             RawStore store, TopicPartition changelog, long timeMs, boolean isPurge, Map<TopicPartition, Long> expired) {
         StoreShape shape = store.spec().shape();
         long retainedMs = Math.max(0, Math.max(0, timeMs) - shape.retentionMs());
-        long beforeMs = Math.min(retainedMs, store.time().joinedFromMs()) - config.additionalWindowRetentionMs();
+        long beforeMs = Math.min(retainedMs, store.time().retainedFromMs()) - config.additionalWindowRetentionMs();
         long excessMs = Math.max(0, beforeMs) - deletedBeforeMs.getOrDefault(changelog, 0L);
         long toleratedMs = isPurge ? 0 : Math.max(0, timeMs - Math.max(0, beforeMs));
         if (excessMs > toleratedMs && ChangelogSettings.expiresByStreamTime(store.spec(), general)) {

@@ -123,9 +123,9 @@ final class StreamStreamJoins<K, V1, V2, R> {
                 : null;
         boolean isLateKept = how.lateTopic() != null;
         var leftPlan = new StreamStreamJoin.SideConfig(
-                windows, true, isLeftOuter, leftSide, rightSide, waiting, isLateKept, joiner);
+                windows, true, isLeftOuter, isRightOuter, leftSide, rightSide, waiting, isLateKept, joiner);
         var rightPlan = new StreamStreamJoin.SideConfig(
-                windows, false, isRightOuter, leftSide, rightSide, waiting, isLateKept, joiner);
+                windows, false, isRightOuter, isLeftOuter, leftSide, rightSide, waiting, isLateKept, joiner);
         addBuffer(leftBuffer, left, leftPlan);
         addBuffer(rightBuffer, right, rightPlan);
         addLate(leftBuffer, leftSide);

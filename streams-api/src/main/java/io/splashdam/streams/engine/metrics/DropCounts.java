@@ -25,7 +25,8 @@ import java.util.function.Supplier;
 public final class DropCounts {
     private static final long REPORT_INTERVAL_MS = 10_000;
 
-    private static final Set<Cause> LOSSES = Set.of(Cause.LATE, Cause.LATE_PARTITION_BEHIND, Cause.LATE_FOR_TABLE);
+    private static final Set<Cause> LOSSES =
+            Set.of(Cause.LATE, Cause.LATE_PARTITION_BEHIND, Cause.LATE_FOR_RESULT, Cause.LATE_FOR_TABLE);
 
     private final List<Entry> entries = new CopyOnWriteArrayList<>();
     private final Map<String, Lateness> lateness = new ConcurrentHashMap<>();
@@ -143,14 +144,17 @@ public final class DropCounts {
             return Optional.empty();
         }
         String share = String.format(Locale.ROOT, "%.1f %%; late.records.max.percent=%s", percent, maxPercent);
-        if (late.get(0).cause() == Cause.LATE_FOR_TABLE) {
+        List<DroppedRecords> dropped = late.stream()
+                .filter(each -> each.cause() != Cause.LATE_FOR_TABLE && each.cause() != Cause.LATE_FOR_RESULT)
+                .toList();
+        if (dropped.isEmpty()) {
             return Optional.of(new LateLoss(late.get(0) + " (" + share + ")", ""));
         }
         String text = String.format(
                 Locale.ROOT,
                 "Operator %s has dropped %,d of %,d records as late (%s)",
                 late.get(0).label(),
-                count,
+                dropped.stream().mapToLong(DroppedRecords::count).sum(),
                 received,
                 share);
         return Optional.of(new LateLoss(text, lateness(operator).advice()));

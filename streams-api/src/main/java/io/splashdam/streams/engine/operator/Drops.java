@@ -83,6 +83,15 @@ public final class Drops {
                 () -> ", a row that came after the " + other + " of " + DropCounts.time(otherMs));
     }
 
+    /**
+     * Counts a record that could have changed a released result (ADR 212). The record is not dropped.
+     *
+     * @param result describes that result; called for the first record only
+     */
+    public void addAfterResult(Row in, Supplier<String> result) {
+        report(Cause.LATE_FOR_RESULT, in.origin(), in.timestampMs(), () -> ", " + result.get());
+    }
+
     /** Counts a record that lacks the key or the value that the operator requires. */
     public void addIncomplete(Row in) {
         add(!in.key().isNull() && in.value().isNull() ? Cause.NULL_VALUE : Cause.NULL_KEY, in);
@@ -132,7 +141,7 @@ public final class Drops {
             case INVALID_TIMESTAMP -> StepReason.INVALID_TIMESTAMP;
             case HANDLER -> StepReason.SKIPPED;
             case DEAD_LETTER -> StepReason.DEAD_LETTER;
-            case LATE_FOR_SOME_WINDOWS, LATE_FOR_TABLE, BEFORE_TABLE, DELETED -> null;
+            case LATE_FOR_SOME_WINDOWS, LATE_FOR_RESULT, LATE_FOR_TABLE, BEFORE_TABLE, DELETED -> null;
         };
     }
 

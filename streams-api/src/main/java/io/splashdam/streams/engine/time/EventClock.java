@@ -33,6 +33,7 @@ public final class EventClock {
     /** The aggregations whose windows this node suppresses. */
     List<EventClock> windows = List.of();
 
+    private boolean isSuppressed;
     private LongSupplier ownTimeMs = NO_TIME;
     private LongSupplier earliestResultMs = NOTHING;
     long graceMs;
@@ -165,10 +166,16 @@ public final class EventClock {
      */
     public void declareSuppressed(List<EventClock> aggregations, long earlyMs) {
         windows = aggregations;
+        windows.forEach(each -> each.isSuppressed = true);
         if (windows.size() == 1 && windows.get(0).graceMs == graceMs) {
             nextEffectMs = windows.get(0).nextEffectMs;
         }
         graceMs = windows.stream().mapToLong(each -> each.graceMs).min().orElse(0) - earlyMs;
+    }
+
+    /** Returns true if a later node {@linkplain #declareSuppressed suppresses} the windows of this one until they close. */
+    public boolean isSuppressed() {
+        return isSuppressed;
     }
 
     /**

@@ -181,8 +181,11 @@ final class OperatorTree {
                                 APPEND,
                                 (key, first, second) -> Values.combine(first, second),
                                 store(emission == 0));
+            // The same holds for a suppressed window at the end of its grace period, which Kafka Streams forwards
+            // twice.
             case 1 ->
-                grouped.windowedBy(SlidingWindows.ofTimeDifferenceAndGrace(size, grace()))
+                grouped.windowedBy(SlidingWindows.ofTimeDifferenceAndGrace(
+                                size, grace().plusMillis(emission == 1 ? 2 : 0)))
                         .emitStrategy(emit)
                         .aggregate(() -> "", APPEND, store(emission == 0));
             default ->

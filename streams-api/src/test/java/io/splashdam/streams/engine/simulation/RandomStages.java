@@ -182,9 +182,7 @@ final class RandomStages {
         long sizeMs = 400L << random.nextInt(3);
         Duration size = Duration.ofMillis(sizeMs);
         String kind = List.of("tumbling", "hopping", "sliding", "session").get(random.nextInt(4));
-        // As in Kafka Streams, suppress can forward a window twice if a record has exactly the time of its end.
         boolean isSuppressed = random.nextBoolean();
-        grace = isSuppressed && kind.startsWith("s") ? grace.plusMillis(10) : grace;
         EmitStrategy emit = isSuppressed ? EmitStrategy.onWindowUpdate() : EmitStrategy.onWindowClose();
         describe(kind + " " + size + ", grace " + grace + (isSuppressed ? ", suppress" : ", on close"));
         KGroupedStream<String, String> grouped = stream.groupByKey();

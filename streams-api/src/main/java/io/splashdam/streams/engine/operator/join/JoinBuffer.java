@@ -2,7 +2,9 @@ package io.splashdam.streams.engine.operator.join;
 
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.store.RawWindowStore;
+import io.splashdam.streams.engine.metrics.DropCounts;
 import io.splashdam.streams.engine.metrics.OperatorMeter;
+import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.JoinMatches;
 import io.splashdam.streams.engine.operator.LateRecords;
@@ -30,6 +32,7 @@ public final class JoinBuffer implements Operator {
     private final RawWindowStore store;
     private final TaskProgress taskProgress;
     private final EventClock clock;
+    private final Drops drops;
     private final LateRecords late;
     private final long retentionMs;
     private final StreamStreamJoin.SideConfig plan;
@@ -61,9 +64,14 @@ public final class JoinBuffer implements Operator {
         this.taskProgress = context.progress();
         this.isExact = plan.isExact(taskProgress, store);
         this.clock = context.clock();
+        this.drops = context.drops();
         this.late = LateRecords.of(context, plan.isLateKept(), plan.windows().gracePeriodMs());
         this.time = plan.time(context);
-        time.add(store);
+        time.setStore(plan.isLeft(), store);
+        if (isExact) {
+            // The last record that is not late must still find its earliest partner.
+            store.keepLimit();
+        }
         this.retentionMs = context.store(side.store()).spec().shape().retentionMs();
         if (taskProgress.usesWatermarks()) {
             store.useWatermarks();
@@ -115,7 +123,11 @@ public final class JoinBuffer implements Operator {
         if (isTaken && !plan.isOuter() && matches.misses() > misses) {
             meter.count(JoinMatches.onArrival(plan.isLeft()));
         }
-        if (isLate) {
+        long partnerMs = time.takeReleasedPartnerMs();
+        if (partnerMs >= 0) {
+            drops.addAfterResult(
+                    in, () -> "whose partner of " + DropCounts.time(partnerMs) + " had been forwarded as unmatched");
+        } else if (isLate) {
             late.addMissedWindow(timestampMs, timestampMs);
         }
         late.finishRecord(in, isTaken, lateUpToMs, isLate ? time.latestMs() : TaskProgress.NONE);

@@ -2,9 +2,9 @@ package io.splashdam.streams.engine.operator.join;
 
 import io.splashdam.state.store.RawWindowStore;
 import io.splashdam.streams.engine.operator.TaskProgress;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state that both sides of a stream-stream join share: stream time, and the timestamp of the earliest
@@ -13,7 +13,8 @@ import java.util.function.BooleanSupplier;
  * <p>Owned by the task's thread.
  */
 final class JoinTime {
-    private final List<RawWindowStore> stores = new ArrayList<>();
+    private @Nullable RawWindowStore left;
+    private @Nullable RawWindowStore right;
     private long matches;
     private long streamTimeMs = TaskProgress.NONE;
     private long earliestWaitingMs = Long.MAX_VALUE;
@@ -25,8 +26,19 @@ final class JoinTime {
     /** No record before this timestamp waits. Scans begin here, so that they do not pass the deleted records again. */
     private long scanFromMs;
 
-    void add(RawWindowStore ofSide) {
-        stores.add(ofSide);
+    /** The timestamp of a partner of the current record that had been forwarded as unmatched. */
+    private long releasedPartnerMs = TaskProgress.NONE;
+
+    void setStore(boolean isLeft, RawWindowStore store) {
+        if (isLeft) {
+            left = store;
+        } else {
+            right = store;
+        }
+    }
+
+    RawWindowStore store(boolean isLeft) {
+        return Objects.requireNonNull(isLeft ? left : right);
     }
 
     /**
@@ -39,11 +51,23 @@ final class JoinTime {
 
     /** Returns the time of the side that is ahead. */
     long latestMs() {
-        long latestMs = Math.max(0, streamTimeMs);
-        for (int i = 0; i < stores.size(); i++) {
-            latestMs = Math.max(latestMs, stores.get(i).streamTimeMs());
-        }
-        return latestMs;
+        return Math.max(streamTimeMs, Math.max(timeMs(left), timeMs(right)));
+    }
+
+    /** A stream that is joined with itself has only one store. */
+    private static long timeMs(@Nullable RawWindowStore store) {
+        return store == null ? 0 : Math.max(0, store.streamTimeMs());
+    }
+
+    void onReleasedPartner(long timestampMs) {
+        releasedPartnerMs = timestampMs;
+    }
+
+    /** Returns what {@link #onReleasedPartner} has received since the last call, or -1. */
+    long takeReleasedPartnerMs() {
+        long takenMs = releasedPartnerMs;
+        releasedPartnerMs = TaskProgress.NONE;
+        return takenMs;
     }
 
     /** Returns the number of calls of {@link #onMatched}. */

@@ -25,6 +25,7 @@ import io.splashdam.streams.kstream.JoinWindows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,6 +80,7 @@ public final class StreamStreamJoin implements Operator {
      *
      * @param isLeft true for the stream on which the join was called
      * @param isOuter true if records of this side are forwarded even without a match
+     * @param isOtherOuter the same for the other side
      * @param waiting the store of the records without a match, which both sides share; null in an inner join,
      *     and if such records are forwarded at once
      * @param isLateKept true if late records go to a node of their own
@@ -87,6 +89,7 @@ public final class StreamStreamJoin implements Operator {
             JoinWindows windows,
             boolean isLeft,
             boolean isOuter,
+            boolean isOtherOuter,
             JoinBuffer.Side left,
             JoinBuffer.Side right,
             @Nullable String waiting,
@@ -156,10 +159,6 @@ public final class StreamStreamJoin implements Operator {
             clocksOfSides.add(clock);
         }
         this.isExact = plan.isExact(taskProgress, others);
-        if (isExact && waiting != null) {
-            // The last record that is not late must still find its earliest partner.
-            others.keepLimit();
-        }
     }
 
     /** Returns a factory for one side of the join. */
@@ -279,8 +278,10 @@ public final class StreamStreamJoin implements Operator {
             if (entries.isPresent(slot)) {
                 hasMatched = true;
                 time.onMatched(found.timeMs(i));
-                if (waiting != null) {
-                    waiting.removeMatched(found.timeMs(i), !plan.isLeft(), otherKey.toArray(otherKeySerde, key));
+                if (waiting != null
+                        && !waiting.removeMatched(found.timeMs(i), !plan.isLeft(), otherKey.toArray(otherKeySerde, key))
+                        && wasReleased(in, found.timeMs(i))) {
+                    time.onReleasedPartner(found.timeMs(i));
                 }
                 emit(in, otherValues.get(slot), Math.max(timestampMs, found.timeMs(i)));
             }
@@ -293,6 +294,21 @@ public final class StreamStreamJoin implements Operator {
         if (plan.isOuter()) {
             await(in);
         }
+    }
+
+    /** Returns true if a partner that no longer waits has been forwarded as unmatched, as far as the stores still show that. */
+    private boolean wasReleased(Row in, long partnerMs) {
+        long closedAfterMs = partnerMs + beforeMs + plan.windows().gracePeriodMs();
+        if (!isExact || !plan.isOtherOuter() || closedAfterMs >= time.streamTimeMs()) {
+            return false;
+        }
+        // An earlier record of this side may have matched it in time.
+        RawWindowStore mine = time.store(plan.isLeft());
+        byte[] ownKey = in.key().toArray(keySerde, new ByteSink(64));
+        SlotList earlier = new SlotList();
+        mine.find(ownKey, 0, ownKey.length, partnerMs - afterMs, partnerMs + beforeMs, earlier);
+        mine.entries().load();
+        return IntStream.range(0, earlier.count()).noneMatch(i -> mine.entries().isPresent(earlier.slot(i)));
     }
 
     private void await(Row in) {

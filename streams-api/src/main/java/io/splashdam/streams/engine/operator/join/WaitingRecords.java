@@ -54,12 +54,14 @@ final class WaitingRecords {
         store.put(at, Arrays.copyOf(sink.array(), sink.size()));
     }
 
-    /** Removes all records with this timestamp, side and key, because one of them has found a match. */
-    void removeMatched(long timestampMs, boolean isLeft, byte[] key) {
+    /** Removes all records with this timestamp, side and key, because one of them has found a match. Returns false if none was waiting. */
+    boolean removeMatched(long timestampMs, boolean isLeft, byte[] key) {
         byte[] at = composed(timestampMs, isLeft, key);
-        if (store.get(at) != null) {
+        boolean isWaiting = store.get(at) != null;
+        if (isWaiting) {
             store.delete(at);
         }
+        return isWaiting;
     }
 
     void delete(Waiting waiting) {

@@ -67,14 +67,15 @@ public final class Suppress implements Operator {
         this.plan = plan;
         this.taskProgress = context.progress();
         this.clock = context.clock();
-        // A record with the timestamp of the watermark is not late, and must not cause a second result.
-        this.waitMs = plan.waitMs() + (plan.isEndIncluded() && taskProgress.usesWatermarks() ? 1 : 0);
+        // A record at exactly the end of the wait is not late. In Kafka Streams, it causes a second result.
+        boolean isExact = taskProgress.usesWatermarks() || context.isOrderOfTime();
+        this.waitMs = plan.waitMs() + (plan.isEndIncluded() && isExact ? 1 : 0);
         this.buffer = SuppressionBuffer.of(context, store);
         taskProgress.keepTime(store.name(), () -> streamTimeMs, this::resume);
         clock.declareHeld(buffer::oldestMs);
         clock.declareTime(() -> streamTimeMs, () -> streamTimeMs - waitMs, waitMs);
         if (plan.isByWindow()) {
-            long earlyMs = plan.isEndIncluded() && !taskProgress.usesWatermarks() ? 1 : 0;
+            long earlyMs = plan.isEndIncluded() && !isExact ? 1 : 0;
             clock.declareSuppressed(taskProgress.clock().windowsBefore(name), earlyMs);
         }
     }
@@ -288,8 +289,8 @@ public final class Suppress implements Operator {
 
     /**
      * The first result of a window replaces nothing, but its prior value is the initializer's value if the aggregation
-     * has no cache. A window can have a second result at the very end of its grace period, or after its offsets
-     * have been reset.
+     * has no cache. A window can have a second result after its offsets have been reset, and with
+     * {@code processing.order=arrival} at the very end of its grace period.
      */
     private byte @Nullable [] lastForwarded(BufferedChange change) {
         return plan.isByWindow() && change.bufferTimeMs() > releasedUpToMs ? null : change.prior();

@@ -36,7 +36,7 @@ final class WindowedLookup implements TableView.Lookup {
                 .addJoinLimit(context.name(), store.time(), shape.retentionMs(), context.isOrderOfTime());
         progress.operatorTimes()
                 .keepAside(progress.storedName(store.name()) + OperatorTimes.JOINED, limit::limitMs, limit::resume);
-        store.time().keepForJoin(limit::limitMs);
+        store.time().retainFrom(limit::limitMs);
         this.isLimitChecked = context.isOrderOfTime();
     }
 

@@ -4,6 +4,7 @@ import io.splashdam.broker.console.StepReason;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.index.SlotList;
 import io.splashdam.state.store.RawWindowStore;
+import io.splashdam.streams.engine.metrics.DropCounts;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.Output;
@@ -42,10 +43,25 @@ public final class Deduplicate implements Operator {
 
     @Override
     public void process(Row in) {
-        if (in.key().isNull() || isFirst(in.key().toArray(keys, buffer), in.timestampMs())) {
+        if (in.key().isNull()) {
+            output.forward(in);
+        } else if (isFirst(in.key().toArray(keys, buffer), in.timestampMs())) {
+            reportIfForgotten(in);
             output.forward(in);
         } else {
             context.meter().count(StepReason.DUPLICATE);
+        }
+    }
+
+    /** The store keeps two periods, so it has all earlier copies of a record that is at most one period late (ADR 212). */
+    private void reportIfForgotten(Row in) {
+        long streamTimeMs = forwarded.streamTimeMs();
+        if (streamTimeMs - in.timestampMs() > periodMs) {
+            context.drops()
+                    .addAfterResult(
+                            in,
+                            () -> "whose earlier copies may have been forgotten at stream time "
+                                    + DropCounts.time(streamTimeMs));
         }
     }
 

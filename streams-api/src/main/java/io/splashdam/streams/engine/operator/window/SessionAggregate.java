@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.operator.window;
 
 import io.splashdam.state.index.SlotList;
 import io.splashdam.state.store.RawSessionStore;
+import io.splashdam.streams.engine.metrics.DropCounts;
 import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.LateRecords;
@@ -86,6 +87,9 @@ public final class SessionAggregate implements Operator {
         }
         taskProgress.keepTime(spec.name(), () -> streamTimeMs, this::resume);
         table.store().time().addKeptTime(() -> streamTimeMs);
+        if (table.store().time().hasClock()) {
+            table.store().time().retainFrom(this::firstRememberedMs);
+        }
         this.closed = table.isOnClose() ? new ClosedSessionEmitter(store, table) : null;
         table.declareWindows(clock, store::latestEndMs, () -> streamTimeMs - graceMs - gapMs);
         clock.declareTime(() -> streamTimeMs, () -> streamTimeMs - graceMs - gapMs, graceMs);
@@ -157,6 +161,9 @@ public final class SessionAggregate implements Operator {
             return;
         }
         late.finishRecord(in, true, closedBeforeMs, streamTimeMs);
+        if (timestampMs - gapMs < closedBeforeMs && table.store().time().hasClock()) {
+            checkClosedSessions(in, keyBytes, closedBeforeMs);
+        }
         List<ExistingSession> merged = startMs != timestampMs || endMs != timestampMs ? found : List.of();
         for (ExistingSession session : merged) {
             remove(keyBytes, session, in);
@@ -172,6 +179,34 @@ public final class SessionAggregate implements Operator {
             throw e;
         }
         put(keyBytes, startMs, endMs, added, in);
+    }
+
+    /** Reports a record that belongs to a session which can no longer be changed (ADR 212). */
+    private void checkClosedSessions(Row in, byte[] key, long closedBeforeMs) {
+        long timestampMs = in.timestampMs();
+        // An update replaces the result of a closed session for as long as the store merges that session.
+        boolean isFinal = closed != null || clock.isSuppressed();
+        long fixedBeforeMs = isFinal ? closedBeforeMs : table.store().time().firstWritableMs();
+        boolean isWithinOpenSession =
+                found.stream().anyMatch(each -> each.startMs() <= timestampMs && each.endMs() >= fixedBeforeMs);
+        long earliestEndMs = Math.max(0, timestampMs - gapMs);
+        if (isWithinOpenSession || earliestEndMs >= fixedBeforeMs) {
+            return;
+        }
+        if (earliestEndMs < firstRememberedMs()) {
+            drops.addAfterResult(in, () -> "which may belong to a session that has closed and expired");
+            return;
+        }
+        long endMs = store.findRetainedEndMs(key, earliestEndMs, fixedBeforeMs - 1);
+        if (endMs >= 0) {
+            drops.addAfterResult(
+                    in, () -> "which belongs to the closed session that ended at " + DropCounts.time(endMs));
+        }
+    }
+
+    /** The store keeps an expired session for another gap, because a record that begins a new session may belong to it. */
+    private long firstRememberedMs() {
+        return Math.max(0, Math.max(0, table.store().time().firstWritableMs()) - gapMs);
     }
 
     private void find(byte[] key, long timestampMs) {
