@@ -36,6 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.serialization.Serdes;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
@@ -114,7 +115,8 @@ class ReplayedJoinsIT {
     void interruptedReplayRepeatsTheJoins(String rows, boolean beginsAgain) throws Exception {
         rowOrigin = rows;
         PipelineBuilder definition = prices("direct", joined -> toResults(joined.processValues(FailAtOrder5::new)));
-        runFourNights(definition);
+        // So many orders take several time slices, and the task commits between them.
+        runFourNights(definition, 20_000);
         recalculate(definition);
         FailAtOrder5.isOn = true;
         assertThatThrownBy(() -> run(definition)).hasStackTraceContaining("order 5");
@@ -142,7 +144,9 @@ class ReplayedJoinsIT {
             if (isOn && price.key().equals("5")) {
                 throw new IllegalStateException("The test fails at order 5");
             }
-            context().forward(price);
+            if (!price.key().startsWith("filler")) {
+                context().forward(price);
+            }
             context().commit();
         }
     }
@@ -280,13 +284,18 @@ class ReplayedJoinsIT {
         assertThat(results()).containsEntry("2", "a3");
     }
 
-    /** The third night has only backdated orders. */
     private void runFourNights(PipelineBuilder definition) throws Exception {
+        runFourNights(definition, 0);
+    }
+
+    /** The third night has only backdated orders. */
+    private void runFourNights(PipelineBuilder definition, int fillers) throws Exception {
         shops("a a1", "b b1");
         orders("1 a 1", "2 b 3");
         run(definition);
         shops("a a2");
         orders("3 a 4", "4 b 4");
+        orders(IntStream.range(0, fillers).mapToObj(id -> "filler" + id + " b 4").toArray(String[]::new));
         run(definition);
         shops("c c1");
         orders("5 c 2", "6 a 3", "7 d 3");

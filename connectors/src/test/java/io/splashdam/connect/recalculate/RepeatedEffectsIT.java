@@ -268,7 +268,7 @@ class RepeatedEffectsIT {
 
     @Test
     void idlePartitionDoesNotKeepOldWindowsOpenUntilTheBoundaryHasPassed() throws Exception {
-        Watermarks idle = Watermarks.boundedOutOfOrderness(Duration.ZERO).idleAfter(Duration.ofMillis(500));
+        Watermarks idle = Watermarks.outOfOrderness(Duration.ZERO).idleAfter(Duration.ofMillis(500));
         log.createTopicIfAbsent("clicks", 3, Map.of());
         write(List.of("ann"), 1, 3);
         try (Pipeline service = build(hourly(1, idle))) {
