@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.connect.format.CsvLines;
+import io.splashdam.pipeline.InputReview;
 import io.splashdam.pipeline.Source;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,7 +65,7 @@ class FileTablesTest extends DataFilesFixture {
         Files.delete(path("a.csv"));
 
         assertThatThrownBy(() -> run(table())).hasMessageContainingAll("no file matches", "keeps its rows");
-        assertThat(review(table()).losses()).hasSize(1);
+        assertThat(review(table()).obstacles()).hasSize(1);
         assertThat(review(table()).edits()).isEmpty();
     }
 
@@ -127,13 +128,38 @@ class FileTablesTest extends DataFilesFixture {
     }
 
     @Test
-    void theRowsOfFileTailAreNotWrittenAgain() throws IOException {
+    void aFeedKeepsTheRowsThatHaveVanished() throws IOException {
+        DataFiles feed = feed("*.csv").as(CsvLines.of("id")).asTable();
         write("a.csv", "id,city\n1,Oslo\n2,Rome\n");
-        run(FileTail.of(path("a.csv")).as(CsvLines.of("id")));
-        assertNoFindings(table());
-        assertThat(run(table())).isEmpty();
-        write("a.csv", "id,city\n2,Rome\n");
+        run(feed);
+        write("a.csv", "");
+        assertThat(run(feed)).isEmpty();
+        Files.delete(path("a.csv"));
+        assertThat(run(feed)).isEmpty();
+        assertNoFindings(feed);
+        write("a.csv", "id,city\n2,Rome\n3,Bonn\n");
+        assertThat(changes(run(feed))).containsExactly("3=Bonn");
+        write("a.csv", "id,city\n3,Kiel\n");
 
-        assertThat(changes(run(table()))).containsExactly("1=");
+        assertThat(changes(run(feed))).containsExactly("3=Kiel");
+        assertNoFindings(feed);
+        assertThat(review(feed).kind()).isEqualTo(InputReview.Kind.KEYED_FEED);
+        assertThat(out.offsets).doesNotContainKeys("=1", "=2");
+        assertThat(review(table()).edits()).singleElement().asString().contains("is now a mirror");
+    }
+
+    @Test
+    void allRecordsNameTheirSourceAlsoAfterAChangeOfTheMode() throws IOException {
+        DataFiles events = files("*.csv").as(CsvLines.of("id"));
+        write("a.csv", "id,city\n1,Oslo\n");
+        run(events);
+        accept(table());
+        run(table());
+        write("a.csv", "id,city\n2,Rome\n");
+        run(table());
+
+        assertThat(out.records).hasSize(4).allMatch(review(table()).isReplaced());
+        assertThat(out.records).allMatch(review(events).isReplaced());
+        assertThat(out.records).noneMatch(table().review(Map.of()).orElseThrow().isReplaced());
     }
 }

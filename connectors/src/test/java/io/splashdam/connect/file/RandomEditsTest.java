@@ -16,8 +16,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
@@ -80,7 +82,7 @@ class RandomEditsTest {
         }
 
         DataFiles files() {
-            return DataFiles.feed(directory).as(new JsonLines("k")).once();
+            return DataFiles.mirror(directory).as(new JsonLines("k")).once();
         }
 
         abstract void step() throws IOException;
@@ -185,6 +187,8 @@ class RandomEditsTest {
         /** The name under which the committed offsets know each file. */
         private final Map<ModelFile, String> knownNames = new HashMap<>();
 
+        private final Set<ModelFile> acceptedLosses = new HashSet<>();
+
         EventRun(Path directory, long seed) throws IOException {
             super(directory, seed);
         }
@@ -200,11 +204,10 @@ class RandomEditsTest {
             restoreRenamedFiles();
             InputReview review = files().review(offsets).orElseThrow();
             boolean isEdited = present.values().stream().anyMatch(ModelFile::isEdited);
-            boolean hasLoss = deleted.stream().anyMatch(file -> !file.read.isEmpty());
-            assertThat(!review.edits().isEmpty()).as(name).isEqualTo(isEdited);
-            assertThat(!review.losses().isEmpty()).as(name).isEqualTo(hasLoss);
-            if (isEdited) {
-                assertThatThrownBy(() -> files().open(offsets).close()).as(name).hasMessageContaining("edited");
+            boolean hasLoss = deleted.stream().anyMatch(file -> !file.read.isEmpty() && !acceptedLosses.contains(file));
+            assertThat(!review.edits().isEmpty()).as(name).isEqualTo(isEdited || hasLoss);
+            if (isEdited || hasLoss) {
+                assertThatThrownBy(() -> files().open(offsets).close()).as(name).hasMessageContaining("recalculate");
                 answerEdit();
             } else if (runUntilKilled(files())) {
                 present.values().forEach(file -> assertThat(file.read).as(name).isEqualTo(file.lines));
@@ -225,12 +228,14 @@ class RandomEditsTest {
 
         private void answerEdit() throws IOException {
             if (random.nextBoolean()) {
-                offsets = Map.of();
+                offsets = files().review(offsets).orElseThrow().offsets();
                 present.values().forEach(file -> file.read.clear());
                 deleted.forEach(file -> file.read.clear());
                 return;
             }
             offsets = files().accept(offsets);
+            acceptedLosses.clear();
+            acceptedLosses.addAll(deleted);
             present.values().stream().filter(ModelFile::isEdited).forEach(file -> {
                 file.read.clear();
                 file.read.addAll(file.lines);
@@ -240,6 +245,7 @@ class RandomEditsTest {
 
         @Override
         void onCommitted(CollectingOutput output) {
+            acceptedLosses.removeAll(present.values());
             present.forEach((fileName, file) -> knownNames.put(file, fileName));
             for (String line : output.values) {
                 ModelFile first = present.values().stream()
@@ -288,7 +294,7 @@ class RandomEditsTest {
             hasChanged |= differs;
             InputReview review = files().review(offsets).orElseThrow();
             assertThat(review.edits()).as(name).isEmpty();
-            assertThat(review.losses()).as(name).isEmpty();
+            assertThat(review.obstacles()).as(name).isEmpty();
             if (differs || hasPassedOnChange) {
                 assertThat(review.revisions()).as(name).isNotEmpty();
             } else if (!hasChanged) {

@@ -325,7 +325,7 @@ abstract class JdbcContract {
         assertThat(Delivery.read(source, read))
                 .extracting(text -> text == null ? null : text.toLowerCase(Locale.ROOT))
                 .containsExactly("a", null, "c", "{\"item\":\"c\",\"price\":null,\"amount\":7,\"changed\":null}");
-        assertThat(read.offsets).hasSize(2);
+        assertThat(read.offsets).containsOnlyKeys("#writer", "=b", "=c");
     }
 
     @Test

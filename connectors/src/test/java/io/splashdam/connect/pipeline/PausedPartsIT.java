@@ -263,7 +263,7 @@ class PausedPartsIT {
     private String sumAfterARecalculation() throws InterruptedException {
         table.clear();
         try (Pipeline pipeline = shop("a").build(Embedded.on(splashdam))) {
-            pipeline.recalculate(new RecalculateOptions().all().allow("sink.table"));
+            pipeline.recalculate(new RecalculateOptions().all().resend("table"));
             pipeline.runToEnd();
         }
         return table.get("all");
