@@ -11,7 +11,6 @@ import io.splashdam.pipeline.reset.ResetOperation;
 import io.splashdam.pipeline.reset.StageKind;
 import io.splashdam.pipeline.reset.Stopped;
 import io.splashdam.pipeline.task.SourceOffsets;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -77,7 +76,7 @@ final class Recalculator {
             stopped.fence();
         }
         for (String topic : plan.rewritten()) {
-            plan.rereads().rewrite(topic, Boundary.in(topic, plan.review.provenanceLog), pause);
+            plan.rereads().rewrite(topic, pause);
         }
     }
 

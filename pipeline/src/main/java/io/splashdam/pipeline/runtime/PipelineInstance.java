@@ -1,6 +1,5 @@
 package io.splashdam.pipeline.runtime;
 
-import io.splashdam.streams.engine.log.InputLimit;
 import io.splashdam.pipeline.ConnectRunner;
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.ConnectorStatus;
@@ -8,6 +7,8 @@ import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.definition.TopicDefinition;
 import io.splashdam.pipeline.pause.PausedParts;
+import io.splashdam.pipeline.provenance.ProvenanceLog;
+import io.splashdam.pipeline.provenance.TargetOwner;
 import io.splashdam.pipeline.task.ConnectorFailures;
 import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.pipeline.task.ConnectorSites;
@@ -19,6 +20,7 @@ import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.app.StartPreview;
 import io.splashdam.streams.engine.app.Supervision;
 import io.splashdam.streams.engine.changes.StatePlan;
+import io.splashdam.streams.engine.log.InputLimit;
 import io.splashdam.streams.engine.log.LoadLog;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.ResetMarker;
@@ -32,6 +34,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -118,25 +121,35 @@ public final class PipelineInstance implements AutoCloseable {
      * {@link #release} is called, so that a program can stop first if a store, file or table cannot be opened.
      *
      * @param isEnding true if the sources end when they have read all existing data
+     * @param keepInput the limit for the input topics, or null
      */
-    void startHeld(boolean isEnding) {
+    void startHeld(boolean isEnding, @Nullable Duration keepInput) {
         PipelineParts started = isEnding ? parts.once() : parts;
         supervise(isEnding);
         apps.forEach(KafkaStreams::pause);
         connectors.unwrap(ConnectorHold.class).hold();
-        check().forEach(topic -> {
-            logClient.createTopicIfAbsent(topic.name(), topic.partitions(), EventTimeTopics.settings(topic.settings()));
-            // An embedded broker logs it itself.
-            if (logClient.host() == null) {
-                log.info("Created topic {} with partitions={}", topic.name(), logClient.partitionCount(topic.name()));
-            }
-        });
+        connectors.unwrap(ConnectorHold.class).setOwner(targetOwner());
+        prepareTopics(check(), keepInput);
         apps.forEach(KafkaStreams::start);
         started.connectors().forEach(this::start);
         log.info(
                 "Started pipeline {} with {} connectors",
                 parts.id(),
                 parts.connectors().size() + parts.plugins().size());
+    }
+
+    private void prepareTopics(List<TopicDefinition> missing, @Nullable Duration keepInput) {
+        var kept = new KeptInput(parts, keepInput, logClient);
+        kept.beforeCreating(missing, System.currentTimeMillis());
+        for (TopicDefinition topic : missing) {
+            logClient.createTopicIfAbsent(topic.name(), topic.partitions(), EventTimeTopics.settings(topic.settings()));
+            // An embedded broker logs it itself.
+            if (logClient.host() == null) {
+                log.info("Created topic {} with partitions={}", topic.name(), logClient.partitionCount(topic.name()));
+            }
+        }
+        kept.apply(System.currentTimeMillis());
+        new InputReport(parts, kept, logClient).findings().forEach(finding -> log.warn("{}", finding));
     }
 
     private void supervise(boolean isEnding) {
@@ -196,6 +209,10 @@ public final class PipelineInstance implements AutoCloseable {
     void release() {
         apps.forEach(KafkaStreams::resume);
         connectors.unwrap(ConnectorHold.class).release();
+    }
+
+    public TargetOwner targetOwner() {
+        return new TargetOwner(new ProvenanceLog(logClient, parts.id()));
     }
 
     public PausedParts paused() {

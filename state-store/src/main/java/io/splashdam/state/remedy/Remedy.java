@@ -82,7 +82,17 @@ public record Remedy(String tool, String program, String java) {
                         "`splashdam run FILE --recalculate" + flags + "`",
                         "this program's `serve --recalculate" + flags + "`",
                         call + " before `start()`")
-                : new Remedy("`splashdam recalculate FILE" + flags + "`", "this program's `recalculate" + flags + "`", call);
+                : new Remedy(
+                        "`splashdam recalculate FILE" + flags + "`", "this program's `recalculate" + flags + "`", call);
+    }
+
+    /** Names the recalculation that gives the targets of some sinks to this log. It has no form in Java. */
+    public static Remedy takeOver(String sinks) {
+        String flag = "--take-over " + sinks;
+        return new Remedy(
+                "`splashdam recalculate FILE " + flag + "`",
+                "this program's `recalculate " + flag + "`",
+                "the arguments `recalculate " + flag + "` of PipelineBuilder.main");
     }
 
     private static String listOption(String flag, List<String> values) {
