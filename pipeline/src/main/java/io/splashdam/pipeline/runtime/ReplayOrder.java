@@ -14,6 +14,7 @@ import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.task.TaskOrder;
 import io.splashdam.streams.engine.time.ReplayTimes;
 import io.splashdam.streams.engine.time.ReplayTimes.Rule;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +56,9 @@ final class ReplayOrder {
     /** The greatest logical time of the rows that sources had copied before this start. */
     private final long copiedBeforeMs;
 
+    /** Begins with the present applications, in their order. */
     private List<InputHistory> histories = List.of();
+
     private boolean isApplied;
 
     /** @param running the applications that get the times, and then fetch records */
@@ -150,9 +153,26 @@ final class ReplayOrder {
 
     private void read() {
         boundaries.read(inputs);
-        histories = parts.applications().stream()
-                .map(app -> InputHistory.read(logClient, app.config().applicationId()))
-                .toList();
+        List<String> ids = new ArrayList<>();
+        histories = new ArrayList<>();
+        for (PipelineApplication app : parts.applications()) {
+            ids.add(app.config().applicationId());
+            histories.add(InputHistory.read(logClient, app.config().applicationId()));
+        }
+        // A renamed or removed application counts until the present ones have processed as much.
+        for (String id : boundaries.readers()) {
+            InputHistory former = ids.contains(id) ? null : InputHistory.read(logClient, id);
+            if (former != null && isAhead(former)) {
+                ids.add(id);
+                histories.add(former);
+            }
+        }
+        boundaries.setReaders(ids);
+    }
+
+    private boolean isAhead(InputHistory former) {
+        return inputs.stream().flatMap(this::partitions).anyMatch(partition -> histories.stream()
+                .allMatch(history -> history.processed(partition) < former.processed(partition)));
     }
 
     private void publish() {
@@ -312,7 +332,7 @@ final class ReplayOrder {
     /** Returns true if a reader of a topic has yet to reach the processed records, or the last boundary. */
     private boolean isReadAgain(Input input) {
         List<Long> processed = processed(input);
-        return IntStream.range(0, histories.size())
+        return IntStream.range(0, apps.size())
                 .filter(app -> plan.paths.isReadByTasks(
                         input.topic(), parts.applications().get(app)))
                 .mapToObj(histories::get)

@@ -24,10 +24,12 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   key: TAB "order" TAB topic TAB id TAB rule TAB time    value: the start of the range in each partition, with commas
  *   key: TAB "order" TAB topic TAB id TAB "live"           value: the same for the records that arrived after the last start
+ *   key: TAB "order" TAB TAB "applications"                value: the ids of the applications whose progress counts, with commas
  * </pre>
  */
 public final class RunBoundaries {
     private static final String LIVE = "live";
+    private static final String READERS = SourceOffsets.ORDER_PREFIX + "\tapplications";
 
     private final LogClient logClient;
     private final String pipelineId;
@@ -83,6 +85,7 @@ public final class RunBoundaries {
     /** Reads the boundaries of some inputs. Those of a topic that has been emptied are deleted by the next {@link #write}. */
     void read(List<Input> inputs) {
         Map<String, String> stored = SourceOffsets.entries(logClient, pipelineId);
+        entries.putIfAbsent(READERS, stored.getOrDefault(READERS, ""));
         for (Input input : inputs) {
             String ofTopic = SourceOffsets.ORDER_PREFIX + input.topic() + "\t";
             boolean isRestored =
@@ -127,6 +130,16 @@ public final class RunBoundaries {
     /** An empty list deletes the entry. */
     void setLive(Input input, List<Long> starts) {
         put(input.prefix() + LIVE, format(starts));
+    }
+
+    /** Returns the ids of the applications that {@link #setReaders} has recorded. */
+    List<String> readers() {
+        String ids = entries.getOrDefault(READERS, "");
+        return ids.isEmpty() ? List.of() : List.of(ids.split(",", -1));
+    }
+
+    void setReaders(List<String> applicationIds) {
+        put(READERS, String.join(",", applicationIds));
     }
 
     private void put(String key, String value) {
