@@ -171,8 +171,10 @@ final class ReplayOrder {
     }
 
     private boolean isAhead(InputHistory former) {
-        return inputs.stream().flatMap(this::partitions).anyMatch(partition -> histories.stream()
-                .allMatch(history -> history.processed(partition) < former.processed(partition)));
+        return inputs.stream()
+                .flatMap(this::partitions)
+                .anyMatch(partition -> histories.stream()
+                        .allMatch(history -> history.processed(partition) < former.processed(partition)));
     }
 
     private void publish() {
