@@ -1,5 +1,6 @@
 package io.splashdam.connect.recalculate;
 
+import java.util.concurrent.atomic.LongAdder;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -17,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class Pager implements AutoCloseable {
     private final HttpServer server;
     private final Map<String, String> byId = new ConcurrentHashMap<>();
+    private final LongAdder requests = new LongAdder();
     private volatile int status = 200;
 
     Pager() {
@@ -34,6 +36,7 @@ final class Pager implements AutoCloseable {
             String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
             int answer = status;
             if (answer == 200) {
+                requests.increment();
                 byId.put(exchange.getRequestHeaders().getFirst("Idempotency-Key") + " " + body, body);
             }
             exchange.sendResponseHeaders(answer, -1);
@@ -46,6 +49,11 @@ final class Pager implements AutoCloseable {
 
     void answerWith(int code) {
         status = code;
+    }
+
+    /** Returns the number of accepted requests, including the repeated ones. */
+    long requests() {
+        return requests.sum();
     }
 
     /** Returns the accepted bodies, sorted. */

@@ -240,6 +240,33 @@ class RepeatedEffectsIT {
                 .recalculateOnChange());
 
         assertThat(pager.received()).isEqualTo(alerts(1, 3));
+        assertThat(pager.requests()).isEqualTo(24);
+    }
+
+    @Test
+    void sinkThatIsOnlyRenamedContinues() throws Exception {
+        click(1, 2);
+        run(program(FIRST));
+        click(3, 3);
+
+        run(FIRST.withoutSink(directory)
+                .sink("phone", "alerts", HttpSink.single(pager.url()))
+                .recalculateOnChange());
+
+        assertThat(pager.received()).isEqualTo(alerts(1, 2));
+        assertThat(pager.requests()).isEqualTo(16);
+    }
+
+    @Test
+    void sinkThatHasMissedARecalculationBeginsAtTheEnd() throws Exception {
+        click(1, 2);
+        run(program(FIRST));
+        run(LONGER_GAP.withoutSink(directory).recalculateOnChange());
+        click(3, 3);
+
+        run(program(LONGER_GAP).recalculateOnChange());
+
+        assertThat(pager.received()).isEqualTo(alerts(1, 2));
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.splashdam.connect.recalculate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.splashdam.pipeline.RecalculateOptions;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.file.DataFiles;
@@ -159,9 +158,7 @@ class TargetsAndEffectsIT {
         execute("UPDATE prices SET cents = 350");
         run(writing.apply("changes"));
 
-        assertThat(run(writing.apply("history")).application("log").written()).isEqualTo(2);
-        assertThatThrownBy(() -> change(writing.apply("history"), pipeline -> pipeline.recalculate(new RecalculateOptions().reread("prices"))))
-                .hasMessageContaining("earlier version");
+        assertThatThrownBy(() -> run(writing.apply("history"))).hasMessageContaining("earlier versions of its rows");
     }
 
     private PipelineBuilder program(Shop shop) {

@@ -147,7 +147,7 @@ public final class CheckedRun implements AutoCloseable {
     private Recalculation recalculate(Function<Review, RecalculationPlan> planner, Choices choices) {
         Set<String> all = choices.allowed();
         Recalculation result = reviewing(reviewer -> {
-            reviewer.adoptRenamedSources();
+            adopt(reviewer);
             Resending resending = Resending.of(choices.resent(), reviewer::review);
             // Nothing is lost for a recipient that gets all results again.
             Recalculation done = reviewer.recalculate(planner, choices.allowing(resending.names()).allowed());
@@ -168,6 +168,7 @@ public final class CheckedRun implements AutoCloseable {
     /** Keeps the results, and returns the differences that are no longer reported. */
     public List<Difference> accept() {
         return reviewing(reviewer -> {
+            addUnsent(NewSinks.position(reviewer.review()));
             List<Difference> accepted = new ArrayList<>(Acceptance.execute(reviewer.review()));
             accepted.removeAll(reviewer.newReview().differences(any -> true));
             return accepted;
@@ -193,7 +194,7 @@ public final class CheckedRun implements AutoCloseable {
             @Override
             public void beforeChecks() throws InterruptedException {
                 try (Reviewer reviewer = new Reviewer(run, fingerprints)) {
-                    reviewer.adoptRenamedSources();
+                    adopt(reviewer);
                     boolean recalculates = isEnding
                             && (keys.isOnChange()
                                     || isSecondRun
@@ -208,7 +209,6 @@ public final class CheckedRun implements AutoCloseable {
                     changes = review.changedEntries();
                     warnings = hasWarned ? List.of() : review.newChanges();
                     mirroredTables = review.mirroredTables();
-                    addUnsent(NewSinks.position(review));
                     replay = Replay.prepare(run, review);
                     prepare(review, isEnding && isFreshRun(review, replay));
                 }
@@ -238,6 +238,12 @@ public final class CheckedRun implements AutoCloseable {
                 }
             }
         });
+    }
+
+    /** Gives renamed sources and new sinks their offsets. This precedes any step that stores the entries of the parts. */
+    private void adopt(Reviewer reviewer) {
+        reviewer.adoptRenamedSources();
+        addUnsent(NewSinks.position(reviewer.review()));
     }
 
     private void addUnsent(List<Unsent> skipped) {

@@ -42,6 +42,9 @@ final class Effects {
 
     private final Chain chain;
 
+    /** The event time that the windows still wait for after {@link #deliver}, by topic. */
+    private Map<String, Long> heldMs = Map.of();
+
     /** @param replaced the topics that the recalculation writes again */
     Effects(Review review, Set<String> replaced) {
         this.review = review;
@@ -214,17 +217,24 @@ final class Effects {
             // The open transactions of a killed run would hide records.
             stopped.fence();
         }
-        NewSinks.position(review);
         // The new code may process records, even if the recalculation is then refused.
         review.provenanceLog.write(review.changedEntries());
+        List<Part> runnable = runnable();
+        // The results that wait for late records can be released only if all applications take part.
+        boolean runsAll = runnable.containsAll(chain.applications);
+        Map<String, Long> heldBeforeMs = chain.heldMs();
+        heldMs = runsAll ? Map.of() : heldBeforeMs;
+        boolean runsApplications =
+                runsAll || !unread(runnable::contains, recipient -> false, "").isEmpty();
         String cause = "";
         try {
-            run(run, runnable(), sinks);
+            run(run, runsApplications ? runnable : List.of(), sinks);
         } catch (PipelineException e) {
             if (e.reason() == PipelineException.Reason.STOPPED) {
                 throw e;
             }
             cause = String.valueOf(e.getMessage());
+            heldMs = heldBeforeMs;
         }
         return unread(part -> true, recipient -> true, cause);
     }
@@ -240,8 +250,6 @@ final class Effects {
                 List.of());
         Map<String, List<Long>> ends = new TreeMap<>(chain.processed());
         chain.inputs().forEach(topic -> ends.putIfAbsent(topic, List.of()));
-        // The results that wait for late records can be released only if all applications take part.
-        Map<String, Long> heldMs = applications.containsAll(chain.applications) ? Map.of() : chain.heldMs();
         try {
             LimitedRun.deliver(run, started, Chain.ids(chain.applications), ends, heldMs);
         } catch (RuntimeException e) {
@@ -266,7 +274,7 @@ final class Effects {
                 .filter(each -> each.sink() == null)
                 .forEach(each -> shareGroups.put(each.group(), each.topics()));
         var boundary = new Boundary(
-                processed, unread, chain.heldMs(), replaced, shareGroups, Set.of(), ClosedWindows.areClosedAt(processed, review));
+                processed, unread, heldMs, replaced, shareGroups, Set.of(), ClosedWindows.areClosedAt(processed, review));
         pending.map(first -> first.followedBy(boundary)).orElse(boundary).withEmptied(emptied).write(review.provenanceLog);
     }
 

@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.recalculate;
 
+import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineSummary.Unsent;
 import io.splashdam.pipeline.provenance.Provenance;
@@ -41,14 +42,19 @@ final class NewSinks {
             return false;
         }
         Optional<Provenance> before = review.stored(sink.key());
-        if (before.isPresent() && before.get().fingerprint().equals(sink.fingerprint())) {
+        // A recalculation marks the sinks that are not in the pipeline, and deletes their offsets.
+        boolean isUnknown = before.isEmpty() || before.get().has(Cause.CHANGED);
+        if (!review.hasStoredEntries() || (!isUnknown && before.get().fingerprint().equals(sink.fingerprint()))) {
             return false;
         }
         LogClient log = review.request.cluster().logClient();
         Map<TopicPartition, Long> offsets = recipient.offsets(log);
         // A known sink without any offset has never been opened, so all its records are still due.
-        boolean isAdded = before.isEmpty() ? review.hasStoredEntries() : !offsets.isEmpty();
-        return isAdded && !Chain.has(offsets, topic) && log.hasRecords(topic);
+        if (Chain.has(offsets, topic) || !log.hasRecords(topic) || (!isUnknown && offsets.isEmpty())) {
+            return false;
+        }
+        return review.parts.stream().anyMatch(review::hasProgress)
+                || !ofPredecessors(sink, review).isEmpty();
     }
 
     private static long position(Part sink, Recipient recipient, Review review) {

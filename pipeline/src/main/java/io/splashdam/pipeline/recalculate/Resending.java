@@ -54,7 +54,6 @@ record Resending(List<Recipient> recipients) {
             return;
         }
         Review review = reviews.get();
-        NewSinks.position(review);
         Optional<Boundary> pending = Boundary.read(review.provenanceLog);
         pending.ifPresent(boundary -> boundary.withResent(names()).write(review.provenanceLog));
         Set<String> replaying = pending.map(Boundary::replaced).orElse(Set.of());

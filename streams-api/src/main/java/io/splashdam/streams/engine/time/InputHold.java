@@ -105,8 +105,7 @@ public final class InputHold {
     /** Adds what {@link #startAt} needs to the metadata of an offset. */
     public CommitMetadata addEntry(CommitMetadata metadata) {
         CommitMetadata all = isCommittedAsAwaited ? metadata.with(AWAITED, 1) : metadata;
-        long oldestMs = Math.min(limitMs, arrivals.oldestMs());
-        return oldestMs == NOTHING ? all : all.with(ARRIVED, oldestMs);
+        return arrivals.oldestMs() == NOTHING ? all : all.with(ARRIVED, arrivals.oldestMs());
     }
 
     /** Returns the time that arriving records held at a commit, or {@link HeldTimes#NOTHING}. */
