@@ -11,12 +11,14 @@ import java.util.Map;
 /** Collects the records of a source in memory, and keeps its offsets as a commit would. */
 public final class CollectingOutput implements SourceOutput {
     public final List<String> values = new ArrayList<>();
+    public final List<SourceRecord> records = new ArrayList<>();
     public final List<String> keys = new ArrayList<>();
     public final List<String> rejected = new ArrayList<>();
     public final Map<String, String> offsets = new HashMap<>();
 
     @Override
     public void add(String sourcePartition, SourceRecord record) {
+        records.add(record);
         values.add(text(record.value()));
         keys.add(text(record.key()));
     }

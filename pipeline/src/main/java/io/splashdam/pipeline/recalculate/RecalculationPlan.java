@@ -100,14 +100,14 @@ final class RecalculationPlan {
 
     private static Part sourceNamed(String name, Review review) {
         List<Part> sources = review.parts.stream()
-                .filter(part -> review.input(part).isPresent())
+                .filter(part -> part.kind() == StageKind.SOURCE)
                 .toList();
         return sources.stream()
                 .filter(part -> part.name().equals(name) || part.stage().id().equals(name))
                 .findAny()
                 .orElseThrow(() -> new PipelineException(
                         PipelineException.Reason.NOT_FOUND,
-                        "there is no source " + name + " that can read its input again; expected one of "
+                        "there is no source " + name + "; expected one of "
                                 + sources.stream()
                                         .map(part -> part.stage().id())
                                         .toList()));
@@ -128,7 +128,7 @@ final class RecalculationPlan {
             return;
         }
         for (String topic : part.stage().writes()) {
-            if (part.kind() == StageKind.SOURCE) {
+            if (review.input(part).isPresent()) {
                 renew(topic);
             } else {
                 empty(topic);
@@ -244,7 +244,9 @@ final class RecalculationPlan {
         obstacles.addAll(checked.obstacles());
         obstacles.addAll(effects().obstacles());
         for (String topic : renewed) {
-            if (isInput(topic) && (!checked.replacesAll(topic) || effects().hasBoundaryIn(topic))) {
+            if (isInput(topic)
+                    && review.writersOf(topic).noneMatch(this::emptiesItsTopics)
+                    && (!checked.replacesAll(topic) || effects().hasBoundaryIn(topic))) {
                 rewritten.add(topic);
                 checked.obstacleToRewriting(topic).ifPresent(obstacles::add);
             }
@@ -254,6 +256,11 @@ final class RecalculationPlan {
         checkRemovedSources();
         checkOthers();
         return checked;
+    }
+
+    /** Returns true for a source that starts again, and whose origin cannot be compared with its topics, such as a plugin. */
+    private boolean emptiesItsTopics(Part source) {
+        return restarted.contains(source) && review.input(source).isEmpty();
     }
 
     /** Returns true if a topic exists, and only sources write it. */
@@ -286,6 +293,13 @@ final class RecalculationPlan {
 
     private void checkSource(Part source) {
         for (String topic : source.stage().writes()) {
+            if (emptiesItsTopics(source) && cluster.logClient().hasRecords(topic)) {
+                String repeated = effects().hasBoundaryIn(topic) ? "; these results would be sent again" : "";
+                addObstacle(
+                        source.name(),
+                        "all records of topic " + topic
+                                + " would be deleted, and it reads only what its origin still has" + repeated);
+            }
             review.wrongPartitions(topic)
                     .filter(text -> !renewed.contains(topic) || rewritten.contains(topic))
                     .ifPresent(text -> obstacles.add(new Obstacle(

@@ -1,0 +1,235 @@
+package io.splashdam.connect.file;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.splashdam.broker.process.Soak;
+import io.splashdam.connect.CollectingOutput;
+import io.splashdam.connect.format.JsonLines;
+import io.splashdam.pipeline.InputReview;
+import io.splashdam.pipeline.Source;
+import io.splashdam.pipeline.SourceRecord;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Writes a nightly export with random mishaps, kills the source between its commits, and expects each record exactly once.
+ * {@code -Dfeed.seed=N} repeats a run.
+ */
+class RandomFeedTest {
+    private static final int RUNS = Soak.size(300, 6);
+    private static final int NIGHTS = 30;
+    private static final long DAY_MS = 86_400_000;
+    private static final Long SEED = Long.getLong("feed.seed");
+
+    enum Style {
+        ROLLING,
+        NEWEST_FIRST,
+        DAILY,
+        ALL_SHUFFLED
+    }
+
+    @TempDir
+    Path temp;
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("scaled")
+    void eachRecordArrivesExactlyOnce(Style style) throws IOException {
+        long first = SEED == null ? 1 : SEED;
+        for (long seed = first; seed < first + (SEED == null ? RUNS : 1); seed++) {
+            Nights nights = new Nights(temp.resolve("export-" + seed), style, seed);
+            for (int night = 0; night < NIGHTS; night++) {
+                nights.next();
+            }
+        }
+    }
+
+    private static final class Nights {
+        private final Path file;
+        private final Style style;
+        private final Random random;
+        private final String name;
+        private final boolean hasKey;
+        private final List<List<Integer>> days = new ArrayList<>();
+        private final Map<Integer, String> lines = new HashMap<>();
+
+        /** The version of each line that the topic must have. */
+        private final Map<Integer, String> expected = new HashMap<>();
+
+        private final List<List<String>> exports = new ArrayList<>();
+        private final List<SourceRecord> topic = new ArrayList<>();
+        private Map<String, String> offsets = Map.of();
+
+        /** The day on which the oldest record that the source has read from the topic was written. */
+        private long oldestReadDay;
+
+        Nights(Path file, Style style, long seed) {
+            this.file = file;
+            this.style = style;
+            this.random = new Random(seed * 7919);
+            this.name = style + " -Dfeed.seed=" + seed;
+            this.hasKey = seed % 2 == 0;
+        }
+
+        private DataFiles feed() {
+            return DataFiles.feed(file)
+                    .as(new JsonLines(hasKey ? "id" : null))
+                    .withClock(() -> Instant.ofEpochMilli(days.size() * DAY_MS))
+                    .withHistory(this::readTopic)
+                    .once();
+        }
+
+        private void readTopic(long fromMs, Predicate<SourceRecord> receiver) {
+            oldestReadDay = Math.min(oldestReadDay, fromMs / DAY_MS);
+            topic.stream()
+                    .filter(record -> record.timestampMs() >= fromMs)
+                    .takeWhile(receiver)
+                    .forEach(any -> {});
+        }
+
+        void next() throws IOException {
+            days.add(new ArrayList<>());
+            oldestReadDay = days.size();
+            for (int i = 3 + random.nextInt(4); i > 0; i--) {
+                days.get(days.size() - 1).add(newLine());
+            }
+            int mishap = days.size() < 3 ? -1 : random.nextInt(12);
+            boolean overlaps = style == Style.ROLLING || style == Style.NEWEST_FIRST;
+            List<Integer> yesterday = days.get(Math.max(0, days.size() - 2));
+            if (mishap == 0 && style != Style.DAILY) {
+                yesterday.add(1, newLine());
+            }
+            int corrected = mishap == 1 && overlaps ? yesterday.get(1) : -1;
+            lines.computeIfPresent(corrected, (id, line) -> line.replace("}", ",\"corrected\":1}"));
+            List<String> export = export();
+            switch (mishap) {
+                case 2 -> writeAndRun(List.of());
+                case 3 -> writeAndRun(export.subList(0, random.nextInt(export.size())));
+                case 4 -> writeAndRun(exports.get(random.nextInt(exports.size())));
+                case 5 -> {
+                    Files.delete(file);
+                    run();
+                }
+                default -> {}
+            }
+            write(export);
+            if (corrected >= 0) {
+                answerEdit(corrected);
+            }
+            run();
+            if (mishap == 6) {
+                reread(export);
+                run();
+            }
+            exports.add(export);
+            assertThat(topic.stream().map(record -> new String(record.value(), UTF_8)).sorted().toList())
+                    .as(name + ", night " + days.size())
+                    .isEqualTo(expected.values().stream().sorted().toList());
+            if (style != Style.ALL_SHUFFLED) {
+                assertThat(days.size() - oldestReadDay).as(name).isLessThan(12);
+            }
+        }
+
+        private int newLine() {
+            int id = lines.size();
+            lines.put(id, "{\"id\":" + id + "}");
+            expected.put(id, lines.get(id));
+            return id;
+        }
+
+        private List<String> export() {
+            int length = style == Style.ALL_SHUFFLED ? NIGHTS : style == Style.DAILY ? 1 : 3;
+            List<String> export = new ArrayList<>();
+            days.subList(Math.max(0, days.size() - length), days.size())
+                    .forEach(day -> day.forEach(id -> export.add(lines.get(id))));
+            if (style == Style.NEWEST_FIRST) {
+                Collections.reverse(export);
+            } else if (style == Style.ALL_SHUFFLED) {
+                Collections.shuffle(export, random);
+            }
+            return export;
+        }
+
+        private void answerEdit(int corrected) throws IOException {
+            assertThat(feed().review(offsets).orElseThrow().edits())
+                    .as(name)
+                    .singleElement()
+                    .asString()
+                    .contains(expected.get(corrected), lines.get(corrected));
+            assertThatThrownBy(this::runUntilEnd).as(name).hasMessageContaining("was edited");
+            if (random.nextBoolean()) {
+                offsets = feed().accept(offsets);
+            } else {
+                reread(export());
+            }
+        }
+
+        private void reread(List<String> export) throws IOException {
+            InputReview review = feed().review(offsets).orElseThrow();
+            topic.removeIf(review.isReplaced());
+            offsets = review.offsets();
+            expected.replaceAll((id, line) -> export.contains(lines.get(id)) ? lines.get(id) : line);
+        }
+
+        private void writeAndRun(List<String> export) throws IOException {
+            write(export);
+            if (random.nextInt(4) > 0) {
+                run();
+            } else {
+                runUntilKilled();
+            }
+        }
+
+        private void write(List<String> export) throws IOException {
+            Files.deleteIfExists(file);
+            Files.write(file, export);
+        }
+
+        private void run() throws IOException {
+            assertThat(feed().review(offsets).orElseThrow().edits())
+                    .as(name + ", night " + days.size())
+                    .isEmpty();
+            runUntilEnd();
+        }
+
+        private void runUntilEnd() throws IOException {
+            while (!runUntilKilled()) {
+                // The next attempt continues at the committed offsets.
+            }
+        }
+
+        /** Returns true if the source has reached its end, and false if it was killed. */
+        private boolean runUntilKilled() throws IOException {
+            try (Source source = feed().open(offsets)) {
+                while (!source.isExhausted()) {
+                    CollectingOutput output = new CollectingOutput();
+                    output.offsets.putAll(offsets);
+                    source.poll(output, 1 + random.nextInt(1000));
+                    if (random.nextInt(6) == 0) {
+                        return false;
+                    }
+                    offsets = Map.copyOf(output.offsets);
+                    output.records.forEach(record -> topic.add(
+                            new SourceRecord(0, days.size() * DAY_MS, record.key(), record.value(), record.headers())));
+                    source.onCommitted();
+                }
+            }
+            return true;
+        }
+    }
+}
