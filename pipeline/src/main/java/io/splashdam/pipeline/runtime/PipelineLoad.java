@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.runtime;
 
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.ConnectorStatus;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
@@ -47,17 +48,19 @@ final class PipelineLoad {
     private final LoadPlan plan;
     private final ConnectorHold hold;
     private final RowTimes times;
+    private final ReplayOrder order;
     private final TableWait tables;
 
     private PipelineLoad(
-            PipelineParts parts, PipelineInstance instance, PipelineRun run, LoadPlan plan, boolean isEnding) {
+            PipelineParts parts, PipelineInstance instance, PipelineRun run, LoadPlan plan, ReplayOrder order, boolean isEnding) {
         this.parts = parts;
         this.instance = instance;
         this.run = run;
         this.isEnding = isEnding;
         this.plan = plan;
         this.hold = instance.connectors().unwrap(ConnectorHold.class);
-        this.times = new RowTimes(parts, plan, instance.logClient());
+        this.order = order;
+        this.times = new RowTimes(parts, plan, instance.logClient(), order::onLaterRows);
         this.tables = new TableWait(parts.applications(), instance.apps(), plan, run);
     }
 
@@ -65,9 +68,13 @@ final class PipelineLoad {
     static void run(PipelineParts parts, PipelineInstance instance, PipelineRun run, boolean isEnding)
             throws InterruptedException {
         LoadPlan plan = new LoadPlan(parts, isEnding, interruptedTopics(parts, instance.logClient()));
-        if (!plan.awaited().isEmpty()) {
-            new PipelineLoad(parts, instance, run, plan, isEnding).run();
+        var order = new ReplayOrder(parts, plan, instance, instance.apps());
+        if (plan.awaited().isEmpty()) {
+            order.onRowsLoaded();
+        } else {
+            new PipelineLoad(parts, instance, run, plan, order, isEnding).run();
         }
+        order.onLoaded(isEnding);
     }
 
     /** Lets the sources of some topics copy their existing data. The applications stay paused. */
@@ -80,7 +87,8 @@ final class PipelineLoad {
                 .filter(topic -> !plan.ofPlugins.contains(topic))
                 .collect(Collectors.toSet());
         if (!own.isEmpty()) {
-            new PipelineLoad(parts, instance, run, plan, isEnding).copy(own);
+            var order = new ReplayOrder(parts, plan, instance, List.of());
+            new PipelineLoad(parts, instance, run, plan, order, isEnding).copy(own);
         }
     }
 
@@ -99,8 +107,8 @@ final class PipelineLoad {
         loads.refresh();
         boolean hasNewWindows = parts.applications().stream()
                 .filter(PipelineApplication::hasWindows)
-                .anyMatch(app -> logClient.latestCommittedOffsets(app.config().applicationId()).values().stream()
-                        .allMatch(offset -> offset <= 0));
+                .anyMatch(app -> logClient.latestCommittedOffsets(app.config().applicationId()).entrySet().stream()
+                        .allMatch(each -> isAtBeginning(each.getKey(), each.getValue(), logClient)));
         return sources.stream()
                 .filter(source ->
                         loads.isOpen(source.name()) || (hasNewWindows && logClient.hasRecords(source.topic())))
@@ -108,8 +116,16 @@ final class PipelineLoad {
                 .toList();
     }
 
+    /** A topic that has been rewritten does not begin at 0. */
+    private static boolean isAtBeginning(TopicPartition partition, long offset, LogClient logClient) {
+        return offset <= 0
+                || logClient.partitionCount(partition.topic()) <= partition.partition()
+                || offset <= logClient.beginningOffset(partition);
+    }
+
     private void run() throws InterruptedException {
         copy(plan.rows);
+        order.onRowsLoaded();
         if (plan.events.isEmpty()) {
             processRows(topic -> plan.hasOldEvents() && !times.precedesAll(topic));
             return;
