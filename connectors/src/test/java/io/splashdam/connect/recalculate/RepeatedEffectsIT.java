@@ -249,10 +249,12 @@ class RepeatedEffectsIT {
         run(program(FIRST));
         click(3, 3);
 
-        run(FIRST.withoutSink(directory)
+        PipelineSummary summary = run(FIRST.withoutSink(directory)
                 .sink("phone", "alerts", HttpSink.single(pager.url()))
                 .recalculateOnChange());
 
+        assertThat(summary.recalculation()).isEqualTo(Recalculation.NONE);
+        assertThat(summary.differences()).isEmpty();
         assertThat(pager.received()).isEqualTo(alerts(1, 2));
         assertThat(pager.requests()).isEqualTo(16);
     }
@@ -378,6 +380,25 @@ class RepeatedEffectsIT {
 
             await().atMost(Duration.ofMinutes(1)).until(() -> pager.received().containsAll(alerts(4, 4)));
             assertThat(pager.received()).isEqualTo(alerts(1, 4));
+        }
+    }
+
+    @Test
+    void shareGroupSkipsOnAClusterToo() throws Exception {
+        click(1, 3);
+        try (LogConnection cluster = LogConnection.to(splashdam.listen(0), Map.of())) {
+            try (Pipeline first = FIRST.withoutSink(directory).build(cluster)) {
+                first.runToEndKeepingWindows();
+            }
+            var one = new TopicPartition("alerts", 0);
+            var two = new TopicPartition("alerts", 1);
+            cluster.unwrap(LogClient.class)
+                    .admin()
+                    .setShareGroupOffsets("workers", Map.of(one, log.endOffset(one), two, log.endOffset(two)));
+
+            try (Pipeline second = LONGER_GAP.withoutSink(directory).recalculateOnChange().build(cluster)) {
+                assertThat(second.runToEndKeepingWindows().unsent()).containsExactly(new Unsent("group.workers", 16));
+            }
         }
     }
 

@@ -43,7 +43,7 @@ final class NewSinks {
         }
         Optional<Provenance> before = review.stored(sink.key());
         // A recalculation marks the sinks that are not in the pipeline, and deletes their offsets.
-        boolean isUnknown = before.isEmpty() || before.get().has(Cause.CHANGED);
+        boolean isUnknown = before.isEmpty() || before.get().has(Cause.STALE);
         if (!review.hasStoredEntries() || (!isUnknown && before.get().fingerprint().equals(sink.fingerprint()))) {
             return false;
         }

@@ -147,7 +147,7 @@ final class RecalculationPlan {
 
     /** Returns true if a part needs records of a topic that it gets only if the topic is written again. */
     private boolean lacksRecords(Part reader, String topic) {
-        return readsAllAgain(reader) ? missingHistory(reader, topic).isPresent() : hasEmptiedTarget(reader);
+        return readsAllAgain(reader) && missingHistory(reader, topic).isPresent();
     }
 
     /** Returns true for a mirror whose topic has an accepted edit, or rows that would not apply to all events. */
@@ -195,7 +195,7 @@ final class RecalculationPlan {
 
     /** A sink that keeps its target reads only the topics that are emptied. */
     private boolean readsAllAgain(Part part) {
-        return part.application() != null || replacesTarget(part);
+        return part.application() != null || replacesTarget(part) || hasEmptiedTarget(part);
     }
 
     private Optional<String> missingHistory(Part reader, String topic) {
@@ -347,8 +347,6 @@ final class RecalculationPlan {
             obstacles.add(new Obstacle(sink.name(), target.text(), false));
         } else if (effects().repeats(sink) && hasRunBefore(sink)) {
             addObstacle(sink.name(), "it would send the results again, because the offsets of their input are unknown");
-        } else if (hasEmptiedTarget(sink) && !renewed.containsAll(sink.stage().reads())) {
-            addObstacle(sink.name(), target.text() + ", and may not get the records that the sink has already read");
         }
     }
 
@@ -402,7 +400,7 @@ final class RecalculationPlan {
     }
 
     /** The user may have emptied the target of a sink that cannot replace it, and the sink may still have its offsets. */
-    private boolean hasEmptiedTarget(Part part) {
+    boolean hasEmptiedTarget(Part part) {
         return part.kind() == StageKind.SINK
                 && target(part).kind() == Replacement.Kind.EMPTY
                 && review.hasProgress(part);

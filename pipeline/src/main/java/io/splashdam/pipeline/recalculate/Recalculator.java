@@ -1,5 +1,7 @@
 package io.splashdam.pipeline.recalculate;
 
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.pipeline.task.SinkProgress;
 import io.splashdam.pipeline.InputReview;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.Provenance;
@@ -46,6 +48,7 @@ final class Recalculator {
         review.provenanceLog.write(markedAsUnfinished(plan));
         plan.effects().record(plan.emptied());
         rewriteInputs(plan, pause);
+        plan.parts().stream().filter(plan::hasEmptiedTarget).forEach(sink -> startOver(sink, request));
         Set<String> applications = plan.parts().stream()
                 .filter(part -> part.application() != null)
                 .map(part -> part.stage().id())
@@ -66,6 +69,19 @@ final class Recalculator {
         }
         review.provenanceLog.update(
                 plan.parts().stream().map(Part::key).toList(), (key, entry) -> entry.without(UNFINISHED::equals));
+    }
+
+    private static void startOver(Part sink, Request request) {
+        try (Stopped stopped = new Stopped(request, List.of(sink.stage()))) {
+            stopped.fence();
+        }
+        LogClient log = request.cluster().logClient();
+        SinkProgress.startOver(
+                log,
+                sink.group(request.pipelineId()),
+                sink.stage().reads().stream()
+                        .flatMap(topic -> Chain.partitions(log, topic))
+                        .toList());
     }
 
     private static void rewriteInputs(RecalculationPlan plan, TopicRewrite.Pause pause) throws InterruptedException {

@@ -183,7 +183,10 @@ final class Review {
                     // The records of an earlier source are a part of the history.
                     continue;
                 }
+                // A recipient continues where its predecessor has stopped.
+                if (!Recipient.isRecipient(successor, this)) {
                 add(successor, key + " no longer writes " + Part.label(written) + ", but its results are still there");
+}
                 if (before.shared().contains(written)) {
                     entries.put(successor.key(), entry(successor).withShared(written));
                 }

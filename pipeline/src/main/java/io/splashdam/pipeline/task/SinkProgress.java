@@ -23,12 +23,15 @@ import org.slf4j.LoggerFactory;
  * records that the log no longer has, although newer records may have taken their offsets (ADR 69). Owned by the
  * thread of the connector's task.
  */
-final class SinkProgress {
+public final class SinkProgress {
     private static final Logger log = LoggerFactory.getLogger(SinkProgress.class);
     private static final String LIMIT = "@limit";
 
     /** The offset from which the target has been written. The entry is left out if that is 0. */
     private static final String FIRST = "@first";
+
+    /** Says that the position of the target is void. The first commit of the sink removes the entry. */
+    private static final String START_OVER = "@start.over";
 
     private static final String REMEDY = "give the sink a new name and a new table or directory, which gets the records"
             + " that the topic still has, including those in the old target."
@@ -54,6 +57,16 @@ final class SinkProgress {
         topics.forEach(stamps::remember);
         this.committed = new HashMap<>(stamps.valid(group, logClient.committedOffsets(group)));
         this.committedMetadata = logClient.committedMetadata(group, committed.keySet());
+    }
+
+    /** Lets a stopped sink write some partitions from their beginning, even if its target has stored later positions. */
+    public static void startOver(LogClient logClient, String group, List<TopicPartition> partitions) {
+        String metadata = CommitMetadata.NONE.with(START_OVER, 1).encode();
+        Map<TopicPartition, LogClient.Commit> commits = new HashMap<>();
+        partitions.forEach(each -> commits.put(each, new LogClient.Commit(logClient.beginningOffset(each), metadata)));
+        if (!commits.isEmpty()) {
+            logClient.admin().setOffsets(group, commits);
+        }
     }
 
     /** Returns the offsets that the group had when the sink was opened, or to which it has been set back. */
@@ -98,7 +111,10 @@ final class SinkProgress {
         boolean isAhead = isAhead(partition, position);
 
         boolean isUnchecked = position > beginning && !committed.containsKey(partition);
-        if (sink.isIdempotent() && (isAhead || isUnchecked)) {
+        if (entry(partition, START_OVER, 0) > 0 && position > beginning) {
+            position = beginning;
+            store(sink, partition, position);
+        } else if (sink.isIdempotent() && (isAhead || isUnchecked)) {
             position = confirmed(partition);
             rewind(sink, partition, position);
         } else if (isAhead) {
@@ -154,6 +170,10 @@ final class SinkProgress {
                 group,
                 partition,
                 offset);
+        store(sink, partition, offset);
+    }
+
+    private void store(Sink sink, TopicPartition partition, long offset) throws IOException {
         try {
             sink.write(List.of(), Map.of(partition, offset));
         } catch (RejectedRecords e) {
