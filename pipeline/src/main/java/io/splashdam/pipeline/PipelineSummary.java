@@ -1,11 +1,11 @@
 package io.splashdam.pipeline;
 
-import java.util.stream.Stream;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.KafkaStreams;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Counts what a pipeline has done in this process since its start. Its text has a line for each part. Immutable.

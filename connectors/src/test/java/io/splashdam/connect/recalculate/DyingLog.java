@@ -10,8 +10,14 @@ import java.util.Set;
 
 /** Lets a recalculation die before one of its changes of the log. All its later changes fail too. */
 final class DyingLog {
-    private static final Set<String> CHANGES =
-            Set.of("transaction", "createTopicIfAbsent", "deleteTopics", "createTopic", "setOffsets", "fence", "deleteRecords");
+    private static final Set<String> CHANGES = Set.of(
+            "transaction",
+            "createTopicIfAbsent",
+            "deleteTopics",
+            "createTopic",
+            "setOffsets",
+            "fence",
+            "deleteRecords");
 
     private int changesLeft;
 
@@ -40,7 +46,8 @@ final class DyingLog {
 
     private static boolean isRecalculating() {
         return StackWalker.getInstance()
-                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().matches(".*[.](Recalculator|Replay|NewSinks)")));
+                .walk(frames ->
+                        frames.anyMatch(frame -> frame.getClassName().matches(".*[.](Recalculator|Replay|NewSinks)")));
     }
 
     private Object call(Object real, Method method, Object[] arguments) throws Throwable {

@@ -1,40 +1,40 @@
 package io.splashdam.connect.recalculate;
 
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.CompletableFuture;
-import java.sql.Connection;
-import io.splashdam.streams.kstream.Consumed;
-import io.splashdam.connect.format.CsvLines;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.splashdam.broker.process.Soak;
 import io.splashdam.connect.file.DataFiles;
+import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.jdbc.Database;
-import java.time.Duration;
-import io.splashdam.streams.embedded.Embedded;
-import java.nio.file.Files;
-import java.util.function.Function;
-import java.io.IOException;
 import io.splashdam.connect.jdbc.JdbcSink;
 import io.splashdam.connect.jdbc.JdbcSource;
 import io.splashdam.connect.jdbc.JdbcTableSource;
-import java.util.List;
-import io.splashdam.streams.LogConnection;
-import java.util.Map;
+import io.splashdam.connect.recalculate.ShopFiles.Line;
+import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.RecalculateOptions;
+import io.splashdam.streams.LogConnection;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.embedded.TopicWriter;
+import io.splashdam.streams.kstream.Consumed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.apache.kafka.common.serialization.Serdes;
-import io.splashdam.broker.process.Soak;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import io.splashdam.streams.embedded.TopicWriter;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
-import io.splashdam.connect.recalculate.ShopFiles.Line;
-import io.splashdam.pipeline.Difference;
 
 /** Lets files and tables forget, and checks that the log remembers (ADR 210). */
 @Timeout(180)
@@ -83,7 +83,8 @@ class HistoryIT extends ShopFixture {
         expectFresh(SHOP);
         input.deleted.addAll(input.files.put("first", new ArrayList<>()));
         input.write("first");
-        assertThat(failure(program(SHOP).recalculateOnChange())).hasMessageContaining("it has 0 records instead of 200");
+        assertThat(failure(program(SHOP).recalculateOnChange()))
+                .hasMessageContaining("it has 0 records instead of 200");
         expectFresh(SHOP);
     }
 
@@ -101,7 +102,9 @@ class HistoryIT extends ShopFixture {
 
     @Test
     void changedAndDeletedRowsOfADatabaseLeaveThePastAlone() throws Exception {
-        execute("CREATE TABLE shops (id TEXT PRIMARY KEY, city TEXT)", "INSERT INTO shops VALUES ('s1', 'Oslo'), ('s2', 'Bergen')");
+        execute(
+                "CREATE TABLE shops (id TEXT PRIMARY KEY, city TEXT)",
+                "INSERT INTO shops VALUES ('s1', 'Oslo'), ('s2', 'Bergen')");
         exportDays(0, 1);
         run(withDatabaseOfShops(SHOP));
 
@@ -110,7 +113,8 @@ class HistoryIT extends ShopFixture {
         PipelineSummary summary = run(withDatabaseOfShops(SHOP));
 
         assertThat(revenue()).containsExactly("Bergen,200", "Bodo,101", "Oslo,100");
-        assertThat(summary.toString()).contains("source.shops: its new and changed rows apply from now on", "reread(\"shops\")");
+        assertThat(summary.toString())
+                .contains("source.shops: its new and changed rows apply from now on", "reread(\"shops\")");
         try (Pipeline service = build(withDatabaseOfShops(SHOP))) {
             service.start();
             assertThat(service.summary().recalculation().parts()).isEmpty();
@@ -121,7 +125,9 @@ class HistoryIT extends ShopFixture {
 
     @Test
     void rowsThatAreReadAgainApplyToAllEventsAndDeletedRowsStay() throws Exception {
-        execute("CREATE TABLE shops (id TEXT PRIMARY KEY, city TEXT)", "INSERT INTO shops VALUES ('s1', 'Olso'), ('s2', 'Bergen')");
+        execute(
+                "CREATE TABLE shops (id TEXT PRIMARY KEY, city TEXT)",
+                "INSERT INTO shops VALUES ('s1', 'Olso'), ('s2', 'Bergen')");
         exportDays(0, 1);
         run(withDatabaseOfShops(SHOP));
         execute("UPDATE shops SET city = 'Oslo' WHERE id = 's1'", "DELETE FROM shops WHERE id = 's2'");
@@ -130,7 +136,9 @@ class HistoryIT extends ShopFixture {
 
         assertThatThrownBy(() -> recalculate(withDatabaseOfShops(SHOP), new RecalculateOptions().reread("shops")))
                 .hasMessageContainingAll("1 earlier version of its rows", ".reread(\"shops\").allow(\"source.shops\")");
-        recalculate(withDatabaseOfShops(SHOP), new RecalculateOptions().reread("shops").allow("source.shops"));
+        recalculate(
+                withDatabaseOfShops(SHOP),
+                new RecalculateOptions().reread("shops").allow("source.shops"));
 
         assertThat(revenue()).containsExactly("Bergen,200", "Oslo,100", "Oslo,101");
     }
@@ -143,10 +151,13 @@ class HistoryIT extends ShopFixture {
         input.cities.put("s4", "Bodo");
         input.writeShops();
 
-        assertThat(run(program(SHOP).recalculateOnChange()).recalculation().parts()).isEmpty();
+        assertThat(run(program(SHOP).recalculateOnChange()).recalculation().parts())
+                .isEmpty();
         input.add("export", "s9", 80, 100);
-        assertThat(run(program(SHOP).recalculateOnChange()).recalculation().parts()).isEmpty();
-        assertThat(run(program(SHOP).recalculateOnChange()).recalculation().parts()).isEmpty();
+        assertThat(run(program(SHOP).recalculateOnChange()).recalculation().parts())
+                .isEmpty();
+        assertThat(run(program(SHOP).recalculateOnChange()).recalculation().parts())
+                .isEmpty();
         input.cities.put("s9", "Tromso");
         input.writeShops();
         assertThat(run(program(SHOP)).recalculation().parts()).contains("app.daily");
@@ -175,7 +186,8 @@ class HistoryIT extends ShopFixture {
 
         Files.writeString(input.directory.resolve("shops.csv"), "id,city,phone\ns1,Oslo,3\ns2,Bergen,2\n");
 
-        assertThat(run(program(SHOP).recalculateOnChange()).recalculation().parts()).isEmpty();
+        assertThat(run(program(SHOP).recalculateOnChange()).recalculation().parts())
+                .isEmpty();
     }
 
     @Test
@@ -252,7 +264,8 @@ class HistoryIT extends ShopFixture {
         roll(3);
         input.correct("export", 2, 999);
 
-        assertThat(failure(fed(SHOP).recalculateOnChange())).hasMessageContainingAll("999", ".reread(\"orders\")", "accept()");
+        assertThat(failure(fed(SHOP).recalculateOnChange()))
+                .hasMessageContainingAll("999", ".reread(\"orders\")", "accept()");
         recalculate(fed(SHOP), new RecalculateOptions().reread("orders"));
         expectFresh(SHOP);
         roll(4);
@@ -264,7 +277,9 @@ class HistoryIT extends ShopFixture {
     void formulaBehindATableThatForgetsIsCorrectedFromTheLog() throws Exception {
         execute("CREATE TABLE orders (id INTEGER PRIMARY KEY, cents INT)");
         for (int day = 0; day < 6; day++) {
-            execute("DELETE FROM orders", "INSERT INTO orders VALUES (%d, 100), (%d, 100)".formatted(2 * day, 2 * day + 1));
+            execute(
+                    "DELETE FROM orders",
+                    "INSERT INTO orders VALUES (%d, 100), (%d, 100)".formatted(2 * day, 2 * day + 1));
             run(taxes(10));
         }
 
@@ -279,7 +294,10 @@ class HistoryIT extends ShopFixture {
     @Test
     void renamedSourceContinues() throws Exception {
         Function<String, PipelineBuilder> named = name -> Pipeline.builder("copy")
-                .source(name, "orders", DataFiles.feed(input.directory.resolve("orders")).as(CsvLines.of("shop")))
+                .source(
+                        name,
+                        "orders",
+                        DataFiles.feed(input.directory.resolve("orders")).as(CsvLines.of("shop")))
                 .sink("orders", JdbcSink.into(database(), "copies").creatingTable());
         exportDays(0, 1);
         run(named.apply("files"));
@@ -296,7 +314,10 @@ class HistoryIT extends ShopFixture {
     void renamedTopicOfAFeedDoesNotCostItsHistoryUnasked() throws Exception {
         Function<String, PipelineBuilder> through = topic -> Pipeline.builder("copy")
                 .source(topic, DataFiles.feed(input.directory.resolve("orders")).as(CsvLines.of("shop")))
-                .application("copy", builder -> builder.withTypes().stream(topic, Consumed.of(String.class)).to("copies"))
+                .application(
+                        "copy",
+                        builder -> builder.withTypes().stream(topic, Consumed.of(String.class))
+                                .to("copies"))
                 .sink("copies", JdbcSink.into(database(), "copies").creatingTable())
                 .recalculateOnChange();
         exportDays(0, 3);
@@ -370,9 +391,11 @@ class HistoryIT extends ShopFixture {
     private PipelineBuilder taxes(int percent) {
         return Pipeline.builder("taxes")
                 .source("orders", JdbcSource.of(database(), "orders", "id"))
-                .application("tax", builder -> builder.withTypes(Amount.class).stream("orders", Consumed.of(Amount.class))
-                        .mapValues(order -> new Amount(order.cents() * percent / 100))
-                        .to("taxes"))
+                .application(
+                        "tax",
+                        builder -> builder.withTypes(Amount.class).stream("orders", Consumed.of(Amount.class))
+                                .mapValues(order -> new Amount(order.cents() * percent / 100))
+                                .to("taxes"))
                 .sink("taxes", JdbcSink.into(database(), "taxes").creatingTable(), Amount.class)
                 .recalculateOnChange();
     }

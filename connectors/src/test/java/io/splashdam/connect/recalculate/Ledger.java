@@ -1,16 +1,16 @@
 package io.splashdam.connect.recalculate;
 
-import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.Collections;
+import io.splashdam.connect.recalculate.ShopFiles.Line;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.time.Duration;
-import java.util.List;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Statement;
-import io.splashdam.connect.recalculate.ShopFiles.Line;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 
 /** Remembers the orders that count and the versions of the shops, and calculates the results of a {@link Shop} with SQL. */
 final class Ledger implements AutoCloseable {

@@ -1,35 +1,35 @@
 package io.splashdam.connect.recalculate;
 
+import io.splashdam.broker.Splashdam;
+import io.splashdam.connect.file.DataFiles;
+import io.splashdam.connect.format.CsvLines;
+import io.splashdam.connect.jdbc.Database;
+import io.splashdam.connect.jdbc.JdbcTableSource;
+import io.splashdam.connect.recalculate.ShopFiles.Line;
+import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.SourceConnector;
+import io.splashdam.streams.embedded.TopicWriter;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.sql.Connection;
-import io.splashdam.connect.format.CsvLines;
-import io.splashdam.connect.file.DataFiles;
-import io.splashdam.connect.jdbc.Database;
 import java.util.Deque;
-import java.sql.DriverManager;
-import java.time.Duration;
 import java.util.HashMap;
-import java.io.IOException;
-import io.splashdam.connect.jdbc.JdbcTableSource;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.function.Executable;
-import java.nio.file.Path;
-import io.splashdam.pipeline.PipelineBuilder;
-import org.apache.kafka.common.serialization.Serdes;
 import java.util.Set;
-import io.splashdam.pipeline.SourceConnector;
-import io.splashdam.broker.Splashdam;
 import java.util.SplittableRandom;
-import java.sql.Statement;
-import java.util.stream.Stream;
-import io.splashdam.streams.embedded.TopicWriter;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import io.splashdam.connect.recalculate.ShopFiles.Line;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.function.Executable;
 
 /** Changes the files, the table of shops and the producer of a {@link Year} at random, and keeps its {@link Ledger} up to date. */
 final class Origins {
@@ -89,12 +89,11 @@ final class Origins {
     PipelineBuilder program(Shop shop) {
         Path file = input.directory.resolve("shops.csv");
         String orders = input.directory.resolve("orders") + "/*.csv";
-        SourceConnector rows =
-                switch (shops) {
-                    case MIRROR -> DataFiles.mirror(file).as(CsvLines.of("id"));
-                    case FEED -> DataFiles.feed(file).as(CsvLines.of("id"));
-                    case DATABASE -> JdbcTableSource.of(Database.at(url()), "shops");
-                };
+        SourceConnector rows = switch (shops) {
+            case MIRROR -> DataFiles.mirror(file).as(CsvLines.of("id"));
+            case FEED -> DataFiles.feed(file).as(CsvLines.of("id"));
+            case DATABASE -> JdbcTableSource.of(Database.at(url()), "shops");
+        };
         DataFiles events = isMirror ? DataFiles.mirror(orders) : DataFiles.feed(orders);
         return shop.pipeline(input.directory, rows, events.as(CsvLines.of("shop")));
     }
@@ -171,7 +170,11 @@ final class Origins {
         boolean hasEdit = random.nextInt(4) == 0 && moveOrArchive();
         switch (random.nextInt(6)) {
             case 0 -> addOrders(newFile());
-            case 1 -> addOrders(readFiles.stream().filter(name -> name.startsWith("f")).findFirst().orElseGet(this::newFile));
+            case 1 ->
+                addOrders(readFiles.stream()
+                        .filter(name -> name.startsWith("f"))
+                        .findFirst()
+                        .orElseGet(this::newFile));
             case 2 -> hasEdit |= overwrite();
             default -> hasEdit |= roll();
         }
@@ -204,7 +207,8 @@ final class Origins {
     }
 
     private String knownShop() {
-        return pick(Stream.concat(Stream.of("s2", "s3"), input.cities.keySet().stream()).toList());
+        return pick(Stream.concat(Stream.of("s2", "s3"), input.cities.keySet().stream())
+                .toList());
     }
 
     private void append(String file, String shop, long atHour) throws IOException {
@@ -252,7 +256,8 @@ final class Origins {
     }
 
     private boolean moveOrArchive() throws IOException {
-        List<String> files = readFiles.stream().filter(name -> name.startsWith("f")).toList();
+        List<String> files =
+                readFiles.stream().filter(name -> name.startsWith("f")).toList();
         if (files.size() < 2) {
             return false;
         }
@@ -273,8 +278,10 @@ final class Origins {
     private boolean correct() throws IOException, SQLException {
         String file = pick(List.copyOf(input.files.keySet()));
         List<Line> lines = input.files.get(file);
-        Set<String> known = ledger.orders().stream().map(order -> order.split(",")[0]).collect(Collectors.toSet());
-        int read = (int) lines.stream().filter(line -> known.contains(line.id())).count();
+        Set<String> known =
+                ledger.orders().stream().map(order -> order.split(",")[0]).collect(Collectors.toSet());
+        int read =
+                (int) lines.stream().filter(line -> known.contains(line.id())).count();
         if (read < 3 || (file.startsWith("moved") && !readFiles.contains(file))) {
             return false;
         }
@@ -296,7 +303,9 @@ final class Origins {
         rollingDays.clear();
         readFiles.clear();
         List<String> names = List.of(newFile(), newFile());
-        lines.forEach(line -> input.files.computeIfAbsent(pick(names), any -> new ArrayList<>()).add(line));
+        lines.forEach(line -> input.files
+                .computeIfAbsent(pick(names), any -> new ArrayList<>())
+                .add(line));
         for (String file : input.files.keySet()) {
             input.write(file);
         }
@@ -344,8 +353,10 @@ final class Origins {
 
     /** An order that stays keeps its night, and so the version of its shop. */
     private void forgetVanishedOrders() throws SQLException {
-        ledger.keepOnlyOrdersOfFiles(
-                input.files.values().stream().flatMap(List::stream).map(Line::id).toList());
+        ledger.keepOnlyOrdersOfFiles(input.files.values().stream()
+                .flatMap(List::stream)
+                .map(Line::id)
+                .toList());
         onOrdersReread();
     }
 

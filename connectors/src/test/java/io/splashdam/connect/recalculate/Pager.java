@@ -1,6 +1,5 @@
 package io.splashdam.connect.recalculate;
 
-import java.util.concurrent.atomic.LongAdder;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -13,6 +12,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
 
 /** Receives the requests of {@code HttpSink.single}. A request that is repeated with its id counts once. Thread-safe. */
 final class Pager implements AutoCloseable {

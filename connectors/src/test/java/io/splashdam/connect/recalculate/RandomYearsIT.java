@@ -1,15 +1,16 @@
 package io.splashdam.connect.recalculate;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.broker.process.Soak;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.nio.file.Path;
-import io.splashdam.broker.process.Soak;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import java.util.TreeMap;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the results of random years with SQL on a model that remembers everything. See docs/internals/testing.md. */
 class RandomYearsIT {

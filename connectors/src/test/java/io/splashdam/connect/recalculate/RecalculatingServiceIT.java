@@ -4,7 +4,6 @@ import static io.splashdam.connect.recalculate.Visits.HOUR_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.time.Instant;
 import io.splashdam.connect.http.HttpSink;
 import io.splashdam.connect.http.HttpSource;
 import io.splashdam.pipeline.Pipeline;
@@ -20,6 +19,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -56,16 +56,21 @@ class RecalculatingServiceIT {
         command.addAll(List.of("--embedded", directory.resolve("data").toString(), "--console", "off", "--http", "0"));
         Pipeline.builder("site")
                 .source("clicks", HttpSource.of("user"))
-                .application("visits", builder -> builder.withTypes(Click.class).stream(
-                                "clicks", Consumed.of(Click.class).withEventTime(click -> Instant.ofEpochMilli(click.timeMs())))
-                        .peek((user, click) -> awaitGate(directory, click))
-                        .groupByKey()
-                        .windowedBy(SessionWindows.ofInactivityGapWithNoGrace(gap))
-                        .emitStrategy(EmitStrategy.onWindowClose())
-                        .count()
-                        .toStream()
-                        .map((visit, count) -> KeyValue.pair(visit.key(), "visit " + visit.window().start() / HOUR_MS))
-                        .to("alerts"))
+                .application(
+                        "visits",
+                        builder -> builder.withTypes(Click.class).stream(
+                                        "clicks",
+                                        Consumed.of(Click.class)
+                                                .withEventTime(click -> Instant.ofEpochMilli(click.timeMs())))
+                                .peek((user, click) -> awaitGate(directory, click))
+                                .groupByKey()
+                                .windowedBy(SessionWindows.ofInactivityGapWithNoGrace(gap))
+                                .emitStrategy(EmitStrategy.onWindowClose())
+                                .count()
+                                .toStream()
+                                .map((visit, count) -> KeyValue.pair(
+                                        visit.key(), "visit " + visit.window().start() / HOUR_MS))
+                                .to("alerts"))
                 .sink("pager", "alerts", HttpSink.single(URI.create(args[1])))
                 .main(command.toArray(String[]::new));
     }

@@ -3,14 +3,11 @@ package io.splashdam.connect.recalculate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
-import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.RecalculateOptions;
@@ -24,7 +21,6 @@ import io.splashdam.streams.kstream.Materialized;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -34,20 +30,16 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serdes;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Edits a pipeline after its first run, as in the examples of ADR 184. */
 @Timeout(120)
 class RecalculationIT extends ShopFixture {
     private static final Shop SPLIT = Shop.FIRST.withSplit(true).withLargeCents(600);
-
-    
 
     @BeforeEach
     void write() throws IOException {

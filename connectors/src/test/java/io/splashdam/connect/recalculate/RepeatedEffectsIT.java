@@ -19,7 +19,6 @@ import io.splashdam.pipeline.PipelineSummary.Unsent;
 import io.splashdam.pipeline.RecalculateOptions;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.streams.KeyValue;
-import org.jspecify.annotations.Nullable;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicWriter;
@@ -38,6 +37,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serdes;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -73,7 +73,8 @@ class RepeatedEffectsIT {
 
         assertThat(pager.received()).isEqualTo(alerts(1, 4));
         assertThat(summary.unsent()).containsExactly(new Unsent("sink.pager", 16));
-        assertThat(summary.toString()).contains("sink.pager: 16 results of old input not sent", "resend(\"sink.pager\")");
+        assertThat(summary.toString())
+                .contains("sink.pager: 16 results of old input not sent", "resend(\"sink.pager\")");
         assertThat(run(program(BOTH_CHANGED)).differences()).isEmpty();
     }
 
@@ -163,7 +164,8 @@ class RepeatedEffectsIT {
             service.start();
             service.app("visits").close();
             click(3, 4);
-            assertThat(service.app("clean").awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
+            assertThat(service.app("clean").awaitCaughtUp(Duration.ofMinutes(1)))
+                    .isTrue();
         }
         click(5, 5);
         assertThatThrownBy(() -> run(program(BOTH_CHANGED).recalculateOnChange()))
@@ -396,7 +398,8 @@ class RepeatedEffectsIT {
                     .admin()
                     .setShareGroupOffsets("workers", Map.of(one, log.endOffset(one), two, log.endOffset(two)));
 
-            try (Pipeline second = LONGER_GAP.withoutSink(directory).recalculateOnChange().build(cluster)) {
+            try (Pipeline second =
+                    LONGER_GAP.withoutSink(directory).recalculateOnChange().build(cluster)) {
                 assertThat(second.runToEndKeepingWindows().unsent()).containsExactly(new Unsent("group.workers", 16));
             }
         }
@@ -410,9 +413,12 @@ class RepeatedEffectsIT {
     void newTableAndEditedMirrorDoNotRepeatOldOrders() throws Exception {
         Path orders = Files.writeString(directory.resolve("orders.csv"), "id,shop\no1,s1\no2,s2\n");
         Path shops = Files.writeString(directory.resolve("shops.csv"), "shop,city\ns1,Oslo\ns2,Bergen\n");
-        run(orders(orders).application("mail", builder -> builder.withTypes(Order.class).stream("orders", Consumed.of(Order.class))
-                .mapValues(Order::id)
-                .to("mails")));
+        run(orders(orders)
+                .application(
+                        "mail",
+                        builder -> builder.withTypes(Order.class).stream("orders", Consumed.of(Order.class))
+                                .mapValues(Order::id)
+                                .to("mails")));
         PipelineBuilder joined = orders(orders)
                 .source("shops", DataFiles.mirror(shops).as(CsvLines.of("shop")))
                 .application("mail", builder -> {
@@ -458,14 +464,18 @@ class RepeatedEffectsIT {
         Consumed<String, String> plain = Consumed.of(String.class);
         return Pipeline.builder("hours")
                 .set("state.dir", directory.resolve("state").toString())
-                .application("count", builder -> builder.withTypes().stream("clicks", watermarks == null ? plain : plain.withWatermarks(watermarks))
-                        .groupBy((user, page) -> "all")
-                        .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofHours(hours)))
-                        .emitStrategy(EmitStrategy.onWindowClose())
-                        .count()
-                        .toStream()
-                        .map((hour, count) -> KeyValue.pair("all", hour.window().start() / HOUR_MS + ": " + count))
-                        .to("counts"))
+                .application(
+                        "count",
+                        builder -> builder.withTypes().stream(
+                                        "clicks", watermarks == null ? plain : plain.withWatermarks(watermarks))
+                                .groupBy((user, page) -> "all")
+                                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofHours(hours)))
+                                .emitStrategy(EmitStrategy.onWindowClose())
+                                .count()
+                                .toStream()
+                                .map((hour, count) ->
+                                        KeyValue.pair("all", hour.window().start() / HOUR_MS + ": " + count))
+                                .to("counts"))
                 .sink("counts", HttpSink.single(pager.url()));
     }
 

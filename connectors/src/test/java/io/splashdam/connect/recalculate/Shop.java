@@ -1,6 +1,5 @@
 package io.splashdam.connect.recalculate;
 
-import io.splashdam.pipeline.SourceConnector;
 import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.connect.format.CsvLines;
@@ -8,6 +7,7 @@ import io.splashdam.connect.jdbc.Database;
 import io.splashdam.connect.jdbc.JdbcSink;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.SourceConnector;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.KStream;

@@ -1,20 +1,21 @@
 package io.splashdam.connect.recalculate;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import io.splashdam.streams.embedded.Embedded;
-import java.io.IOException;
-import java.nio.file.Path;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.splashdam.broker.Splashdam;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.RecalculateOptions;
+import io.splashdam.streams.embedded.Embedded;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.SQLException;
-import io.splashdam.broker.Splashdam;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 /** Runs the versions of a {@link Shop} on one embedded broker. */
 abstract class ShopFixture {

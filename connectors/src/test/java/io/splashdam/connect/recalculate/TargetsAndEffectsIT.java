@@ -158,7 +158,8 @@ class TargetsAndEffectsIT {
         execute("UPDATE prices SET cents = 350");
         run(writing.apply("changes"));
 
-        assertThatThrownBy(() -> run(writing.apply("history"))).hasMessageContaining("topic.prices: compaction may have removed its updates");
+        assertThatThrownBy(() -> run(writing.apply("history")))
+                .hasMessageContaining("topic.prices: compaction may have removed its updates");
     }
 
     private PipelineBuilder program(Shop shop) {

@@ -35,18 +35,23 @@ record Visits(int shortest, int gapMinutes) {
                 .topic("clicks", 3)
                 .topic("pages", 3)
                 .topic("alerts", 2)
-                .application("clean", builder -> builder.withTypes().stream("clicks", Consumed.of(String.class))
-                        .filter((user, page) -> page.length() >= least)
-                        .to("pages"))
-                .application("visits", builder -> builder.withTypes().stream("pages", Consumed.of(String.class))
-                        .groupByKey()
-                        .windowedBy(SessionWindows.ofInactivityGapWithNoGrace(gap))
-                        .emitStrategy(EmitStrategy.onWindowClose())
-                        .count()
-                        .toStream()
-                        .map((visit, count) -> KeyValue.pair(
-                                visit.key(), visit.window().start() / HOUR_MS + " " + visit.key() + " " + count))
-                        .to("alerts"));
+                .application(
+                        "clean",
+                        builder -> builder.withTypes().stream("clicks", Consumed.of(String.class))
+                                .filter((user, page) -> page.length() >= least)
+                                .to("pages"))
+                .application(
+                        "visits",
+                        builder -> builder.withTypes().stream("pages", Consumed.of(String.class))
+                                .groupByKey()
+                                .windowedBy(SessionWindows.ofInactivityGapWithNoGrace(gap))
+                                .emitStrategy(EmitStrategy.onWindowClose())
+                                .count()
+                                .toStream()
+                                .map((visit, count) -> KeyValue.pair(
+                                        visit.key(),
+                                        visit.window().start() / HOUR_MS + " " + visit.key() + " " + count))
+                                .to("alerts"));
     }
 
     PipelineBuilder sendingTo(URI url, Path directory) {

@@ -1,40 +1,40 @@
 package io.splashdam.connect.recalculate;
 
-import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
-import io.splashdam.streams.embedded.Embedded;
-import io.splashdam.connect.http.HttpSink;
-import java.io.IOException;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import io.splashdam.streams.LogConnection;
-import java.util.Map;
-import java.util.concurrent.Executor;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.util.Optional;
-import java.nio.file.Path;
-import io.splashdam.pipeline.Pipeline;
-import io.splashdam.pipeline.PipelineBuilder;
-import io.splashdam.pipeline.PipelineException;
-import io.splashdam.pipeline.PipelineSummary;
-import io.splashdam.pipeline.RecalculateOptions;
-import org.apache.kafka.common.serialization.Serdes;
-import java.util.Set;
-import io.splashdam.broker.Splashdam;
-import java.util.SplittableRandom;
-import java.util.function.Supplier;
-import java.util.concurrent.TimeUnit;
-import io.splashdam.streams.embedded.TopicReader;
-import java.net.URI;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
+import io.splashdam.broker.Splashdam;
+import io.splashdam.connect.http.HttpSink;
 import io.splashdam.pipeline.Difference;
+import io.splashdam.pipeline.Pipeline;
+import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
+import io.splashdam.pipeline.PipelineSummary;
+import io.splashdam.pipeline.RecalculateOptions;
+import io.splashdam.streams.LogConnection;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.embedded.TopicReader;
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.apache.kafka.common.serialization.Serdes;
 
 /** Runs a {@link Shop} once a month for a year. Its {@link Origins} and its code change at random, and each run is checked. */
 final class Year implements AutoCloseable {
@@ -108,9 +108,11 @@ final class Year implements AutoCloseable {
         if (hasAlerts) {
             int factor = shop.factor();
             URI url = URI.create("http://127.0.0.1:" + receiver.getAddress().getPort() + "/");
-            builder.application("alerts", streams -> Shop.sales(streams.withTypes(Alert.class), factor)
-                            .mapValues(sale -> new Alert(sale.id() + "," + sale.cents() / factor))
-                            .to("alerts"))
+            builder.application(
+                            "alerts",
+                            streams -> Shop.sales(streams.withTypes(Alert.class), factor)
+                                    .mapValues(sale -> new Alert(sale.id() + "," + sale.cents() / factor))
+                                    .to("alerts"))
                     .sink("alerts", HttpSink.single(url));
         }
         return isOnChange ? builder.recalculateOnChange() : builder;
@@ -167,7 +169,8 @@ final class Year implements AutoCloseable {
                 Pipeline pipeline = program()
                         .set("state.dir", input.directory.resolve("laptop").toString())
                         .build(Embedded.on(other))) {
-            assertThat(assertThrows(PipelineException.class, pipeline::runToEndKeepingWindows).reason())
+            assertThat(assertThrows(PipelineException.class, pipeline::runToEndKeepingWindows)
+                            .reason())
                     .isEqualTo(Reason.CONFLICT);
         }
         expectLedger();
@@ -213,7 +216,8 @@ final class Year implements AutoCloseable {
         while (true) {
             int changes = random.nextBoolean() ? random.nextInt(40) : Integer.MAX_VALUE;
             try (Pipeline pipeline = program().build(DyingLog.after(changes, Embedded.on(splashdam)))) {
-                diary.add(pipeline.recalculate(options.get()).toString().indent(2).stripTrailing());
+                diary.add(
+                        pipeline.recalculate(options.get()).toString().indent(2).stripTrailing());
                 return;
             } catch (DyingLog.Killed e) {
                 diary.add("killed after changes: " + changes);
@@ -270,7 +274,9 @@ final class Year implements AutoCloseable {
             count("recalculated");
         }
         origins.onRead();
-        ledger.sales().stream().filter(order -> hasAlerts && !processedOrders.contains(order)).forEach(expectedAlerts::add);
+        ledger.sales().stream()
+                .filter(order -> hasAlerts && !processedOrders.contains(order))
+                .forEach(expectedAlerts::add);
         processedOrders = Set.copyOf(ledger.orders());
         expectLedger();
     }
@@ -282,7 +288,8 @@ final class Year implements AutoCloseable {
             PipelineSummary summary = pipeline.runToEndKeepingWindows();
             diary.add(summary.toString().indent(2).stripTrailing());
             return Optional.of(summary)
-                    .filter(any -> summary.differences().stream().allMatch(each -> each.kind() == Difference.Kind.CHANGED));
+                    .filter(any ->
+                            summary.differences().stream().allMatch(each -> each.kind() == Difference.Kind.CHANGED));
         } catch (PipelineException e) {
             diary.add("  " + e.getMessage());
             assertThat(e.reason()).as(e.getMessage()).isEqualTo(Reason.INCOMPLETE);

@@ -48,7 +48,8 @@ class OverwrittenFeedIT {
                 }
             }
 
-            assertThat(TopicRecords.values(connection.unwrap(LogClient.class), "orders", 1000)).doesNotHaveDuplicates();
+            assertThat(TopicRecords.values(connection.unwrap(LogClient.class), "orders", 1000))
+                    .doesNotHaveDuplicates();
         }
     }
 

@@ -33,7 +33,8 @@ public final class RecalculateFlags {
             names = "--resend",
             split = ",",
             paramLabel = "NAME",
-            description = "Send the results of old input to this sink or share group, which otherwise skips them. Repeatable.")
+            description =
+                    "Send the results of old input to this sink or share group, which otherwise skips them. Repeatable.")
     private List<String> resent = new ArrayList<>();
 
     Choices choices() {

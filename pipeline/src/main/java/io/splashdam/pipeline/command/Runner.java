@@ -1,6 +1,5 @@
 package io.splashdam.pipeline.command;
 
-import io.splashdam.pipeline.recalculate.Choices;
 import io.splashdam.broker.local.LocalException;
 import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.PipelineException;
@@ -8,6 +7,7 @@ import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.recalculate.CheckedRun;
+import io.splashdam.pipeline.recalculate.Choices;
 import io.splashdam.pipeline.runtime.Launcher;
 import io.splashdam.pipeline.runtime.PipelineRun;
 import io.splashdam.shell.CommandFailure;
@@ -86,7 +86,8 @@ public final class Runner {
         return run(goal, report, run -> {
             if (goal == Goal.SERVICE) {
                 run.recalculateForService(choices);
-            } else if (run.recalculate(choices).steps().isEmpty() && choices.resent().isEmpty()) {
+            } else if (run.recalculate(choices).steps().isEmpty()
+                    && choices.resent().isEmpty()) {
                 report.onProgress("No change has been noticed; --all recalculates everything.");
             }
         });

@@ -3,7 +3,6 @@ package io.splashdam.pipeline.provenance;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.util.Optional;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LogClient;

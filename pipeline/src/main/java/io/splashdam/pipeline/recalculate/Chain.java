@@ -1,12 +1,12 @@
 package io.splashdam.pipeline.recalculate;
 
-import io.splashdam.streams.engine.time.HeldTimes;
-import io.splashdam.streams.engine.time.InputHold;
-import io.splashdam.streams.engine.time.CommitMetadata;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.reset.StageKind;
 import io.splashdam.pipeline.task.TopicScan;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.time.CommitMetadata;
+import io.splashdam.streams.engine.time.HeldTimes;
+import io.splashdam.streams.engine.time.InputHold;
 import io.splashdam.streams.engine.topology.Reachable;
 import java.util.Collection;
 import java.util.HashMap;
@@ -70,7 +70,8 @@ final class Chain {
     /** Returns the greatest committed offsets of the inputs. Those that have never been read are missing. */
     Map<String, List<Long>> processed() {
         Map<TopicPartition, Long> present = new HashMap<>();
-        applications.forEach(part -> addGreatest(log.latestCommittedOffsets(part.stage().id()), present));
+        applications.forEach(
+                part -> addGreatest(log.latestCommittedOffsets(part.stage().id()), present));
         recipients.forEach(recipient -> addGreatest(recipient.offsets(log), present));
         // A renamed application has no offsets of its own.
         Map<TopicPartition, Long> former = new HashMap<>();
@@ -94,7 +95,9 @@ final class Chain {
         Map<String, Long> heldMs = new TreeMap<>();
         applications.forEach(part -> log.latestCommits(part.stage().id())
                 .forEach((partition, commit) -> heldMs.merge(
-                        partition.topic(), InputHold.committedMs(CommitMetadata.decode(commit.metadata())), Math::min)));
+                        partition.topic(),
+                        InputHold.committedMs(CommitMetadata.decode(commit.metadata())),
+                        Math::min)));
         heldMs.values().removeIf(timeMs -> timeMs == HeldTimes.NOTHING);
         return heldMs;
     }

@@ -1,14 +1,10 @@
 package io.splashdam.pipeline.recalculate;
 
-import io.splashdam.pipeline.PipelineSummary.Unsent;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.Function;
 import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelinePlan;
 import io.splashdam.pipeline.PipelineSummary;
+import io.splashdam.pipeline.PipelineSummary.Unsent;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.Recalculation.Obstacle;
 import io.splashdam.pipeline.definition.RecalculationKeys;
@@ -24,7 +20,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -97,8 +96,7 @@ public final class CheckedRun implements AutoCloseable {
         return reviewing(reviewer -> {
             Review review = reviewer.reviewWithConflicts();
             Recalculation onChange = review.editedFeeds().isEmpty()
-                    ? reviewer.planOnChange(review, keys.isOnChange(), allowed)
-                            .describe(allowed)
+                    ? reviewer.planOnChange(review, keys.isOnChange(), allowed).describe(allowed)
                     : Recalculation.NONE;
             boolean isAutomatic = !onChange.steps().isEmpty();
             Recalculation possible = isAutomatic
@@ -150,7 +148,8 @@ public final class CheckedRun implements AutoCloseable {
             adopt(reviewer);
             Resending resending = Resending.of(choices.resent(), reviewer::review);
             // Nothing is lost for a recipient that gets all results again.
-            Recalculation done = reviewer.recalculate(planner, choices.allowing(resending.names()).allowed());
+            Recalculation done = reviewer.recalculate(
+                    planner, choices.allowing(resending.names()).allowed());
             if (done.obstacles().isEmpty()) {
                 resending.execute(reviewer::review);
             }
@@ -228,7 +227,10 @@ public final class CheckedRun implements AutoCloseable {
 
             @Override
             public void beforeLoad() throws InterruptedException {
-                if (!isEnding && (replay.isPresent() || !replacements.isEmpty() || !recalculation.steps().isEmpty())) {
+                if (!isEnding
+                        && (replay.isPresent()
+                                || !replacements.isEmpty()
+                                || !recalculation.steps().isEmpty())) {
                     // Clients cannot wait for the end of a replay.
                     run.instance().connectors().unwrap(ConnectorHold.class).releaseReceivers();
                 }
@@ -364,8 +366,7 @@ public final class CheckedRun implements AutoCloseable {
             if (!keys.isOnChange() && !isAsked && !hasPassedBoundary) {
                 return false;
             }
-            Recalculation next = reviewer.planOnChange(review, true, allowed)
-                    .describe(allowed);
+            Recalculation next = reviewer.planOnChange(review, true, allowed).describe(allowed);
             obstaclesAtEnd = RecalculationPlan.ofRun(review, Reviewer.ON_CHANGE)
                     .describe(allowed)
                     .obstacles();

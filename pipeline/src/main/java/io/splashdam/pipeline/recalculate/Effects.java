@@ -68,13 +68,20 @@ final class Effects {
 
     /** Returns true if {@link #record} stores a boundary. */
     boolean hasBoundary() {
-        return pending.isPresent() || !(recipients.isEmpty() || chain.processed().isEmpty());
+        return pending.isPresent()
+                || !(recipients.isEmpty() || chain.processed().isEmpty());
     }
 
     /** Returns true if the boundary lies in an input topic, so that a rewrite has to keep its processed records first. */
     boolean hasBoundaryIn(String topic) {
-        return pending.flatMap(boundary -> boundary.of(topic)).isPresent()
-                || chain.processed().containsKey(topic);
+        return !hasPluginSource(topic)
+                && (pending.flatMap(boundary -> boundary.of(topic)).isPresent()
+                        || chain.processed().containsKey(topic));
+    }
+
+    /** Kafka Connect starts after the replay, so all records that a plugin reads again are new input. */
+    private boolean hasPluginSource(String topic) {
+        return review.writersOf(topic).anyMatch(part -> part.stage().plugin() != null);
     }
 
     /** Returns true if a sink gets no results of the input that had been processed. */
@@ -109,6 +116,12 @@ final class Effects {
                 .filter(part -> !Collections.disjoint(part.stage().writes(), replaced) && hasDelay(part))
                 .forEach(part -> found.add(new Obstacle(
                         part.name(), "it would delay the old results once more, and they would be sent again", true)));
+        chain.inputs().stream()
+                .filter(topic -> replaced.contains(topic) && hasPluginSource(topic))
+                .forEach(topic -> recipients.forEach(each -> found.add(new Obstacle(
+                        each.name(),
+                        "it would get the results again, because a plugin writes topic " + topic + " again",
+                        true))));
         List<Part> runnable = runnable();
         found.addAll(unread(part -> !runnable.contains(part), recipient -> !recipient.isOwnSink(), ""));
         return found;
@@ -188,12 +201,14 @@ final class Effects {
     }
 
     private boolean hasSameTopics(Part part) {
-        Map<TopicPartition, Long> offsets = log.latestCommittedOffsets(part.stage().id());
+        Map<TopicPartition, Long> offsets =
+                log.latestCommittedOffsets(part.stage().id());
         Set<String> globals = Objects.requireNonNull(part.stage().application()).globals();
         return Stream.concat(part.stage().reads().stream(), application(part).writtenTopics().stream())
                         .allMatch(topic -> log.partitionCount(topic) > 0)
                 && part.stage().reads().stream()
-                        .allMatch(topic -> Chain.has(offsets, topic) || globals.contains(topic) || !log.hasRecords(topic));
+                        .allMatch(topic ->
+                                Chain.has(offsets, topic) || globals.contains(topic) || !log.hasRecords(topic));
     }
 
     /**
@@ -274,8 +289,17 @@ final class Effects {
                 .filter(each -> each.sink() == null)
                 .forEach(each -> shareGroups.put(each.group(), each.topics()));
         var boundary = new Boundary(
-                processed, unread, heldMs, replaced, shareGroups, Set.of(), ClosedWindows.areClosedAt(processed, review));
-        pending.map(first -> first.followedBy(boundary)).orElse(boundary).withEmptied(emptied).write(review.provenanceLog);
+                processed,
+                unread,
+                heldMs,
+                replaced,
+                shareGroups,
+                Set.of(),
+                ClosedWindows.areClosedAt(processed, review));
+        pending.map(first -> first.followedBy(boundary))
+                .orElse(boundary)
+                .withEmptied(emptied)
+                .write(review.provenanceLog);
     }
 
     private static PipelineApplication application(Part part) {

@@ -1,8 +1,8 @@
 package io.splashdam.pipeline.recalculate;
 
-import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineSummary.Unsent;
+import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.Provenance;
 import io.splashdam.pipeline.reset.StageKind;
 import io.splashdam.streams.engine.log.LogClient;
@@ -44,7 +44,8 @@ final class NewSinks {
         Optional<Provenance> before = review.stored(sink.key());
         // A recalculation marks the sinks that are not in the pipeline, and deletes their offsets.
         boolean isUnknown = before.isEmpty() || before.get().has(Cause.STALE);
-        if (!review.hasStoredEntries() || (!isUnknown && before.get().fingerprint().equals(sink.fingerprint()))) {
+        if (!review.hasStoredEntries()
+                || (!isUnknown && before.get().fingerprint().equals(sink.fingerprint()))) {
             return false;
         }
         LogClient log = review.request.cluster().logClient();
@@ -66,7 +67,8 @@ final class NewSinks {
         }
         long count = 0;
         for (String topic : recipient.topics()) {
-            if (inherited.keySet().stream().noneMatch(partition -> partition.topic().equals(topic))) {
+            if (inherited.keySet().stream()
+                    .noneMatch(partition -> partition.topic().equals(topic))) {
                 count += Replay.skip(recipient, topic, Chain.ends(log, topic), log);
             }
         }

@@ -55,7 +55,8 @@ record Part(
                 .filter(each -> each.name().equals(stage.id()))
                 .findAny()
                 .orElseThrow();
-        return new Part(connector.toString(), stage, fingerprints.of(connector), null, withHistory(connector, logClient));
+        return new Part(
+                connector.toString(), stage, fingerprints.of(connector), null, withHistory(connector, logClient));
     }
 
     private static ConnectorDefinition withHistory(ConnectorDefinition connector, LogClient logClient) {

@@ -418,7 +418,10 @@ final class RecalculationPlan {
         if (application != null) {
             return application.choosesTopics() && hasRunBefore(part);
         }
-        return part.kind() == StageKind.SINK && target(part).kind() == Replacement.Kind.FOREIGN && hasRunBefore(part) && !Recipient.isRecipient(part, review);
+        return part.kind() == StageKind.SINK
+                && target(part).kind() == Replacement.Kind.FOREIGN
+                && hasRunBefore(part)
+                && !Recipient.isRecipient(part, review);
     }
 
     // ---------------------------------------------------------------- the result
@@ -486,7 +489,9 @@ final class RecalculationPlan {
                 new Step(
                         replacesTarget(part) ? "replace" : "continue",
                         part.name(),
-                        effects().skips(part) ? "gets no results of the input that has been processed" : target(part).text());
+                        effects().skips(part)
+                                ? "gets no results of the input that has been processed"
+                                : target(part).text());
         };
     }
 }

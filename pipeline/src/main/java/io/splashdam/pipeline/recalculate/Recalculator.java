@@ -1,7 +1,5 @@
 package io.splashdam.pipeline.recalculate;
 
-import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.pipeline.task.SinkProgress;
 import io.splashdam.pipeline.InputReview;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.Provenance;
@@ -12,7 +10,9 @@ import io.splashdam.pipeline.reset.Request;
 import io.splashdam.pipeline.reset.ResetOperation;
 import io.splashdam.pipeline.reset.StageKind;
 import io.splashdam.pipeline.reset.Stopped;
+import io.splashdam.pipeline.task.SinkProgress;
 import io.splashdam.pipeline.task.SourceOffsets;
+import io.splashdam.streams.engine.log.LogClient;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -49,7 +49,8 @@ public final class Refusals {
                         review.editedFeeds().stream()
                                 .map(part -> part.stage().id())
                                 .toList(),
-                        List.of(), isService);
+                        List.of(),
+                        isService);
         return new PipelineException(
                 PipelineException.Reason.CONFLICT, "the pipeline cannot continue:\n" + reasons(blocking) + remedy);
     }

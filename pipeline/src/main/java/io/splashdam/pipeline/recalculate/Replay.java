@@ -69,9 +69,11 @@ final class Replay {
     boolean coversAllInput() {
         return recipients.isEmpty()
                 || boundary.inputs().keySet().stream().allMatch(topic -> {
-                    Map<TopicPartition, Long> from = byPartition(topic, Objects.requireNonNull(boundary.inputs().get(topic)));
+                    Map<TopicPartition, Long> from = byPartition(
+                            topic, Objects.requireNonNull(boundary.inputs().get(topic)));
                     // A transaction marker can follow the last record.
-                    return from.entrySet().stream().allMatch(each -> logClient.endOffset(each.getKey()) <= each.getValue() + 1)
+                    return from.entrySet().stream()
+                                    .allMatch(each -> logClient.endOffset(each.getKey()) <= each.getValue() + 1)
                             && Chain.count(logClient, topic, from, Chain.ends(logClient, topic)) == 0;
                 });
     }

@@ -1,6 +1,5 @@
 package io.splashdam.pipeline.recalculate;
 
-import java.util.function.Supplier;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Lets recipients get the records that they have skipped, or would skip. It can be repeated. */
@@ -29,7 +29,8 @@ record Resending(List<Recipient> recipients) {
         topics.addAll(review.definition().parts().namedTopics());
         Map<String, Set<String>> shareGroups =
                 new HashMap<>(review.request.cluster().shareGroupsReading(topics));
-        Boundary.read(review.provenanceLog).ifPresent(boundary -> boundary.shareGroups().forEach(shareGroups::putIfAbsent));
+        Boundary.read(review.provenanceLog)
+                .ifPresent(boundary -> boundary.shareGroups().forEach(shareGroups::putIfAbsent));
         List<Recipient> all = Effects.recipients(review, topics, shareGroups);
         return new Resending(names.stream().map(name -> find(name, all)).toList());
     }
@@ -83,7 +84,8 @@ record Resending(List<Recipient> recipients) {
                 Long beginning = beginnings.get(partition);
                 // Kafka Connect overwrites the metadata, so a plugin gets its whole topics.
                 if (beginning != null && (omitted.isUnsent() || !recipient.isOwnSink())) {
-                    commits.put(partition, Recipient.commit(beginning, new OmittedOffsets(omitted.end(), commit.offset())));
+                    commits.put(
+                            partition, Recipient.commit(beginning, new OmittedOffsets(omitted.end(), commit.offset())));
                 }
             });
             if (!commits.isEmpty()) {

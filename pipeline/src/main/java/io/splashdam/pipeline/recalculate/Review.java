@@ -185,8 +185,10 @@ final class Review {
                 }
                 // A recipient continues where its predecessor has stopped.
                 if (!Recipient.isRecipient(successor, this)) {
-                add(successor, key + " no longer writes " + Part.label(written) + ", but its results are still there");
-}
+                    add(
+                            successor,
+                            key + " no longer writes " + Part.label(written) + ", but its results are still there");
+                }
                 if (before.shared().contains(written)) {
                     entries.put(successor.key(), entry(successor).withShared(written));
                 }

@@ -1,6 +1,5 @@
 package io.splashdam.pipeline.recalculate;
 
-import org.jspecify.annotations.Nullable;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.Recalculation.Obstacle;

@@ -1,10 +1,10 @@
 package io.splashdam.pipeline.runtime;
 
-import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.definition.PipelineParts;
+import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.log.LogClient;
@@ -40,7 +40,8 @@ public final class LimitedRun {
      * @param ends the end of each partition, by topic
      * @param heldMs the event time that windows must not pass, by topic
      */
-    public LimitedRun(PipelineRun run, Set<String> applicationIds, Map<String, List<Long>> ends, Map<String, Long> heldMs) {
+    public LimitedRun(
+            PipelineRun run, Set<String> applicationIds, Map<String, List<Long>> ends, Map<String, Long> heldMs) {
         this.run = run;
         this.instance = run.instance();
         this.parts = run.definition().parts();
@@ -62,7 +63,11 @@ public final class LimitedRun {
      * @param applicationIds those of the applications that process records
      */
     public static void deliver(
-            PipelineRun stopped, PipelineParts started, Set<String> applicationIds, Map<String, List<Long>> ends, Map<String, Long> heldMs)
+            PipelineRun stopped,
+            PipelineParts started,
+            Set<String> applicationIds,
+            Map<String, List<Long>> ends,
+            Map<String, Long> heldMs)
             throws InterruptedException {
         try (PipelineRun run = stopped.with(started)) {
             var limited = new LimitedRun(run, applicationIds, ends, heldMs);
@@ -86,7 +91,9 @@ public final class LimitedRun {
             Map<TopicPartition, Long> found = log.logEndOffsets(Set.copyOf(partitions));
             ends.put(
                     topic,
-                    partitions.stream().map(each -> found.getOrDefault(each, 0L)).toList());
+                    partitions.stream()
+                            .map(each -> found.getOrDefault(each, 0L))
+                            .toList());
         }
         instance.limit().set(ends);
     }
@@ -111,8 +118,8 @@ public final class LimitedRun {
                 .flatMap(app -> app.unwrap(Lifecycle.class).started().threads().stream())
                 .collect(Collectors.toMap(thread -> thread, StreamThread::followPause));
         while (pauses.entrySet().stream()
-                .anyMatch(each ->
-                        each.getValue().getCount() > 0 && !each.getKey().hasEnded())) {
+                .anyMatch(
+                        each -> each.getValue().getCount() > 0 && !each.getKey().hasEnded())) {
             run.pause();
         }
     }

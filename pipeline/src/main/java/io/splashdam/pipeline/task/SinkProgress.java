@@ -91,7 +91,8 @@ public final class SinkProgress {
 
     /** Returns the offsets of a partition that the sink does not write. */
     OmittedOffsets omitted(TopicPartition partition) {
-        return omitted.computeIfAbsent(partition, any -> OmittedOffsets.of(committedMetadata.getOrDefault(partition, "")));
+        return omitted.computeIfAbsent(
+                partition, any -> OmittedOffsets.of(committedMetadata.getOrDefault(partition, "")));
     }
 
     private long entry(TopicPartition partition, String name, long otherwise) {
@@ -210,7 +211,11 @@ public final class SinkProgress {
             if (first > 0) {
                 entries.put(FIRST, first);
             }
-            metadata.put(partition, omitted(partition).addTo(new CommitMetadata(stamp.partitionTimeMs(), entries)).encode());
+            metadata.put(
+                    partition,
+                    omitted(partition)
+                            .addTo(new CommitMetadata(stamp.partitionTimeMs(), entries))
+                            .encode());
         });
         transaction.offsets(offsets);
         transaction.offsetMetadata(metadata);

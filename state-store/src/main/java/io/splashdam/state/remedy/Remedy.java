@@ -82,7 +82,8 @@ public record Remedy(String tool, String program, String java) {
                         "`splashdam run FILE --recalculate" + flags + "`",
                         "this program's `serve --recalculate" + flags + "`",
                         call + " before `start()`")
-                : new Remedy("`splashdam recalculate FILE" + flags + "`", "this program's `recalculate" + flags + "`", call);
+                : new Remedy(
+                        "`splashdam recalculate FILE" + flags + "`", "this program's `recalculate" + flags + "`", call);
     }
 
     private static String listOption(String flag, List<String> values) {

@@ -1,14 +1,14 @@
 package io.splashdam.streams.embedded;
 
-import io.splashdam.broker.coordinator.routing.ShareOffsets;
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
-import io.splashdam.broker.coordinator.share.SharePartitionKey;
-import io.splashdam.broker.coordinator.group.share.ShareGroupDescription;
-import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.config.ConfigChange;
 import io.splashdam.broker.coordinator.group.ListedGroup;
+import io.splashdam.broker.coordinator.group.share.ShareGroupDescription;
+import io.splashdam.broker.coordinator.routing.ShareOffsets;
+import io.splashdam.broker.coordinator.share.SharePartitionKey;
 import io.splashdam.broker.local.GroupOffsets.Committed;
 import io.splashdam.streams.engine.log.LogAdmin;
 import io.splashdam.streams.engine.log.LogClient.Commit;

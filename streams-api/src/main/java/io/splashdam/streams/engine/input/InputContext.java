@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.input;
 
-import io.splashdam.streams.engine.time.HeldTimes;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.log.RecordSource;
@@ -9,6 +8,7 @@ import io.splashdam.streams.engine.metrics.DropCounts;
 import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.time.Arrivals;
+import io.splashdam.streams.engine.time.HeldTimes;
 import io.splashdam.streams.engine.time.InputWait;
 import io.splashdam.streams.engine.time.Load;
 import io.splashdam.streams.engine.time.Outliers;
@@ -92,7 +92,8 @@ public final class InputContext implements PartitionClock.WallClock {
     /** Returns the range that gives a record its time in a replay, or null. */
     ReplayTimes.@Nullable Range replayRange(SourceBatch batch, int index) {
         return replayTimes.isSet()
-                ? replayTimes.find(batch.partition(), batch.offset(index), batch.records().timestampMs(index))
+                ? replayTimes.find(
+                        batch.partition(), batch.offset(index), batch.records().timestampMs(index))
                 : null;
     }
 

@@ -1,8 +1,7 @@
 package io.splashdam.streams.engine.kafka;
 
-import io.splashdam.streams.engine.log.LogAccessFailure;
-import org.apache.kafka.common.errors.GroupNotEmptyException;
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogAdmin;
 import io.splashdam.streams.engine.log.LogClient.Commit;
 import java.time.InstantSource;
@@ -25,6 +24,7 @@ import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.GroupNotEmptyException;
 
 /** Sends the requests of a reset to a cluster. Requires Kafka's clients 4.1 or later. */
 record KafkaLogAdmin(KafkaCluster cluster, SharedAdminClient admin) implements LogAdmin {

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.log;
 
-import io.splashdam.streams.engine.time.HeldTimes;
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.time.HeldTimes;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

@@ -73,7 +73,7 @@ class PipelineIT extends WithPlugins {
         assertThat(machine.start(recalculate).awaitExit(5)).contains("all records of topic numbers would be deleted");
         machine.write("lines");
 
-        machine.start(recalculate + " --allow source.in --set source.in.end.quiet.ms=2000")
+        machine.start(recalculate + " --allow source.in --resend out --set source.in.end.quiet.ms=2000")
                 .awaitExit(0);
 
         assertThat(machine.lines("lines")).isEqualTo(TestPlugins.numbers(20));
