@@ -1,7 +1,7 @@
 package io.splashdam.pipeline;
 
-import java.util.List;
 import java.util.stream.Stream;
+import java.util.List;
 
 /**
  * Describes what a recalculation has done, or would do. Immutable.
@@ -35,13 +35,10 @@ public record Recalculation(List<Difference> differences, List<ResetReport.Step>
 
     /** Returns what this recalculation and a later one have done together. */
     public Recalculation followedBy(Recalculation later) {
-        List<ResetReport.Step> further = later.steps.stream()
-                .filter(step -> !parts().contains(step.name()))
-                .toList();
+        List<ResetReport.Step> further =
+                later.steps.stream().filter(step -> !parts().contains(step.name())).toList();
         return new Recalculation(
-                Stream.concat(differences.stream(), later.differences.stream())
-                        .distinct()
-                        .toList(),
+                Stream.concat(differences.stream(), later.differences.stream()).distinct().toList(),
                 Stream.concat(steps.stream(), further.stream()).toList(),
                 later.obstacles);
     }

@@ -1,11 +1,11 @@
 package io.splashdam.app.run;
 
+import io.splashdam.pipeline.command.RecalculateOption;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.command.CommandKeys;
 import io.splashdam.pipeline.command.FailureOptions;
 import io.splashdam.pipeline.command.LogOptions;
 import io.splashdam.pipeline.command.PlanReport;
-import io.splashdam.pipeline.command.RecalculateOption;
 import io.splashdam.pipeline.command.Runner;
 import io.splashdam.pipeline.command.ServerOptions;
 import io.splashdam.pipeline.definition.ApplicationLoader;

@@ -27,20 +27,14 @@ interface DataFileReader extends AutoCloseable {
      * @param readsLastLine whether a last line without a line end is a record
      * @param marks returns the mark for the header of the next record, or an empty string
      */
-    static @Nullable DataFileReader open(
-            DataFiles files, DataFile file, FilePosition from, boolean readsLastLine, Supplier<String> marks)
+    static @Nullable DataFileReader open(DataFiles files, DataFile file, FilePosition from, boolean readsLastLine, Supplier<String> marks)
             throws IOException {
         return open(files, file, from, readsLastLine, marks, new GrowingFiles(files));
     }
 
     /** Opens a file whose checksum may be remembered. */
     static @Nullable DataFileReader open(
-            DataFiles files,
-            DataFile file,
-            FilePosition from,
-            boolean readsLastLine,
-            Supplier<String> marks,
-            GrowingFiles growing)
+            DataFiles files, DataFile file, FilePosition from, boolean readsLastLine, Supplier<String> marks, GrowingFiles growing)
             throws IOException {
         try {
             return files.format() instanceof RecordFormat format

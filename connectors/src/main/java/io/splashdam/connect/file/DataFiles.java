@@ -119,14 +119,12 @@ public record DataFiles(
 
     /** Returns a copy that splits each file into records of this format. */
     public DataFiles as(FileFormat form) {
-        return new DataFiles(
-                path, glob, isMirror, form, charset, maxRecordBytes, settleMs, isOnce, isTable, clock, history);
+        return new DataFiles(path, glob, isMirror, form, charset, maxRecordBytes, settleMs, isOnce, isTable, clock, history);
     }
 
     /** Returns a copy with another {@link #charset}. */
     public DataFiles withCharset(@Nullable Charset encoding) {
-        return new DataFiles(
-                path, glob, isMirror, format, encoding, maxRecordBytes, settleMs, isOnce, isTable, clock, history);
+        return new DataFiles(path, glob, isMirror, format, encoding, maxRecordBytes, settleMs, isOnce, isTable, clock, history);
     }
 
     /** Returns a copy that rejects records of more than this many bytes. */
@@ -136,32 +134,27 @@ public record DataFiles(
 
     /** Returns a copy with another {@link #settleMs}. */
     public DataFiles withSettleMs(long ms) {
-        return new DataFiles(
-                path, glob, isMirror, format, charset, maxRecordBytes, ms, isOnce, isTable, clock, history);
+        return new DataFiles(path, glob, isMirror, format, charset, maxRecordBytes, ms, isOnce, isTable, clock, history);
     }
 
     /** Returns a copy that measures waiting times and the age of files with another clock. */
     public DataFiles withClock(InstantSource source) {
-        return new DataFiles(
-                path, glob, isMirror, format, charset, maxRecordBytes, settleMs, isOnce, isTable, source, history);
+        return new DataFiles(path, glob, isMirror, format, charset, maxRecordBytes, settleMs, isOnce, isTable, source, history);
     }
 
     @Override
     public DataFiles once() {
-        return new DataFiles(
-                path, glob, isMirror, format, charset, maxRecordBytes, settleMs, true, isTable, clock, history);
+        return new DataFiles(path, glob, isMirror, format, charset, maxRecordBytes, settleMs, true, isTable, clock, history);
     }
 
     @Override
     public DataFiles asTable() {
-        return new DataFiles(
-                path, glob, isMirror, format, charset, maxRecordBytes, settleMs, isOnce, true, clock, history);
+        return new DataFiles(path, glob, isMirror, format, charset, maxRecordBytes, settleMs, isOnce, true, clock, history);
     }
 
     @Override
     public DataFiles withHistory(SourceHistory topic) {
-        return new DataFiles(
-                path, glob, isMirror, format, charset, maxRecordBytes, settleMs, isOnce, isTable, clock, topic);
+        return new DataFiles(path, glob, isMirror, format, charset, maxRecordBytes, settleMs, isOnce, isTable, clock, topic);
     }
 
     @Override

@@ -102,8 +102,7 @@ final class EventFileSource implements Source {
         long limit = Math.max(1, maxBytes);
         while (!pending.isEmpty() && counted.bytes() < limit) {
             if (needsHistory() && (hasUncommittedOutput || counted.bytes() > 0)) {
-                // The topic cannot be read during the source's own transaction. A poll without output makes the task
-                // commit.
+                // The topic cannot be read during the source's own transaction. A poll without output makes the task commit.
                 hasUncommittedOutput = counted.bytes() > 0;
                 return;
             }
@@ -133,11 +132,7 @@ final class EventFileSource implements Source {
             FileComparison comparison = offsets.compare(listing, growing);
             watch.onChecked(comparison.checkedBytes());
             Set<String> absent = comparison.absent();
-            editedSinceMs
-                    .keySet()
-                    .removeIf(name -> !comparison.edited().contains(name)
-                            && !absent.contains(name)
-                            && !doubtful.containsKey(name));
+            editedSinceMs.keySet().removeIf(name -> !comparison.edited().contains(name) && !absent.contains(name) && !doubtful.containsKey(name));
             if (!files.isMirror() || comparison.edits().isEmpty()) {
                 offsets.update(comparison);
                 select(listing, comparison.edited());
@@ -232,9 +227,7 @@ final class EventFileSource implements Source {
         }
         if (!file.stamp().equals(unfinished.get(file.name()))) {
             pending.add(file);
-            isLoading |= !position.hasRecords()
-                    || position.length() == 0
-                    || file.size() - position.length() >= MIN_LOAD_BYTES;
+            isLoading |= !position.hasRecords() || position.length() == 0 || file.size() - position.length() >= MIN_LOAD_BYTES;
         } else if (file.quietMs() >= watch.patienceMs()) {
             warnOnce(file.name()
                     + " has no final line end, or is incomplete. A service reads its rest when it is complete");

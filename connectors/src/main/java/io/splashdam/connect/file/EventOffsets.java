@@ -179,8 +179,7 @@ final class EventOffsets {
         Reading last = open(file.name());
         List<Reading> earlier = new ArrayList<>(earlierOf(last));
         // An export that has only lost records may be incomplete, so the next one is compared with its predecessor.
-        if (last.hasDelivered()
-                || last.count() >= (earlier.isEmpty() ? 1 : earlier.get(0).count())) {
+        if (last.hasDelivered() || last.count() >= (earlier.isEmpty() ? 1 : earlier.get(0).count())) {
             earlier.add(0, last);
         }
         restart(file, 0, earlier);

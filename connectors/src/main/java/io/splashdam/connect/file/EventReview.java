@@ -114,8 +114,7 @@ final class EventReview {
     /** Returns all offsets with which there are no edits. */
     Map<String, String> accept() throws IOException {
         for (DataFile file : listing.files()) {
-            if (!offsets.foreign().isEmpty()
-                    || (files.isMirror() && comparison.edited().contains(file.name()))) {
+            if (!offsets.foreign().isEmpty() || (files.isMirror() && comparison.edited().contains(file.name()))) {
                 // The whole file is read, because the number of its last line depends on its format.
                 offsets.put(file.name(), Export.read(files.once(), file, FilePosition.unread(file), any -> {}));
             } else if (!files.isMirror()) {
@@ -124,10 +123,7 @@ final class EventReview {
         }
         if (files.isMirror()) {
             offsets.forgetEarlierExports();
-            comparison
-                    .absent()
-                    .forEach(name -> offsets.put(
-                            name, Objects.requireNonNull(offsets.of(name)).excluded()));
+            comparison.absent().forEach(name -> offsets.put(name, Objects.requireNonNull(offsets.of(name)).excluded()));
         }
         return offsets.appliedTo(committed);
     }

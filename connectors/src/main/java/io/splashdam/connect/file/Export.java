@@ -89,9 +89,7 @@ final class Export {
      * records. A file that only takes corrections back is an edit instead.
      */
     boolean isEarlier(EventOffsets offsets) {
-        return difference.hasNewRecords()
-                && !difference.hasOnlyCorrections()
-                && offsets.hasExport(file.name(), end.content());
+        return difference.hasNewRecords() && !difference.hasOnlyCorrections() && offsets.hasExport(file.name(), end.content());
     }
 
     /** Returns true if the file still begins with all that has been compared. */

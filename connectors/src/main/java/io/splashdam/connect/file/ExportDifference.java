@@ -173,8 +173,7 @@ final class ExportDifference {
 
     private static boolean areUnique(LongStream keys) {
         long[] sorted = keys.sorted().toArray();
-        return IntStream.range(0, sorted.length)
-                .allMatch(i -> sorted[i] != 0 && (i == 0 || sorted[i] != sorted[i - 1]));
+        return IntStream.range(0, sorted.length).allMatch(i -> sorted[i] != 0 && (i == 0 || sorted[i] != sorted[i - 1]));
     }
 
     private void pairByPlace(int from, int to, int[] beside, boolean isForward) {
@@ -244,12 +243,8 @@ final class ExportDifference {
     List<Span> shownGone(int max) {
         int[] all = corrections.isEmpty()
                 ? gone().toArray()
-                : corrections.values().stream()
-                        .mapToInt(index -> index)
-                        .limit(max)
-                        .toArray();
-        int firstHeld = (int)
-                Arrays.stream(old).takeWhile(index -> !matcher.isTaken(index)).count();
+                : corrections.values().stream().mapToInt(index -> index).limit(max).toArray();
+        int firstHeld = (int) Arrays.stream(old).takeWhile(index -> !matcher.isTaken(index)).count();
         int from = corrections.isEmpty() ? Math.max(0, Math.min(firstHeld, all.length - 1)) : 0;
         return Arrays.stream(all).skip(from).limit(max).mapToObj(known::spanAt).toList();
     }

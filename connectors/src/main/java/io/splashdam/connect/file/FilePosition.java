@@ -13,8 +13,7 @@ import java.util.List;
  * @param stamp the stamp that the file had before its content was last read or checked
  * @param isRacy whether the file may have been edited since then without getting another stamp, or has not been checked completely
  */
-record FilePosition(
-        Content content, long line, long reading, boolean hasRecords, State state, FileStamp stamp, boolean isRacy) {
+record FilePosition(Content content, long line, long reading, boolean hasRecords, State state, FileStamp stamp, boolean isRacy) {
     /** Identifies the first bytes of a file. */
     record Content(long length, long checksum) {
         static final Content EMPTY = new Content(0, 0);
@@ -54,7 +53,7 @@ record FilePosition(
             return new FilePosition(
                     new Content(number(words, "byte"), Long.parseUnsignedLong(after(words, "checksum"), 16)),
                     number(words, "line"),
-                    number(words, "reading"),
+ number(words, "reading"),
                     Boolean.parseBoolean(after(words, "records")),
                     State.valueOf(after(words, "state")),
                     new FileStamp(
@@ -90,8 +89,7 @@ record FilePosition(
     @Override
     public String toString() {
         return "byte " + content.length() + " checksum " + Long.toHexString(content.checksum()) + " line " + line
-                + " reading " + reading + " records " + hasRecords + " state " + state + " inode " + stamp.inode()
-                + " size " + stamp.size()
+                + " reading " + reading + " records " + hasRecords + " state " + state + " inode " + stamp.inode() + " size " + stamp.size()
                 + " written " + stamp.writtenNs() + " changed " + stamp.changedNs() + " racy " + isRacy;
     }
 

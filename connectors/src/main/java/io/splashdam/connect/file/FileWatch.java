@@ -68,8 +68,7 @@ final class FileWatch {
         List<String> jobs = selected.jobFolders().stream()
                 .filter(folder -> files.isMirror())
                 .limit(1)
-                .map(folder -> "a job is still writing " + files.pattern() + ", because there is a folder "
-                        + folder.normalize())
+                .map(folder -> "a job is still writing " + files.pattern() + ", because there is a folder " + folder.normalize())
                 .toList();
         return new FileListing(byName, listedMs - sameNamesSinceMs, jobs);
     }

@@ -99,8 +99,7 @@ final class ParquetFile implements AutoCloseable {
                 throw new BadFormat("has " + json.length + " bytes, more than max.record.bytes=" + maxRecordBytes);
             }
             Parsed parsed = Objects.requireNonNull(keys.parse(json, List.of()));
-            Header origin = LineHeader.ofRow(
-                    LineHeader.marked(marks.get(), String.valueOf(path.getFileName())), row, !hasPassedRow);
+            Header origin = LineHeader.ofRow(LineHeader.marked(marks.get(), String.valueOf(path.getFileName())), row, !hasPassedRow);
             hasPassedRow = true;
             output.offer(
                     sourcePartition,

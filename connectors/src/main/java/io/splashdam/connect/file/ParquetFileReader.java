@@ -25,8 +25,7 @@ final class ParquetFileReader implements DataFileReader {
         this.rows = rows;
     }
 
-    static @Nullable ParquetFileReader open(
-            DataFiles files, ParquetRows format, DataFile file, FilePosition from, Supplier<String> marks)
+    static @Nullable ParquetFileReader open(DataFiles files, ParquetRows format, DataFile file, FilePosition from, Supplier<String> marks)
             throws IOException {
         Content content = Content.stored(file, file.size());
         if (from.length() > 0 && !content.equals(from.content())) {

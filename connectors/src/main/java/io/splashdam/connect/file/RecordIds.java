@@ -67,8 +67,7 @@ final class RecordIds {
         for (long from = span.first(); from < span.end(); ) {
             int range = floor(firstIds, from);
             long nextRange = range + 1 < firstIds.length ? firstIds[range + 1] : Long.MAX_VALUE;
-            long to =
-                    Math.min(span.end(), indexOf(from) >= 0 ? ranges.get(range).end() : nextRange);
+            long to = Math.min(span.end(), indexOf(from) >= 0 ? ranges.get(range).end() : nextRange);
             parts.add(span.part(from, to));
             from = to;
         }

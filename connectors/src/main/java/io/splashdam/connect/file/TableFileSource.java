@@ -105,9 +105,7 @@ final class TableFileSource implements Source {
             listing.expectNoUnfinishedJob();
         }
         boolean hasWaited = files.isOnce() || listing.quietMs() >= watch.patienceMs();
-        boolean needsFiles = files.isMirror()
-                && listing.unfinishedJobs().isEmpty()
-                && (files.isOnce() || !offsets.positions().isEmpty());
+        boolean needsFiles = files.isMirror() && listing.unfinishedJobs().isEmpty() && (files.isOnce() || !offsets.positions().isEmpty());
         if (listing.files().isEmpty() && needsFiles && hasWaited) {
             throw new IOException(new FileSelection(files).describeNothing()
                     + ", but the table keeps its rows; restore the file, or write one without rows to empty the table");

@@ -168,8 +168,7 @@ final class TableReading implements AutoCloseable {
     private void readNext(SourceOutput output, long maxBytes) throws IOException {
         DataFile file = pending.element();
         if (reader == null) {
-            reader = DataFileReader.open(
-                    files, file, FilePosition.unread(file), kind != Kind.APPENDED, offsets.writer()::id);
+            reader = DataFileReader.open(files, file, FilePosition.unread(file), kind != Kind.APPENDED, offsets.writer()::id);
         }
         DataFileReader open = reader;
         Result result =

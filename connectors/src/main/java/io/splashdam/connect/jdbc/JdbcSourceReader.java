@@ -55,8 +55,7 @@ final class JdbcSourceReader implements Source {
         this.openInserts = hasLocks && timestamp == null ? new OpenInserts(databaseTable, id) : null;
     }
 
-    static JdbcSourceReader open(JdbcSource source, @Nullable JdbcPosition position, WriterId writer)
-            throws IOException {
+    static JdbcSourceReader open(JdbcSource source, @Nullable JdbcPosition position, WriterId writer) throws IOException {
         Connection connection = source.database().connectForText();
         return source.database().openTable(connection, source.table(), () -> {
             JdbcSourceReader reader = new JdbcSourceReader(source, connection, position, writer);

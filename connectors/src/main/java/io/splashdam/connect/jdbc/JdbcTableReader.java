@@ -78,12 +78,10 @@ final class JdbcTableReader implements Source {
         }
     }
 
-    static JdbcTableReader open(JdbcTableSource source, TableComparison comparison, WriterId writer)
-            throws IOException {
+    static JdbcTableReader open(JdbcTableSource source, TableComparison comparison, WriterId writer) throws IOException {
         Connection connection = source.database().connectForText();
         return source.database()
-                .openTable(
-                        connection, source.table(), () -> new JdbcTableReader(source, connection, comparison, writer));
+                .openTable(connection, source.table(), () -> new JdbcTableReader(source, connection, comparison, writer));
     }
 
     @Override

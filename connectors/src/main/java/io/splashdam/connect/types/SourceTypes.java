@@ -79,10 +79,9 @@ final class SourceTypes {
         if ("feed".equals(mode)) {
             return DataFiles.feed(path);
         }
-        throw new IllegalArgumentException(
-                (mode == null ? "mode is missing" : "mode=" + mode)
-                        + ": expected mirror or feed. With mirror, the files are the whole truth, and the results follow each edit"
-                        + " and deletion. With feed, the files deliver records, which stay when a file is overwritten or deleted");
+        throw new IllegalArgumentException((mode == null ? "mode is missing" : "mode=" + mode)
+                + ": expected mirror or feed. With mirror, the files are the whole truth, and the results follow each edit"
+                + " and deletion. With feed, the files deliver records, which stay when a file is overwritten or deleted");
     }
 
     private static SourceConnector file(ConnectorProperties connectorProperties) {

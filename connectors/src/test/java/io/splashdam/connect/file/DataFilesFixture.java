@@ -40,15 +40,12 @@ abstract class DataFilesFixture {
     DataFiles feed(String glob) {
         return DataFiles.feed(directory + "/" + glob)
                 .withClock(clock)
-                .withHistory((fromMs, receiver) ->
-                        out.records.stream().takeWhile(receiver).forEach(any -> {}));
+                .withHistory((fromMs, receiver) -> out.records.stream().takeWhile(receiver).forEach(any -> {}));
     }
 
     /** Returns the values of the topic. */
     List<String> topic() {
-        return out.records.stream()
-                .map(record -> new String(record.value(), UTF_8))
-                .toList();
+        return out.records.stream().map(record -> new String(record.value(), UTF_8)).toList();
     }
 
     /** Does what a recalculation does for a source that reads its files again. */
@@ -116,7 +113,6 @@ abstract class DataFilesFixture {
 
     void assertNoFindings(SourceConnector connector) throws IOException {
         InputReview review = review(connector);
-        assertThat(List.of(review.edits(), review.revisions(), review.obstacles()))
-                .allMatch(List::isEmpty);
+        assertThat(List.of(review.edits(), review.revisions(), review.obstacles())).allMatch(List::isEmpty);
     }
 }

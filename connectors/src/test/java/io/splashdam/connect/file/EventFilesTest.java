@@ -404,9 +404,7 @@ class EventFilesTest extends DataFilesFixture {
         reread(files("part-*"));
 
         assertThat(topic()).containsExactly("of another source", "of a producer", "one", "2");
-        assertThat(out.records)
-                .filteredOn(review(files("elsewhere")).isReplaced())
-                .hasSize(2);
+        assertThat(out.records).filteredOn(review(files("elsewhere")).isReplaced()).hasSize(2);
     }
 
     @ParameterizedTest

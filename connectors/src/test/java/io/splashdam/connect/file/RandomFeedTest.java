@@ -120,8 +120,7 @@ class RandomFeedTest {
             switch (mishap) {
                 case 2 -> writeAndRun(List.of());
                 // A part of a shuffled export lacks records everywhere, and so is an edit.
-                case 3 ->
-                    writeAndRun(export.subList(0, style == Style.ALL_SHUFFLED ? 0 : random.nextInt(export.size())));
+                case 3 -> writeAndRun(export.subList(0, style == Style.ALL_SHUFFLED ? 0 : random.nextInt(export.size())));
                 case 4 -> writeAndRun(exports.get(random.nextInt(exports.size())));
                 case 5 -> {
                     Files.delete(file);
@@ -141,10 +140,7 @@ class RandomFeedTest {
             // An export is not known by itself if the next one has only appended lines to it.
             exports.removeIf(earlier -> Collections.indexOfSubList(export, earlier) == 0);
             exports.add(export);
-            assertThat(topic.stream()
-                            .map(record -> new String(record.value(), UTF_8))
-                            .sorted()
-                            .toList())
+            assertThat(topic.stream().map(record -> new String(record.value(), UTF_8)).sorted().toList())
                     .as(name + ", night " + days.size())
                     .isEqualTo(expected.values().stream().sorted().toList());
             if (style != Style.ALL_SHUFFLED) {

@@ -154,10 +154,8 @@ class ReplayedJoinsIT {
         runFourNights(prices(way));
         String cleanedId = logClient.topicId("cleaned");
 
-        PipelineBuilder edited = prices(
-                way,
-                joined -> joined.filter((id, price) -> !price.equals("b1"))
-                        .to("results", Produced.with(Serdes.String(), Serdes.String())));
+        PipelineBuilder edited = prices(way, joined -> joined.filter((id, price) -> !price.equals("b1"))
+                .to("results", Produced.with(Serdes.String(), Serdes.String())));
         run(edited.recalculateOnChange());
 
         assertThat(logClient.topicId("cleaned")).isEqualTo(cleanedId);
@@ -167,15 +165,12 @@ class ReplayedJoinsIT {
     /** The new shop and its backdated order arrive in the run that replays. Each order is in the window of its day. */
     @Test
     void replayKeepsWindowsOpenForBackdatedOrders() throws Exception {
-        PipelineBuilder definition = prices(
-                "direct",
-                joined -> joined.groupBy((id, price) -> "all")
-                        .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofDays(1)))
-                        .count()
-                        .toStream((window, count) ->
-                                window.window().startTime().toString().substring(8, 10))
-                        .mapValues(count -> Long.toString(count))
-                        .to("results", Produced.with(Serdes.String(), Serdes.String())));
+        PipelineBuilder definition = prices("direct", joined -> joined.groupBy((id, price) -> "all")
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofDays(1)))
+                .count()
+                .toStream((window, count) -> window.window().startTime().toString().substring(8, 10))
+                .mapValues(count -> Long.toString(count))
+                .to("results", Produced.with(Serdes.String(), Serdes.String())));
         shops("a a1");
         orders("1 a 1", "1 a 4", "1 a 9");
         run(definition);
@@ -191,14 +186,11 @@ class ReplayedJoinsIT {
     @Test
     void replayAppliesABlockListFromTheNightOfEachChange() throws Exception {
         rowOrigin = "producer";
-        PipelineBuilder definition = definition()
-                .application(
-                        "match",
-                        builder -> byShop(builder, "orders", ORDERS)
-                                .leftJoin(builder.table("shops", SHOPS), (id, blocked) -> blocked == null ? id : null)
-                                .filter((shop, id) -> id != null)
-                                .map((shop, id) -> KeyValue.pair(id, shop))
-                                .to("results", Produced.with(Serdes.String(), Serdes.String())));
+        PipelineBuilder definition = definition().application("match", builder -> byShop(builder, "orders", ORDERS)
+                .leftJoin(builder.table("shops", SHOPS), (id, blocked) -> blocked == null ? id : null)
+                .filter((shop, id) -> id != null)
+                .map((shop, id) -> KeyValue.pair(id, shop))
+                .to("results", Produced.with(Serdes.String(), Serdes.String())));
         orders("1 a 1", "2 b 2");
         run(definition);
         shops("a blocked");
@@ -253,18 +245,14 @@ class ReplayedJoinsIT {
     @CsvSource({"false, false", "true, false", "false, true", "true, true"})
     void rateThatArrivesOneRunAfterItsOrderIsLate(boolean isVersioned, boolean recalculates) throws Exception {
         var rates = SHOPS.withEventTime(Shop::at);
-        PipelineBuilder definition = definition()
-                .application(
-                        "match",
-                        builder -> toResults(join(
-                                byShop(builder, "orders", ORDERS),
-                                isVersioned
-                                        ? builder.table(
-                                                "shops",
-                                                rates,
-                                                Materialized.as(Stores.persistentVersionedKeyValueStore(
-                                                        "rates", Duration.ofDays(30))))
-                                        : builder.table("shops", rates))));
+        PipelineBuilder definition = definition().application("match", builder -> toResults(join(
+                byShop(builder, "orders", ORDERS),
+                isVersioned
+                        ? builder.table(
+                                "shops",
+                                rates,
+                                Materialized.as(Stores.persistentVersionedKeyValueStore("rates", Duration.ofDays(30))))
+                        : builder.table("shops", rates))));
         if (recalculates) {
             definition.recalculateOnChange();
         } else {
@@ -316,28 +304,20 @@ class ReplayedJoinsIT {
         PipelineBuilder definition = definition();
         switch (way) {
             case "cleaned rows" ->
-                definition.application(
-                        "clean",
-                        builder -> builder.withTypes(Shop.class).stream("shops", SHOPS)
-                                .selectKey((id, shop) -> id.trim())
-                                .to("cleaned"));
+                definition.application("clean", builder -> builder.withTypes(Shop.class).stream("shops", SHOPS)
+                        .selectKey((id, shop) -> id.trim())
+                        .to("cleaned"));
             case "cleaned orders" ->
-                definition.application(
-                        "clean",
-                        builder -> builder.withTypes(Order.class).stream("orders", UNTIMED)
-                                .to("cleaned"));
+                definition.application("clean", builder -> builder.withTypes(Order.class).stream("orders", UNTIMED)
+                        .to("cleaned"));
             case "timed orders" ->
-                definition.application(
-                        "clean",
-                        builder -> builder.withTypes(Order.class).stream("orders", ORDERS)
-                                .to("cleaned"));
+                definition.application("clean", builder -> builder.withTypes(Order.class).stream("orders", ORDERS)
+                        .to("cleaned"));
             default -> {}
         }
         return definition.application("match", builder -> {
             var orders = byShop(
-                    builder,
-                    way.endsWith("orders") ? "cleaned" : "orders",
-                    way.equals("timed orders") ? UNTIMED : ORDERS);
+                    builder, way.endsWith("orders") ? "cleaned" : "orders", way.equals("timed orders") ? UNTIMED : ORDERS);
             var shops = builder.table(way.equals("cleaned rows") ? "cleaned" : "shops", SHOPS);
             end.accept(join(
                     orders,
@@ -353,8 +333,7 @@ class ReplayedJoinsIT {
         for (String topic : List.of("orders", "shops")) {
             logClient.createTopicIfAbsent(topic, 3, Map.of("retention.ms", "-1"));
             if ((topic.equals("orders") ? orderOrigin : rowOrigin).equals("source")) {
-                definition.source(
-                        topic, FileTail.of(directory.resolve(topic + ".csv")).as(CsvLines.of("id")));
+                definition.source(topic, FileTail.of(directory.resolve(topic + ".csv")).as(CsvLines.of("id")));
             }
         }
         return definition.topic("results", 1);

@@ -48,8 +48,7 @@ class OverwrittenFeedIT {
                 }
             }
 
-            assertThat(TopicRecords.values(connection.unwrap(LogClient.class), "orders", 1000))
-                    .doesNotHaveDuplicates();
+            assertThat(TopicRecords.values(connection.unwrap(LogClient.class), "orders", 1000)).doesNotHaveDuplicates();
         }
     }
 

@@ -247,7 +247,10 @@ public final class ProgramCommands {
                 ""
             },
             footerHeading = "%nExamples:%n",
-            footer = {"  ${ROOT-COMMAND-NAME} recalculate", "  ${ROOT-COMMAND-NAME} recalculate --all --resend alerts"})
+            footer = {
+                "  ${ROOT-COMMAND-NAME} recalculate",
+                "  ${ROOT-COMMAND-NAME} recalculate --all --resend alerts"
+            })
     private final class Recalculate extends Subcommand {
         @Mixin
         private RecalculateFlags flags = new RecalculateFlags();
@@ -267,8 +270,8 @@ public final class ProgramCommands {
             keys.putIfAbsent("console", "off");
             PipelineDefinition definition = program.define(keys, true);
             requireCluster(definition);
-            hasRunToEnd = new Runner(definition)
-                    .recalculate(flags, windows.goal(), new ProgramReport(terminal, output.isJson(), false));
+            hasRunToEnd =
+                    new Runner(definition).recalculate(flags, windows.goal(), new ProgramReport(terminal, output.isJson(), false));
             expectEnd();
             noteOpenWindows(definition, windows.goal());
         }

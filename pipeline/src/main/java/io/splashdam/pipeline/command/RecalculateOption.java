@@ -7,9 +7,8 @@ import picocli.CommandLine.Option;
 public final class RecalculateOption {
     @Option(
             names = "--recalculate",
-            description =
-                    "First recalculate what has changed, while the listener and HTTP sources accept input. A restart"
-                            + " with the same options and code does not repeat it.")
+            description = "First recalculate what has changed, while the listener and HTTP sources accept input. A restart"
+                    + " with the same options and code does not repeat it.")
     private boolean isGiven;
 
     @Mixin

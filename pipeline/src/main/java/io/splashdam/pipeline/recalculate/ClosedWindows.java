@@ -32,8 +32,7 @@ record ClosedWindows(Map<String, Long> offsets) {
     static boolean areClosedAt(Map<String, List<Long>> processed, Review review) {
         return review.provenanceLog
                 .note(NOTE, ClosedWindows.class)
-                .filter(closed ->
-                        processed.entrySet().stream().allMatch(each -> closed.isAt(each.getKey(), each.getValue())))
+                .filter(closed -> processed.entrySet().stream().allMatch(each -> closed.isAt(each.getKey(), each.getValue())))
                 .isPresent();
     }
 

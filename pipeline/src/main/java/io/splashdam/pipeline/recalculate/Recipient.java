@@ -23,11 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param name identifies it for the user: {@code sink.NAME} or {@code group.ID}
  * @param sink null for a share group
  */
-record Recipient(
-        String name,
-        String group,
-        Set<String> topics,
-        @Nullable Part sink) {
+record Recipient(String name, String group, Set<String> topics, @Nullable Part sink) {
     static Recipient of(Part sink, Review review) {
         return new Recipient(
                 sink.name(),

@@ -77,8 +77,7 @@ final class LookupInputs {
             return List.of(topic);
         }
         return parts.readers().keySet().stream()
-                .filter(input ->
-                        !isOutput(input) && paths.passed(input).stream().anyMatch(step -> step.reads(topic)))
+                .filter(input -> !isOutput(input) && paths.passed(input).stream().anyMatch(step -> step.reads(topic)))
                 .sorted()
                 .toList();
     }

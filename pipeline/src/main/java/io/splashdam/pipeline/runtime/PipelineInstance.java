@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.runtime;
 
+import io.splashdam.streams.engine.log.InputLimit;
 import io.splashdam.pipeline.ConnectRunner;
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.ConnectorStatus;
@@ -18,7 +19,6 @@ import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.app.StartPreview;
 import io.splashdam.streams.engine.app.Supervision;
 import io.splashdam.streams.engine.changes.StatePlan;
-import io.splashdam.streams.engine.log.InputLimit;
 import io.splashdam.streams.engine.log.LoadLog;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.ResetMarker;

@@ -52,12 +52,7 @@ final class PipelineLoad {
     private final TableWait tables;
 
     private PipelineLoad(
-            PipelineParts parts,
-            PipelineInstance instance,
-            PipelineRun run,
-            LoadPlan plan,
-            ReplayOrder order,
-            boolean isEnding) {
+            PipelineParts parts, PipelineInstance instance, PipelineRun run, LoadPlan plan, ReplayOrder order, boolean isEnding) {
         this.parts = parts;
         this.instance = instance;
         this.run = run;

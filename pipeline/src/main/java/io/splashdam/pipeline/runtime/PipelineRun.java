@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.runtime;
 
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
@@ -12,7 +13,6 @@ import io.splashdam.pipeline.plugin.PluginWorker;
 import io.splashdam.pipeline.runtime.PluginRunner.Step;
 import io.splashdam.pipeline.task.ConnectorFailures;
 import io.splashdam.pipeline.task.ConnectorHold;
-import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.engine.app.CatchUp;

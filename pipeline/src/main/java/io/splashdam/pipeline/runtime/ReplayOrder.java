@@ -67,8 +67,7 @@ final class ReplayOrder {
         this.logClient = instance.logClient();
         this.boundaries = new RunBoundaries(logClient, parts.id());
         this.apps = instance.apps();
-        this.events =
-                parts.applications().stream().anyMatch(ReplayOrder::isByTime) ? inputs(lookups.events) : List.of();
+        this.events = parts.applications().stream().anyMatch(ReplayOrder::isByTime) ? inputs(lookups.events) : List.of();
         this.rows = events.isEmpty() ? List.of() : inputs(lookups.rows);
         this.inputs = Stream.concat(rows.stream(), events.stream()).toList();
         this.copiedBeforeMs = copiedMs();
@@ -107,17 +106,14 @@ final class ReplayOrder {
             addBoundary(earlierMs, plan.events.isEmpty() && !hasNewEvents);
         }
         // Otherwise the start itself lets the applications process the rows first.
-        isApplied = lookups.isChained
-                || (hasNewRows && hasNewEvents)
-                || inputs.stream().anyMatch(this::isReadAgain);
+        isApplied = lookups.isChained || (hasNewRows && hasNewEvents) || inputs.stream().anyMatch(this::isReadAgain);
         warnOfLostOrder();
         publish();
     }
 
     private void warnOfLostOrder() {
-        String risk =
-                "The replay orders {} by event time, because {}. A backdated event can miss a row of {} that arrived after the event's time."
-                        + " For exact joins, give all these tables event times and versioned stores";
+        String risk = "The replay orders {} by event time, because {}. A backdated event can miss a row of {} that arrived after the event's time."
+                + " For exact joins, give all these tables event times and versioned stores";
         if (lookups.needsEventTimes && histories.stream().anyMatch(InputHistory::isReplaying) && hasLiveRows()) {
             log.warn(risk, lookups.events, "a table with event times needs that", lookups.rows);
         } else if (events.stream().anyMatch(this::isWrittenAgain)
@@ -313,8 +309,7 @@ final class ReplayOrder {
     private boolean isReadAgain(Input input) {
         List<Long> processed = processed(input);
         return IntStream.range(0, histories.size())
-                .filter(app -> plan.paths.isReadByTasks(
-                        input.topic(), parts.applications().get(app)))
+                .filter(app -> plan.paths.isReadByTasks(input.topic(), parts.applications().get(app)))
                 .mapToObj(histories::get)
                 .anyMatch(history -> partitions(input)
                         .anyMatch(partition -> history.committed(partition) < processed.get(partition.partition())));

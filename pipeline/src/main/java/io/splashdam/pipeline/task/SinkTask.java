@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.task;
 
+import java.util.function.BooleanSupplier;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.OffsetRanges;
@@ -32,7 +33,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;

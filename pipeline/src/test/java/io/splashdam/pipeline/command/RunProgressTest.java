@@ -23,14 +23,7 @@ class RunProgressTest {
 
     private static Supplier<PipelineSummary> totals(long read, long bad, long written) {
         return () -> new PipelineSummary(
-                List.of(),
-                done(read, bad, written),
-                List.of(),
-                List.of(),
-                Recalculation.NONE,
-                List.of(),
-                List.of(),
-                List.of());
+                List.of(), done(read, bad, written), List.of(), List.of(), Recalculation.NONE, List.of(), List.of(), List.of());
     }
 
     @Test

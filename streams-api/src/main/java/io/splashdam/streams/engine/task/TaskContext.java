@@ -26,6 +26,7 @@ import io.splashdam.streams.engine.time.TaskClock;
 import io.splashdam.streams.engine.topology.CallStore;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
 import io.splashdam.streams.errors.TopologyException;

@@ -109,8 +109,7 @@ class FirstPipelineIT {
 
         Run refused = program.run();
         assertThat(refused.exitCode()).isEqualTo(5);
-        assertThat(refused.err())
-                .contains("550", "this program's `recalculate --reread orders`", "this program's `accept`");
+        assertThat(refused.err()).contains("550", "this program's `recalculate --reread orders`", "this program's `accept`");
 
         assertThat(program.run("recalculate", "--reread", "orders").exitCode()).isZero();
         assertThat(program.rows()).containsExactly("2026-03-02|Bergen|550", ROWS.get(1), ROWS.get(2));
@@ -216,8 +215,7 @@ class FirstPipelineIT {
 
     @Test
     void backfillCountsUnsortedInputAndKeepsTheLastWindow() throws Exception {
-        program.compile(source -> source.replace(
-                        "Consumed.of(Order.class)", "Consumed.of(Order.class).withEventTime(Order::placed)")
+        program.compile(source -> source.replace("Consumed.of(Order.class)", "Consumed.of(Order.class).withEventTime(Order::placed)")
                 .replace(".aggregate(", ".windowedBy(CalendarWindows.days(zone)).aggregate(")
                 .replace("key.day(), key.city()", "key.key().day(), key.key().city()"));
         program.appendOrder("s2,2026-01-05T08:00:00Z,70");

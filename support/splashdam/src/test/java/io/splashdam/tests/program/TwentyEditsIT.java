@@ -48,8 +48,7 @@ class TwentyEditsIT {
             editFile("shops.csv", "s4,Bodo\n", "s4,Bodo\ns5,Alta\n");
 
             editCode("order.cents()", "2 * order.cents()", "SUM(cents)", "SUM(2 * cents)");
-            editCode(
-                    ".join(", ".filter((shop, order) -> order.cents() > 100).join(", "WHERE true", "WHERE cents > 100");
+            editCode(".join(", ".filter((shop, order) -> order.cents() > 100).join(", "WHERE true", "WHERE cents > 100");
             editCode("Europe/Oslo", "UTC", ", '+1 hour'", "");
             editCode("sum + sale.cents()", "Math.max(sum, sale.cents())", "SUM(", "MAX(");
             editCode("shop.city()", "shop == null ? \"?\" : shop.city()", "city,", "IFNULL(city, '?'),");
@@ -61,11 +60,7 @@ class TwentyEditsIT {
             ordersFile = "orders/march.csv";
             Files.move(directory.resolve("orders.csv"), directory.resolve(ordersFile));
             editCode("\"orders.csv\"", "\"orders/*.csv\"", "", "");
-            editCode(
-                    "JdbcSink.into(database, \"revenue\")",
-                    "JdbcSink.into(database, \"revenue\").owningTable()",
-                    "",
-                    "");
+            editCode("JdbcSink.into(database, \"revenue\")", "JdbcSink.into(database, \"revenue\").owningTable()", "", "");
             editFile(ordersFile, ",1200", ",1250");
         }
         assertThat(count).isGreaterThan(20);
@@ -113,8 +108,7 @@ class TwentyEditsIT {
         database.createStatement().execute("CREATE TABLE " + table + " (" + columns + ")");
         List<String> lines = Files.readAllLines(directory.resolve(file));
         for (String line : lines.subList(1, lines.size())) {
-            database.createStatement()
-                    .execute("INSERT INTO " + table + " VALUES ('" + line.replace(",", "', '") + "')");
+            database.createStatement().execute("INSERT INTO " + table + " VALUES ('" + line.replace(",", "', '") + "')");
         }
     }
 }

@@ -73,8 +73,7 @@ public final class StreamTableJoin implements Operator {
         List<String> timed = keyOf == null && context.reportsOlderRecords() ? List.copyOf(table.stores()) : List.of();
         this.times =
                 timed.stream().map(store -> JoinTimes.ofJoin(context, store)).toList();
-        this.isVersioned =
-                stores.stream().anyMatch(store -> store.spec().shape().kind() == StoreShape.Kind.VERSIONED);
+        this.isVersioned = stores.stream().anyMatch(store -> store.spec().shape().kind() == StoreShape.Kind.VERSIONED);
         this.keyOf = keyOf;
         this.isLeft = isLeft;
         this.joiner = joiner;
