@@ -14,6 +14,7 @@ import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.PipelineSummary;
+import io.splashdam.pipeline.RecalculateOptions;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.log.LogClient;
@@ -158,8 +159,11 @@ class TargetsAndEffectsIT {
         execute("UPDATE prices SET cents = 350");
         run(writing.apply("changes"));
 
-        assertThatThrownBy(() -> run(writing.apply("history")))
-                .hasMessageContaining("topic.prices: compaction may have removed its updates");
+        assertThat(run(writing.apply("history")).application("log").written()).isEqualTo(2);
+        assertThatThrownBy(() -> change(
+                        writing.apply("history"),
+                        pipeline -> pipeline.recalculate(new RecalculateOptions().reread("prices"))))
+                .hasMessageContaining("earlier version");
     }
 
     private PipelineBuilder program(Shop shop) {

@@ -37,11 +37,20 @@ public final class RecalculateFlags {
                     "Send the results of old input to this sink or share group, which otherwise skips them. Repeatable.")
     private List<String> resent = new ArrayList<>();
 
+    @Option(
+            names = "--take-over",
+            split = ",",
+            paramLabel = "SINK",
+            description =
+                    "Replace the table or folder of a sink, such as sink.revenue, although another log has written it."
+                            + " That log is refused from then on. Repeatable.")
+    private List<String> takenOver = new ArrayList<>();
+
     Choices choices() {
-        return new Choices(Set.copyOf(allowed), Set.copyOf(reread), Set.copyOf(resent), includesAll);
+        return new Choices(Set.copyOf(allowed), Set.copyOf(reread), Set.copyOf(resent), Set.copyOf(takenOver), includesAll);
     }
 
     boolean isEmpty() {
-        return !includesAll && allowed.isEmpty() && reread.isEmpty() && resent.isEmpty();
+        return !includesAll && allowed.isEmpty() && reread.isEmpty() && resent.isEmpty() && takenOver.isEmpty();
     }
 }

@@ -38,21 +38,6 @@ record Boundary(
         return log.note(NOTE, Boundary.class);
     }
 
-    /** Lets a rewrite of an input topic read and move the stored boundary. */
-    static TopicRewrite.Processed in(String topic, ProvenanceLog log) {
-        return new TopicRewrite.Processed() {
-            @Override
-            public List<Long> offsets() {
-                return read(log).flatMap(boundary -> boundary.of(topic)).orElse(List.of());
-            }
-
-            @Override
-            public void moveTo(List<Long> offsets) {
-                read(log).ifPresent(boundary -> boundary.with(topic, offsets).write(log));
-            }
-        };
-    }
-
     static void delete(ProvenanceLog log) {
         log.deleteNote(NOTE);
     }

@@ -3,6 +3,7 @@ package io.splashdam.pipeline.recalculate;
 import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelinePlan;
+import io.splashdam.pipeline.PipelinePlan.Storage;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.PipelineSummary.Unsent;
 import io.splashdam.pipeline.Recalculation;
@@ -93,6 +94,10 @@ public final class CheckedRun implements AutoCloseable {
 
     /** Returns what a run to the end would do, and what a recalculation would do. Changes nothing. */
     public PipelinePlan plan() {
+        return run.complete(reviewedPlan());
+    }
+
+    private PipelinePlan reviewedPlan() {
         return reviewing(reviewer -> {
             Review review = reviewer.reviewWithConflicts();
             Recalculation onChange = review.editedFeeds().isEmpty()
@@ -101,19 +106,19 @@ public final class CheckedRun implements AutoCloseable {
             boolean isAutomatic = !onChange.steps().isEmpty();
             Recalculation possible = isAutomatic
                     ? onChange
-                    : RecalculationPlan.ofCommand(review, new Choices(allowed, Set.of(), Set.of(), false))
+                    : RecalculationPlan.ofCommand(review, new Choices(allowed, Set.of(), Set.of(), Set.of(), false))
                             .describe(allowed);
             var shown = new Recalculation(review.differences(any -> true), possible.steps(), possible.obstacles());
             if (isAutomatic) {
                 // The present state is about to be deleted, so it says nothing about the start.
                 PipelineException refusal =
                         onChange.obstacles().isEmpty() ? null : Refusals.impossible(onChange, Set.of());
-                return new PipelinePlan(List.of(), List.of(), shown, refusal == null, refusal);
+                return new PipelinePlan(List.of(), List.of(), shown, refusal == null, Storage.NONE, refusal);
             }
             PipelinePlan start = run.plan();
             RuntimeException refusal =
                     start.refusal() == null && isBlocked(review) ? Refusals.blocked(review, false) : start.refusal();
-            return new PipelinePlan(start.applications(), start.states(), shown, false, refusal);
+            return new PipelinePlan(start.applications(), start.states(), shown, false, Storage.NONE, refusal);
         });
     }
 
@@ -137,19 +142,19 @@ public final class CheckedRun implements AutoCloseable {
                 review -> options.isRecorded(review.provenanceLog)
                         ? RecalculationPlan.ofRun(review, Cause::isEdit)
                         : RecalculationPlan.ofCommand(review, choices),
-                isRestart ? new Choices(choices.allowed(), Set.of(), Set.of(), false) : choices);
+                isRestart ? new Choices(choices.allowed(), Set.of(), Set.of(), Set.of(), false) : choices);
         options.record(provenanceLog());
         hasServiceOptions = true;
     }
 
     private Recalculation recalculate(Function<Review, RecalculationPlan> planner, Choices choices) {
+        TakeOver takeOver = reviewing(reviewer -> new TakeOver(run, choices.takenOver()));
         Set<String> all = choices.allowed();
         Recalculation result = reviewing(reviewer -> {
             adopt(reviewer);
             Resending resending = Resending.of(choices.resent(), reviewer::review);
             // Nothing is lost for a recipient that gets all results again.
-            Recalculation done = reviewer.recalculate(
-                    planner, choices.allowing(resending.names()).allowed());
+            Recalculation done = reviewer.recalculate(planner.compose(takeOver::addConflicts), choices.allowing(resending.names()).allowed());
             if (done.obstacles().isEmpty()) {
                 resending.execute(reviewer::review);
             }
@@ -158,6 +163,7 @@ public final class CheckedRun implements AutoCloseable {
         if (!result.obstacles().isEmpty()) {
             throw Refusals.impossible(result, choices.reread());
         }
+        takeOver.finish();
         isAsked = true;
         allowed = all;
         recalculation = result;

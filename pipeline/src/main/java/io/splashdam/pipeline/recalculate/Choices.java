@@ -9,25 +9,27 @@ import java.util.TreeSet;
  * @param allowed the names of the obstacles that the user accepts
  * @param reread the names of the sources that read their origins again, with or without the prefix {@code source.}
  * @param resent the names of the sinks and share groups that get the results of old input
+ * @param takenOver the names of the sinks that take their targets over from another log
  * @param includesAll true to recalculate all applications
  */
-public record Choices(Set<String> allowed, Set<String> reread, Set<String> resent, boolean includesAll) {
+public record Choices(Set<String> allowed, Set<String> reread, Set<String> resent, Set<String> takenOver, boolean includesAll) {
 
     public Choices {
         allowed = Set.copyOf(allowed);
         reread = Set.copyOf(reread);
         resent = Set.copyOf(resent);
+        takenOver = Set.copyOf(takenOver);
     }
 
     /** Returns a copy that accepts further obstacles. */
     Choices allowing(Set<String> names) {
         Set<String> all = new TreeSet<>(allowed);
         all.addAll(names);
-        return new Choices(all, reread, resent, includesAll);
+        return new Choices(all, reread, resent, takenOver, includesAll);
     }
 
     /** Returns the same text for all choices that ask for the same work. */
     String work() {
-        return "all=" + includesAll + " reread=" + new TreeSet<>(reread) + " resend=" + new TreeSet<>(resent);
+        return "all=" + includesAll + " reread=" + new TreeSet<>(reread) + " resend=" + new TreeSet<>(resent) + " take-over=" + new TreeSet<>(takenOver);
     }
 }

@@ -13,7 +13,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -132,6 +131,16 @@ public record Cluster(LogClient logClient) {
     /** Records how far a marked application has come, so that the rows of its next start follow these events (ADR 173). */
     void keepReachedTimes(String id) {
         write(ResetMarker.topicOf(id), 0, InputHistory.read(logClient, id).entries());
+    }
+
+    /** Records how far an application had processed a topic whose records have got other offsets. */
+    public void setProcessed(String id, String topic, List<Long> offsets) {
+        Map<String, String> entries = new HashMap<>();
+        for (int number = 0; number < offsets.size(); number++) {
+            entries.putAll(InputHistory.entryOf(new TopicPartition(topic, number), offsets.get(number), logClient));
+        }
+        logClient.createTopicIfAbsent(ResetMarker.topicOf(id), 1, Map.of("cleanup.policy", "compact"));
+        write(ResetMarker.topicOf(id), 0, entries);
     }
 
     /** Writes tombstones for the selected keys of a compacted topic. */

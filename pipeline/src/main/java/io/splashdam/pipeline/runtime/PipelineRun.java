@@ -1,11 +1,11 @@
 package io.splashdam.pipeline.runtime;
 
-import io.splashdam.state.remedy.Remedy;
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.PipelinePlan;
 import io.splashdam.pipeline.PipelineSummary;
+import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.plugin.PluginDefinition;
@@ -13,6 +13,7 @@ import io.splashdam.pipeline.plugin.PluginWorker;
 import io.splashdam.pipeline.runtime.PluginRunner.Step;
 import io.splashdam.pipeline.task.ConnectorFailures;
 import io.splashdam.pipeline.task.ConnectorHold;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.engine.app.CatchUp;
@@ -110,6 +111,25 @@ public final class PipelineRun implements AutoCloseable {
         }
     }
 
+    /** Adds the kept input, and the refusal for the targets of another log, to a plan. */
+    public PipelinePlan complete(PipelinePlan plan) {
+        try {
+            Optional<PipelineException> refusal = instance.targetOwner().refusal(parts.sinks());
+            Recalculation recalculation = refusal.isPresent() ? Recalculation.NONE : plan.recalculation();
+            var kept = new KeptInput(parts, definition.settings().keepInput(), instance.logClient());
+            return new PipelinePlan(
+                    plan.applications(),
+                    plan.states(),
+                    recalculation,
+                    plan.isRecalculatedAtStart() && refusal.isEmpty(),
+                    new InputReport(parts, kept, instance.logClient())
+                            .describe(recalculation, System.currentTimeMillis()),
+                    refusal.isPresent() ? refusal.get() : plan.refusal());
+        } catch (RuntimeException e) {
+            throw failure(e);
+        }
+    }
+
     /** Returns what the pipeline has done so far, also after it has been closed. */
     public PipelineSummary summary() {
         return RunTotals.of(parts, instance.apps(), instance.connectors().status());
@@ -168,6 +188,7 @@ public final class PipelineRun implements AutoCloseable {
             leaveHost = host.beforeClose(this::close);
         }
         try {
+            instance.targetOwner().expectOwn(parts.sinks());
             servers.open(definition, instance, connection);
             steps.beforeChecks();
             expectRunning();
@@ -208,7 +229,7 @@ public final class PipelineRun implements AutoCloseable {
     /** Opens all parts as for a run to the end, but neither servers nor plugins. No record flows. */
     void openHeld() throws InterruptedException {
         isStarted = true;
-        instance.startHeld(true);
+        instance.startHeld(true, definition.settings().keepInput());
         awaitOpen();
     }
 
@@ -252,7 +273,7 @@ public final class PipelineRun implements AutoCloseable {
     private void startHeld(boolean isEnding) {
         try {
             instance.apps().forEach(app -> ReplayOrder.timesOf(app).await());
-            instance.startHeld(isEnding);
+            instance.startHeld(isEnding, definition.settings().keepInput());
         } catch (StartFailure e) {
             if (e.kind() == StartFailure.Kind.CHANGED_STATE) {
                 PlanPreview.throwConflicts(parts, instance.previews(), Remedy.recalculate(!isEnding));
@@ -443,8 +464,10 @@ public final class PipelineRun implements AutoCloseable {
         ConnectorFailures failures = instance.connectors().unwrap(ConnectorFailures.class);
         return instance.connectors().status().stream()
                 .filter(each -> each.state() == ConnectorState.FAILED)
-                .map(each -> new PipelineException(
-                        Reason.FAILED, each.name() + ": " + each.error(), failures.of(each.name())))
+                .map(each -> failures.of(each.name()) instanceof PipelineException refusal
+                        ? refusal
+                        : new PipelineException(
+                                Reason.FAILED, each.name() + ": " + each.error(), failures.of(each.name())))
                 .findFirst()
                 .orElse(null);
     }

@@ -1,6 +1,5 @@
 package io.splashdam.pipeline.task;
 
-import java.util.function.BooleanSupplier;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.OffsetRanges;
@@ -10,6 +9,7 @@ import io.splashdam.pipeline.RewindableSink;
 import io.splashdam.pipeline.Sink;
 import io.splashdam.pipeline.SinkConnector;
 import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.pipeline.provenance.TargetOwner;
 import io.splashdam.streams.engine.commit.EndOffsetCheck;
 import io.splashdam.streams.engine.commit.OffsetRenewal;
 import io.splashdam.streams.engine.log.Election;
@@ -33,6 +33,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
@@ -91,6 +92,9 @@ public final class SinkTask extends ConnectorTask {
 
     /** Null if the target need not be replaced. */
     private volatile @Nullable PendingReplacement pendingReplacement;
+
+    /** Null if the sink is not a part of a pipeline. */
+    private volatile @Nullable TargetOwner owner;
 
     /** Returns false while the offsets of the sink may still be changed. */
     private volatile BooleanSupplier mayOpen = () -> true;
@@ -179,6 +183,11 @@ public final class SinkTask extends ConnectorTask {
     }
 
     /** Must be called before the task starts. */
+    void setOwner(TargetOwner ofTarget) {
+        owner = ofTarget;
+    }
+
+    /** Must be called before the task starts. */
     void delayUntil(BooleanSupplier isReady) {
         mayOpen = isReady;
     }
@@ -215,6 +224,10 @@ public final class SinkTask extends ConnectorTask {
         PendingReplacement due = dueReplacement();
         if ((due != null && !due.isReleased()) || !mayOpen.getAsBoolean()) {
             return;
+        }
+        TargetOwner ofTarget = owner;
+        if (ofTarget != null) {
+            ofTarget.claim(name, connector);
         }
         String deadLetterTopic = settings.deadLetterTopic();
         if (deadLetterTopic != null) {
@@ -327,6 +340,21 @@ public final class SinkTask extends ConnectorTask {
 
     @Override
     boolean work() throws IOException {
+        try {
+            return copy();
+        } catch (RetriableFailure e) {
+            throw e;
+        } catch (IOException e) {
+            // A target that another log has taken over refuses the writes of this sink.
+            TargetOwner ofTarget = owner;
+            if (ofTarget != null) {
+                ofTarget.expectOwn(Map.of(name, connector));
+            }
+            throw e;
+        }
+    }
+
+    private boolean copy() throws IOException {
         if (sink == null) {
             return openIfReleased();
         }
