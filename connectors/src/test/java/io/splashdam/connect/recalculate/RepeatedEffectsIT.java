@@ -242,6 +242,35 @@ class RepeatedEffectsIT {
                 .recalculateOnChange());
 
         assertThat(pager.received()).isEqualTo(alerts(1, 3));
+        assertThat(pager.requests()).isEqualTo(24);
+    }
+
+    @Test
+    void sinkThatIsOnlyRenamedContinues() throws Exception {
+        click(1, 2);
+        run(program(FIRST));
+        click(3, 3);
+
+        PipelineSummary summary = run(FIRST.withoutSink(directory)
+                .sink("phone", "alerts", HttpSink.single(pager.url()))
+                .recalculateOnChange());
+
+        assertThat(summary.recalculation()).isEqualTo(Recalculation.NONE);
+        assertThat(summary.differences()).isEmpty();
+        assertThat(pager.received()).isEqualTo(alerts(1, 2));
+        assertThat(pager.requests()).isEqualTo(16);
+    }
+
+    @Test
+    void sinkThatHasMissedARecalculationBeginsAtTheEnd() throws Exception {
+        click(1, 2);
+        run(program(FIRST));
+        run(LONGER_GAP.withoutSink(directory).recalculateOnChange());
+        click(3, 3);
+
+        run(program(LONGER_GAP).recalculateOnChange());
+
+        assertThat(pager.received()).isEqualTo(alerts(1, 2));
     }
 
     @Test
@@ -353,6 +382,26 @@ class RepeatedEffectsIT {
 
             await().atMost(Duration.ofMinutes(1)).until(() -> pager.received().containsAll(alerts(4, 4)));
             assertThat(pager.received()).isEqualTo(alerts(1, 4));
+        }
+    }
+
+    @Test
+    void shareGroupSkipsOnAClusterToo() throws Exception {
+        click(1, 3);
+        try (LogConnection cluster = LogConnection.to(splashdam.listen(0), Map.of())) {
+            try (Pipeline first = FIRST.withoutSink(directory).build(cluster)) {
+                first.runToEndKeepingWindows();
+            }
+            var one = new TopicPartition("alerts", 0);
+            var two = new TopicPartition("alerts", 1);
+            cluster.unwrap(LogClient.class)
+                    .admin()
+                    .setShareGroupOffsets("workers", Map.of(one, log.endOffset(one), two, log.endOffset(two)));
+
+            try (Pipeline second =
+                    LONGER_GAP.withoutSink(directory).recalculateOnChange().build(cluster)) {
+                assertThat(second.runToEndKeepingWindows().unsent()).containsExactly(new Unsent("group.workers", 16));
+            }
         }
     }
 

@@ -151,7 +151,7 @@ public final class CheckedRun implements AutoCloseable {
         TakeOver takeOver = reviewing(reviewer -> new TakeOver(run, choices.takenOver()));
         Set<String> all = choices.allowed();
         Recalculation result = reviewing(reviewer -> {
-            reviewer.adoptRenamedSources();
+            adopt(reviewer);
             Resending resending = Resending.of(choices.resent(), reviewer::review);
             // Nothing is lost for a recipient that gets all results again.
             Recalculation done = reviewer.recalculate(planner.compose(takeOver::addConflicts), choices.allowing(resending.names()).allowed());
@@ -173,6 +173,7 @@ public final class CheckedRun implements AutoCloseable {
     /** Keeps the results, and returns the differences that are no longer reported. */
     public List<Difference> accept() {
         return reviewing(reviewer -> {
+            addUnsent(NewSinks.position(reviewer.review()));
             List<Difference> accepted = new ArrayList<>(Acceptance.execute(reviewer.review()));
             accepted.removeAll(reviewer.newReview().differences(any -> true));
             return accepted;
@@ -198,7 +199,7 @@ public final class CheckedRun implements AutoCloseable {
             @Override
             public void beforeChecks() throws InterruptedException {
                 try (Reviewer reviewer = new Reviewer(run, fingerprints)) {
-                    reviewer.adoptRenamedSources();
+                    adopt(reviewer);
                     boolean recalculates = isEnding
                             && (keys.isOnChange()
                                     || isSecondRun
@@ -213,7 +214,6 @@ public final class CheckedRun implements AutoCloseable {
                     changes = review.changedEntries();
                     warnings = hasWarned ? List.of() : review.newChanges();
                     mirroredTables = review.mirroredTables();
-                    addUnsent(NewSinks.position(review));
                     replay = Replay.prepare(run, review);
                     prepare(review, isEnding && isFreshRun(review, replay));
                 }
@@ -246,6 +246,12 @@ public final class CheckedRun implements AutoCloseable {
                 }
             }
         });
+    }
+
+    /** Gives renamed sources and new sinks their offsets. This precedes any step that stores the entries of the parts. */
+    private void adopt(Reviewer reviewer) {
+        reviewer.adoptRenamedSources();
+        addUnsent(NewSinks.position(reviewer.review()));
     }
 
     private void addUnsent(List<Unsent> skipped) {
