@@ -178,8 +178,10 @@ final class EventOffsets {
         }
         Reading last = open(file.name());
         List<Reading> earlier = new ArrayList<>(earlierOf(last));
-        // An export that has only lost records may be incomplete, so the next one is compared with its predecessor.
-        if (last.hasDelivered() || last.count() >= (earlier.isEmpty() ? 1 : earlier.get(0).count())) {
+        // An export that has only lost records may be incomplete or old, so the next one is compared with its predecessor.
+        boolean hasAll = earlier.isEmpty()
+                || earlier.get(0).without(new RecordIds(last.spans())).isEmpty();
+        if (last.hasDelivered() || (hasAll && last.count() > 0)) {
             earlier.add(0, last);
         }
         restart(file, 0, earlier);
