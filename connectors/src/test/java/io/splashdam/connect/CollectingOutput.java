@@ -1,5 +1,6 @@
 package io.splashdam.connect;
 
+import io.splashdam.pipeline.SourceHistory;
 import io.splashdam.pipeline.SourceOutput;
 import io.splashdam.pipeline.SourceRecord;
 import java.nio.charset.StandardCharsets;
@@ -7,9 +8,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
-/** Collects the records of a source in memory, and keeps its offsets as a commit would. */
-public final class CollectingOutput implements SourceOutput {
+/** Collects the records of a source in memory, and keeps its offsets as a commit would. It also stands for the topic. */
+public final class CollectingOutput implements SourceOutput, SourceHistory {
     public final List<String> values = new ArrayList<>();
     public final List<SourceRecord> records = new ArrayList<>();
     public final List<String> keys = new ArrayList<>();
@@ -35,6 +37,11 @@ public final class CollectingOutput implements SourceOutput {
         } else {
             offsets.put(sourcePartition, offset);
         }
+    }
+
+    @Override
+    public void read(long fromMs, Predicate<SourceRecord> receiver) {
+        records.stream().takeWhile(receiver).forEach(any -> {});
     }
 
     private static String text(byte[] bytes) {

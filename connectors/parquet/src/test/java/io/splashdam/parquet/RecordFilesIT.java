@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.CollectingOutput;
 import io.splashdam.connect.file.DataFiles;
-import io.splashdam.connect.file.DirectoryWatch;
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.connect.file.FileSink.Format;
 import io.splashdam.connect.file.FileTail;
@@ -176,13 +175,13 @@ class RecordFilesIT {
         assertThat(temp.resolve("in/bad/b.parquet")).exists();
     }
 
-    private DirectoryWatch watch(String directory) {
-        return DirectoryWatch.of(temp.resolve(directory))
+    private DataFiles watch(String directory) {
+        return DataFiles.feed(temp.resolve(directory)).movingTo(temp.resolve(directory).resolve("done"))
                 .as(ParquetRows.of("id"))
                 .withSettleMs(0);
     }
 
-    private static CollectingOutput read(DirectoryWatch watch) throws IOException {
+    private static CollectingOutput read(DataFiles watch) throws IOException {
         CollectingOutput output = new CollectingOutput();
         try (Source source = watch.once().open(Map.of())) {
             while (!source.isExhausted()) {

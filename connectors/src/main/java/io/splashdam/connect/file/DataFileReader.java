@@ -2,6 +2,7 @@ package io.splashdam.connect.file;
 
 import io.splashdam.connect.format.ParquetRows;
 import io.splashdam.connect.format.RecordFormat;
+import io.splashdam.connect.format.WholeFiles;
 import io.splashdam.pipeline.RetriableFailure;
 import io.splashdam.pipeline.SourceOutput;
 import java.io.IOException;
@@ -36,6 +37,9 @@ interface DataFileReader extends AutoCloseable {
     static @Nullable DataFileReader open(
             DataFiles files, DataFile file, FilePosition from, boolean readsLastLine, Supplier<String> marks, GrowingFiles growing)
             throws IOException {
+        if (files.format() instanceof WholeFiles) {
+            return new WholeFileReader(files, file, from, readsLastLine, marks);
+        }
         try {
             return files.format() instanceof RecordFormat format
                     ? TextFileReader.open(files, format, file, from, readsLastLine, marks, growing)

@@ -3,6 +3,7 @@ package io.splashdam.connect.file;
 import io.splashdam.connect.format.FileFormat;
 import io.splashdam.connect.format.ParquetRows;
 import io.splashdam.connect.format.TextLines;
+import io.splashdam.connect.format.WholeFiles;
 import io.splashdam.pipeline.InputReview;
 import io.splashdam.pipeline.Source;
 import io.splashdam.pipeline.SourceConnector;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param glob selects files below the directory; null selects the file, or the files directly in the directory. Hidden
  *     files and those with the usual names of unfinished uploads ({@code *.tmp}, {@code *.part}, …) are ignored
  * @param isMirror true for a mirror, and false for a feed
+ * @param folder the folder to which a feed moves the files that it has read, or null if they stay
  * @param charset the charset of files without a byte order mark; if it is null, UTF-8 is assumed and text is not validated
  * @param maxRecordBytes the size above which a record is rejected
  * @param settleMs how long a new or rewritten file must be unchanged before a service reads it
@@ -42,6 +44,7 @@ public record DataFiles(
         Path path,
         @Nullable String glob,
         boolean isMirror,
+        @Nullable Path folder,
         FileFormat format,
         @Nullable Charset charset,
         int maxRecordBytes,
@@ -59,6 +62,12 @@ public record DataFiles(
         }
         if (glob != null) {
             FileSelection.checkGlob(glob);
+        }
+        if (folder != null && isMirror) {
+            throw new IllegalArgumentException("move.to=" + folder + ": a mirror needs its files; read them as a feed");
+        }
+        if (folder != null && isBelow(path, folder)) {
+            throw new IllegalArgumentException("move.to=" + folder + ": expected a folder that does not contain " + path);
         }
     }
 
@@ -107,6 +116,7 @@ public record DataFiles(
                 path,
                 glob,
                 isMirror,
+                null,
                 new TextLines(false),
                 null,
                 RecordSettings.DEFAULT_MAX_RECORD_BYTES,
@@ -119,42 +129,58 @@ public record DataFiles(
 
     /** Returns a copy that splits each file into records of this format. */
     public DataFiles as(FileFormat form) {
-        return new DataFiles(path, glob, isMirror, form, charset, maxRecordBytes, settleMs, isOnce, isTable, clock, history);
+        return new DataFiles(path, glob, isMirror, folder, form, charset, maxRecordBytes, settleMs, isOnce, isTable, clock, history);
+    }
+
+    /**
+     * Returns a feed that moves each file to a folder when its records are committed. A later file with the same name is a new
+     * file. A service reads a file when it has been unchanged for {@link #settleMs}.
+     *
+     * @throws IllegalArgumentException if this is a mirror
+     */
+    public DataFiles movingTo(Path done) {
+        return new DataFiles(path, glob, isMirror, done, format, charset, maxRecordBytes, settleMs, isOnce, false, clock, history);
+    }
+
+    /** Returns a feed that moves each file to a folder. See {@link #movingTo(Path)}. */
+    public DataFiles movingTo(String done) {
+        return movingTo(Path.of(done));
     }
 
     /** Returns a copy with another {@link #charset}. */
     public DataFiles withCharset(@Nullable Charset encoding) {
-        return new DataFiles(path, glob, isMirror, format, encoding, maxRecordBytes, settleMs, isOnce, isTable, clock, history);
+        return new DataFiles(path, glob, isMirror, folder, format, encoding, maxRecordBytes, settleMs, isOnce, isTable, clock, history);
     }
 
     /** Returns a copy that rejects records of more than this many bytes. */
     public DataFiles withMaxRecordBytes(int bytes) {
-        return new DataFiles(path, glob, isMirror, format, charset, bytes, settleMs, isOnce, isTable, clock, history);
+        return new DataFiles(path, glob, isMirror, folder, format, charset, bytes, settleMs, isOnce, isTable, clock, history);
     }
 
     /** Returns a copy with another {@link #settleMs}. */
     public DataFiles withSettleMs(long ms) {
-        return new DataFiles(path, glob, isMirror, format, charset, maxRecordBytes, ms, isOnce, isTable, clock, history);
+        return new DataFiles(path, glob, isMirror, folder, format, charset, maxRecordBytes, ms, isOnce, isTable, clock, history);
     }
 
     /** Returns a copy that measures waiting times and the age of files with another clock. */
     public DataFiles withClock(InstantSource source) {
-        return new DataFiles(path, glob, isMirror, format, charset, maxRecordBytes, settleMs, isOnce, isTable, source, history);
+        return new DataFiles(path, glob, isMirror, folder, format, charset, maxRecordBytes, settleMs, isOnce, isTable, source, history);
     }
 
     @Override
     public DataFiles once() {
-        return new DataFiles(path, glob, isMirror, format, charset, maxRecordBytes, settleMs, true, isTable, clock, history);
+        return new DataFiles(path, glob, isMirror, folder, format, charset, maxRecordBytes, settleMs, true, isTable, clock, history);
     }
 
+    /** A feed that moves its files passes on all their rows, because it has no earlier files to compare them with. */
     @Override
     public DataFiles asTable() {
-        return new DataFiles(path, glob, isMirror, format, charset, maxRecordBytes, settleMs, isOnce, true, clock, history);
+        return new DataFiles(path, glob, isMirror, folder, format, charset, maxRecordBytes, settleMs, isOnce, folder == null, clock, history);
     }
 
     @Override
     public DataFiles withHistory(SourceHistory topic) {
-        return new DataFiles(path, glob, isMirror, format, charset, maxRecordBytes, settleMs, isOnce, isTable, clock, topic);
+        return new DataFiles(path, glob, isMirror, folder, format, charset, maxRecordBytes, settleMs, isOnce, isTable, clock, topic);
     }
 
     @Override
@@ -202,6 +228,19 @@ public record DataFiles(
     @Override
     public String position(String sourcePartition, String offset) {
         return EventOffsets.describe(sourcePartition, offset, format instanceof ParquetRows ? "row" : "line");
+    }
+
+    boolean isInFolder(Path file) {
+        return folder != null && isBelow(file, folder);
+    }
+
+    private static boolean isBelow(Path file, Path directory) {
+        return file.toAbsolutePath().normalize().startsWith(directory.toAbsolutePath().normalize());
+    }
+
+    /** Returns true if a service reads a file only when it has settled, and then takes it as complete. */
+    boolean readsSettledFiles() {
+        return folder != null || format instanceof WholeFiles;
     }
 
     /** Returns the path with its glob. */

@@ -40,6 +40,7 @@ final class EventFileSource implements Source {
     private final DataFiles files;
     private final FileWatch watch;
     private final EventOffsets offsets;
+    private final MovedFiles moved;
     private final GrowingFiles growing;
     private final WriteEvents writes;
     private final Deque<DataFile> pending = new ArrayDeque<>();
@@ -52,6 +53,12 @@ final class EventFileSource implements Source {
 
     /** The overwritten files that are an edit, unless their writer continues. */
     private final Map<String, FileStamp> doubtful = new HashMap<>();
+
+    /** The files that are moved after the next commit. */
+    private final Set<String> finished = new HashSet<>();
+
+    /** The files that belong to the present load, and have not settled yet. */
+    private final Set<String> awaited = new HashSet<>();
 
     /** Reads the first of the pending files. */
     private @Nullable DataFileReader reader;
@@ -74,6 +81,7 @@ final class EventFileSource implements Source {
         this.files = files;
         this.watch = new FileWatch(files);
         this.offsets = new EventOffsets(files, committed);
+        this.moved = new MovedFiles(files, offsets);
         this.growing = new GrowingFiles(files);
         this.writes = new WriteEvents(files.path());
         if (!offsets.conflicts().isEmpty()) {
@@ -117,12 +125,16 @@ final class EventFileSource implements Source {
     }
 
     @Override
-    public void onCommitted() {
+    public void onCommitted() throws IOException {
         hasUncommittedOutput = false;
+        for (String name : finished) {
+            moved.move(name);
+        }
+        finished.clear();
     }
 
     private void scan() throws IOException {
-        FileListing listing = watch.list();
+        FileListing listing = moved.list(watch);
         writes.watch(listing.files().stream().map(DataFile::path).toList());
         growing.retain(listing);
         if (files.isOnce()) {
@@ -186,9 +198,14 @@ final class EventFileSource implements Source {
         doubtful.keySet().retainAll(listing.byName().keySet());
         isLoading = isStarting;
         boolean admitsNewFiles = true;
+        Set<String> unsettled = new HashSet<>();
         for (DataFile file : listing.files()) {
             FilePosition position = offsets.of(file.name());
-            if (overwritten.contains(file.name())) {
+            if (files.readsSettledFiles() && !files.isOnce() && file.quietMs() < files.settleMs()) {
+                if (position == null && file.ageMs() < watch.patienceMs()) {
+                    unsettled.add(file.name());
+                }
+            } else if (overwritten.contains(file.name())) {
                 selectOverwritten(file);
             } else if (position != null) {
                 selectRest(file, position);
@@ -201,6 +218,10 @@ final class EventFileSource implements Source {
                 admitsNewFiles = false;
             }
         }
+        if (awaited.isEmpty() && isLoading) {
+            awaited.addAll(unsettled);
+        }
+        awaited.retainAll(unsettled);
         if (pending.isEmpty()) {
             isStarting = false;
             hasEnded = files.isOnce();
@@ -222,16 +243,27 @@ final class EventFileSource implements Source {
 
     private void selectRest(DataFile file, FilePosition position) {
         boolean mayBeContinued = file.stamp().equals(doubtful.get(file.name())) && file.quietMs() < watch.patienceMs();
+        if (position.state() == State.FINISHED && isToBeMoved(file)) {
+            finished.add(file.name());
+            offsets.repeat(file.name());
+        }
         if (position.state() == State.FINISHED || mayBeContinued) {
             return;
         }
         if (!file.stamp().equals(unfinished.get(file.name()))) {
+            if (moved.contains(file.name())) {
+                log.warn("{} has grown after it was moved, so its rest is read now. Raise settle.ms, or write the file elsewhere and rename it", file.name());
+            }
             pending.add(file);
             isLoading |= !position.hasRecords() || position.length() == 0 || file.size() - position.length() >= MIN_LOAD_BYTES;
         } else if (file.quietMs() >= watch.patienceMs()) {
             warnOnce(file.name()
                     + " has no final line end, or is incomplete. A service reads its rest when it is complete");
         }
+    }
+
+    private boolean isToBeMoved(DataFile file) {
+        return files.folder() != null && !moved.contains(file.name());
     }
 
     private void warnOnce(String warning) {
@@ -265,6 +297,9 @@ final class EventFileSource implements Source {
             closeReader();
             pending.remove();
             isStarting &= !pending.isEmpty();
+        }
+        if (result == Result.END && isToBeMoved(file)) {
+            finished.add(file.name());
         }
         if (result == Result.UNFINISHED) {
             unfinished.put(file.name(), file.stamp());
@@ -312,7 +347,7 @@ final class EventFileSource implements Source {
         if (reader == null) {
             String writer = offsets.writer().id();
             Supplier<String> marks = () -> writer + Long.toString(reading.nextId(), Span.RADIX);
-            reader = DataFileReader.open(files, file, before, files.isOnce(), marks, growing);
+            reader = DataFileReader.open(files, file, before, files.isOnce() || files.readsSettledFiles(), marks, growing);
         }
         if (reader == null) {
             return Result.CHANGED;
@@ -331,7 +366,7 @@ final class EventFileSource implements Source {
 
     @Override
     public boolean hasBacklog() {
-        return isStarting || (isLoading && !pending.isEmpty());
+        return isStarting || (isLoading && !pending.isEmpty()) || !awaited.isEmpty();
     }
 
     @Override

@@ -124,6 +124,15 @@ final class EventOffsets {
         }
     }
 
+    /** Stores a position again, so that there is a commit. */
+    void repeat(String name) {
+        changes.put(FILE + name, String.valueOf(of(name)));
+    }
+
+    List<String> names() {
+        return List.copyOf(positions.keySet());
+    }
+
     void remove(String name) {
         positions.remove(name);
         changes.put(FILE + name, null);
@@ -173,7 +182,7 @@ final class EventOffsets {
     /** Begins another reading of a file of a feed that has been overwritten. */
     void onOverwritten(DataFile file) {
         FilePosition position = Objects.requireNonNull(of(file.name()));
-        if (position.state() == State.FINISHED) {
+        if (position.state() == State.FINISHED && files.folder() == null) {
             addExport(file.name(), position.content());
         }
         Reading last = open(file.name());

@@ -20,14 +20,16 @@ final class EventReview {
     private final Map<String, String> committed;
     private final FileListing listing;
     private final EventOffsets offsets;
+    private final MovedFiles moved;
     private final FileComparison comparison;
     private final List<String> edits = new ArrayList<>();
 
     EventReview(DataFiles files, Map<String, String> committed) throws IOException {
         this.files = files;
         this.committed = committed;
-        this.listing = new FileWatch(files).list();
         this.offsets = new EventOffsets(files, committed);
+        this.moved = new MovedFiles(files, offsets);
+        this.listing = moved.list(new FileWatch(files));
         this.comparison = offsets.compare(listing, new GrowingFiles(files));
         edits.addAll(offsets.conflicts());
         offsets.update(comparison);
@@ -50,7 +52,11 @@ final class EventReview {
         }
         List<Span> replaced = new ArrayList<>();
         for (DataFile file : listing.files()) {
-            replaced.addAll(reread(file));
+            FilePosition position = offsets.of(file.name());
+            boolean isArchived = moved.contains(file.name()) && position != null && position.state() == State.FINISHED;
+            if (!isArchived) {
+                replaced.addAll(reread(file));
+            }
         }
         RecordIds ids = new RecordIds(replaced);
         return new InputReview(
@@ -67,7 +73,7 @@ final class EventReview {
     private List<Span> reread(DataFile file) throws IOException {
         Reading reading = offsets.readingOf(file.name());
         if (reading == null || !reading.isCompared()) {
-            offsets.remove(file.name());
+            offsets.put(file.name(), FilePosition.unread(file));
             return reading == null ? List.of() : reading.spans();
         }
         Export export = compare(file);

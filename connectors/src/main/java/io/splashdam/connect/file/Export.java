@@ -3,10 +3,14 @@ package io.splashdam.connect.file;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.connect.file.DataFileReader.Result;
+import io.splashdam.connect.format.CsvLines;
+import io.splashdam.connect.format.ParquetRows;
 import io.splashdam.connect.table.WriterId;
 import io.splashdam.pipeline.RetriableFailure;
 import io.splashdam.pipeline.SourceOutput;
 import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.pipeline.row.BadRowException;
+import io.splashdam.pipeline.row.JsonRow;
 import io.splashdam.streams.engine.time.LineHeader;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -31,6 +35,9 @@ final class Export {
     private final ExportDifference difference;
     private final FilePosition end;
 
+    /** The value of the last record of the file. */
+    private byte @Nullable [] sample;
+
     /** @throws RetriableFailure if the file is rewritten meanwhile */
     Export(DataFiles files, DataFile file, FilePosition from, Reading reading, KnownRecords known) throws IOException {
         this.files = files;
@@ -39,8 +46,28 @@ final class Export {
         this.reading = reading;
         this.known = known;
         this.difference = new ExportDifference(known, reading);
-        this.end = read(files, file, from, record -> add(difference, record));
-        difference.decide();
+        this.end = read(files, file, from, record -> {
+            add(difference, record);
+            sample = record.value();
+        });
+        difference.decide(hasOtherColumns());
+    }
+
+    private boolean hasOtherColumns() {
+        boolean hasColumns = files.format() instanceof CsvLines || files.format() instanceof ParquetRows;
+        byte[] before = known.sample();
+        return hasColumns && before != null && sample != null && !columnsOf(before).equals(columnsOf(sample));
+    }
+
+    private static List<String> columnsOf(byte[] row) {
+        List<String> names = new ArrayList<>();
+        try {
+            JsonRow.forEachField(row, (name, value) -> names.add(name));
+            return names;
+        } catch (BadRowException e) {
+            // The record was read with a format that has no columns.
+            return List.of();
+        }
     }
 
     private static int add(ExportDifference to, SourceRecord record) {
@@ -50,7 +77,7 @@ final class Export {
     /** Passes the records from a position on to a receiver, ignores bad lines, and returns the position at the end. */
     static FilePosition read(DataFiles files, DataFile file, FilePosition from, Consumer<SourceRecord> receiver)
             throws IOException {
-        try (DataFileReader reader = DataFileReader.open(files, file, from, files.isOnce(), () -> "")) {
+        try (DataFileReader reader = DataFileReader.open(files, file, from, files.isOnce() || files.readsSettledFiles(), () -> "")) {
             Result result = Result.MORE;
             while (reader != null && result == Result.MORE) {
                 result = reader.read(new Records(receiver), BYTES_PER_READ);
@@ -106,7 +133,7 @@ final class Export {
             return file.name() + " was overwritten, and cannot be compared, because the topic no longer has " + missing
                     + " of the records that the file held";
         }
-        return file.name() + " was edited (gone: " + goneLines(writer) + "; new: " + newLines() + ")";
+        return file.name() + (hasOtherColumns() ? " has other columns" : " was edited") + " (gone: " + goneLines(writer) + "; new: " + newLines() + ")";
     }
 
     private String goneLines(WriterId writer) {

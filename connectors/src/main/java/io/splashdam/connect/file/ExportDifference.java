@@ -93,8 +93,12 @@ final class ExportDifference {
         return count++;
     }
 
-    /** Called after the last record. The old file is the latest reading that has a record in common with the new one. */
-    void decide() {
+    /**
+     * Called after the last record. The old file is the latest reading that has a record in common with the new one.
+     *
+     * @param hasOtherColumns true if the columns have changed, so that no record can equal its earlier form
+     */
+    void decide(boolean hasOtherColumns) {
         for (Reading reading : known.readings()) {
             int[] candidate = recordsOf(reading).toArray();
             if (Arrays.stream(candidate).anyMatch(matcher::isTaken)) {
@@ -106,9 +110,18 @@ final class ExportDifference {
                 return;
             }
         }
-        // The new records may be those that the topic has lost.
+        // The new records may be those that the topic has lost, or has with other columns.
         old = recordsOf(known.readings().get(0)).toArray();
-        isEdit = newCount > 0 && missingCount() > 0;
+        isEdit = newCount > 0 && (missingCount() > 0 || hasOtherColumns);
+        if (isEdit) {
+            Map<Long, Integer> newByKey = newPlacesByUniqueKey();
+            for (int index : old) {
+                Integer place = newByKey.get(known.keyAt(index));
+                if (place != null) {
+                    corrections.put(place, index);
+                }
+            }
+        }
     }
 
     /** Compares hashes instead of indexes, because it is unknown which of several identical lines is gone. */

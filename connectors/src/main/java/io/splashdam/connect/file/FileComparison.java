@@ -2,7 +2,7 @@ package io.splashdam.connect.file;
 
 import io.splashdam.connect.file.FilePosition.Content;
 import io.splashdam.connect.file.FilePosition.State;
-import io.splashdam.connect.format.ParquetRows;
+import io.splashdam.connect.format.RecordFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,7 +91,7 @@ final class FileComparison {
     private @Nullable FilePosition verifyAll(DataFile file, FilePosition position) throws IOException {
         checkedBytes += Math.min(position.length(), file.size());
         boolean wasFinished = position.state() == State.FINISHED;
-        if (files.format() instanceof ParquetRows) {
+        if (!(files.format() instanceof RecordFormat)) {
             if (position.length() == 0) {
                 return position.in(file, file.size() == 0);
             }
@@ -120,7 +120,7 @@ final class FileComparison {
         if (names.isEmpty()) {
             return null;
         }
-        if (files.format() instanceof ParquetRows) {
+        if (!(files.format() instanceof RecordFormat)) {
             checkedBytes += file.size();
             return names.get(Content.stored(file, file.size()));
         }

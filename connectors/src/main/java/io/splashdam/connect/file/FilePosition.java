@@ -70,7 +70,8 @@ record FilePosition(Content content, long line, long reading, boolean hasRecords
     static IOException unknownFormat(String offset, IllegalArgumentException cause) {
         return new IOException(
                 "the source offset '" + offset
-                        + "' does not have the format of a data file; use the version that has written it",
+                        + "' does not have the format of a data file; use the version that has written it, or choose a new"
+ + " connector name to read the files from their beginning, which can repeat records",
                 cause);
     }
 

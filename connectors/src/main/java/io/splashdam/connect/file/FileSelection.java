@@ -70,9 +70,10 @@ final class FileSelection {
         return FileSystems.getDefault().getPathMatcher("glob:" + glob.replace("**/", "{**/,}"));
     }
 
-    /** Fails if nothing is selected, unless a service can wait for the files of a glob or a directory. */
+    /** Fails if nothing is selected, unless a service can wait for the files of a glob or a directory. An inbox may be empty. */
     void checkFirstStart() throws IOException {
-        boolean mayWait = !files.isOnce() && (files.glob() != null || Files.isDirectory(files.path()));
+        boolean isDirectory = Files.isDirectory(files.path());
+        boolean mayWait = files.folder() != null ? isDirectory : !files.isOnce() && (files.glob() != null || isDirectory);
         if (!mayWait && find().paths().stream().noneMatch(Files::isRegularFile)) {
             throw new IOException(describeNothing() + "; name files that can be read");
         }
@@ -105,7 +106,7 @@ final class FileSelection {
                 found.jobFolders().add(path);
                 continue;
             }
-            if (UNFINISHED.matcher(name).matches()) {
+            if (UNFINISHED.matcher(name).matches() || files.isInFolder(path)) {
                 continue;
             }
             if (matcher.matches(relative.resolve(name))) {

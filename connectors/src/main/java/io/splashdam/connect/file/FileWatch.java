@@ -2,6 +2,7 @@ package io.splashdam.connect.file;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,12 +44,19 @@ final class FileWatch {
     }
 
     FileListing list() throws IOException {
+        return list(List.of());
+    }
+
+    /** Lists the selected files and some others. */
+    FileListing list(List<Path> others) throws IOException {
         long startMs = files.clock().millis();
         Map<String, Look> found = new HashMap<>();
         SortedMap<String, DataFile> byName = new TreeMap<>();
         // All names are listed first, so that a file which is renamed meanwhile is not found under both names.
         FileSelection.Found selected = selection.find();
-        for (Path path : selected.paths()) {
+        List<Path> paths = new ArrayList<>(selected.paths());
+        paths.addAll(others);
+        for (Path path : paths) {
             FileStamp stamp = FileStamp.at(path);
             if (stamp != null) {
                 String name = path.normalize().toString();

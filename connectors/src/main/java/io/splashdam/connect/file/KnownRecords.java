@@ -32,6 +32,11 @@ final class KnownRecords {
     private final BitSet found = new BitSet();
     private int missingCount;
 
+    /** The value of a record of the latest reading, or null. */
+    private byte @Nullable [] sample;
+
+    private final long sampleId;
+
     /** An open-addressed table with the first index of each hash. */
     private final int[] firsts;
 
@@ -50,6 +55,7 @@ final class KnownRecords {
                 lines.add(span);
             }
         }
+        this.sampleId = readings.get(0).spans().stream().filter(span -> span.hash() == null).mapToLong(Span::first).max().orElse(-1);
         this.hashes = new long[missingCount + lines.size()];
         this.keys = new long[hashes.length];
         this.nexts = new int[hashes.length];
@@ -84,11 +90,13 @@ final class KnownRecords {
             return;
         }
         history.read(fromMs, record -> {
-            int index = (int) ids.indexOf(idOf(record, writer));
+            long id = idOf(record, writer);
+            int index = (int) ids.indexOf(id);
             if (index >= 0 && !found.get(index)) {
                 found.set(index);
                 hashes[index] = hash(record.value());
                 keys[index] = hash(record.key());
+                sample = id == sampleId ? record.value() : sample;
                 missingCount--;
             }
             return missingCount > 0;
@@ -131,6 +139,10 @@ final class KnownRecords {
 
     List<Reading> readings() {
         return readings;
+    }
+
+    byte @Nullable [] sample() {
+        return sample;
     }
 
     int size() {

@@ -6,6 +6,7 @@ import io.splashdam.connect.format.JsonLines;
 import io.splashdam.connect.format.ParquetRows;
 import io.splashdam.connect.format.RecordFormat;
 import io.splashdam.connect.format.TextLines;
+import io.splashdam.connect.format.WholeFiles;
 import java.nio.charset.Charset;
 import org.jspecify.annotations.Nullable;
 
@@ -20,11 +21,11 @@ record RecordSettings(RecordFormat format, @Nullable Charset charset, int maxRec
     private static final int LARGEST_RECORD_BYTES = 1 << 28;
 
     /** Returns the settings that determine the records. Pipelines store this text, so it must stay the same in later versions. */
-    static String describe(@Nullable FileFormat format, @Nullable Charset charset) {
+    static String describe(FileFormat format, @Nullable Charset charset) {
         return "format=" + describe(format) + (charset == null ? "" : ", charset=" + charset.name());
     }
 
-    private static String describe(@Nullable FileFormat format) {
+    private static String describe(FileFormat format) {
         if (format instanceof CsvLines csv) {
             return "csv, csv.separator='" + csv.separator() + "'" + describeKey(csv.key());
         }
@@ -38,7 +39,7 @@ record RecordSettings(RecordFormat format, @Nullable Charset charset, int maxRec
             return text.isUtf8() ? "utf8" : "text";
         }
         // The text of a user's format may contain an identity hash code.
-        return format == null ? "whole" : format.getClass().getName();
+        return format instanceof WholeFiles ? "whole" : format.getClass().getName();
     }
 
     private static String describeKey(@Nullable String key) {

@@ -3,7 +3,6 @@ package io.splashdam.connect.file;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Determines from repeated observations whether a file has stopped changing. Does not compare the modification time with a
@@ -22,10 +21,5 @@ final class Settling {
             looks.put(file.path(), before);
         }
         return nowMs - before.sinceMs() >= settleMs;
-    }
-
-    /** Removes the entries of files that no longer exist. */
-    void retain(Set<Path> present) {
-        looks.keySet().retainAll(present);
     }
 }

@@ -1,11 +1,10 @@
 /**
- * Reads data files, log files and the files of a directory, and writes files of records.
+ * Reads data files and log files, and writes files of records.
  *
  * <pre>
- *   DataFiles ─► EventFileSource ── FileComparison: which files were edited ──┐
- *            └─► TableFileSource ── TableReading: which rows have changed ────┴─► DataFileReader ─► RecordReader, ParquetFile
- *   FileTail ─► TailSource ── LogScan: which files are next ── LogIdentity: which file is which ──┐
- *   DirectoryWatch ─► DirectorySource ── Inbox: which files are complete ───────────────────────────┴─► RecordReader ─► records
+ *   DataFiles ─► EventFileSource ── FileComparison: which files were edited ── Export: which records are new ──┐
+ *            └─► TableFileSource ── TableReading: which rows have changed ─────────────────────────────────────┴─► DataFileReader
+ *   FileTail ─► TailSource ── LogScan: which files are next ── LogIdentity: which file is which ─► RecordReader
  *   FileSink ─► FileSinkWriter: append to an open file, force, rename; FileRewind: set the latest files aside
  *   FileSink ─► FileReplacement: write all files to a hidden folder ─► FileSwap: exchange them for the old ones
  * </pre>

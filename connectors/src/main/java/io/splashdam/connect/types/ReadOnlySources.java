@@ -1,12 +1,12 @@
 package io.splashdam.connect.types;
 
 import io.splashdam.connect.file.DataFiles;
-import io.splashdam.connect.file.DirectoryWatch;
 import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.format.FileFormat;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.connect.format.ParquetRows;
+import io.splashdam.connect.format.WholeFiles;
 import io.splashdam.connect.http.HttpSource;
 import io.splashdam.connect.jdbc.JdbcSource;
 import io.splashdam.connect.jdbc.JdbcTableSource;
@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 final class ReadOnlySources {
     private ReadOnlySources() {}
 
-    /** A watched directory is not among these, because the real pipeline has moved most of its files. */
+    /** A feed that moves its files is not among these, because the real pipeline has moved most of its files. */
     static Optional<SourceConnector> of(SourceConnector original) {
         if (original instanceof FileTail tail) {
             return Optional.of(ofSample(tail, tail.path(), null));
         }
         boolean onlyReads =
-                original instanceof DataFiles || original instanceof JdbcSource || original instanceof JdbcTableSource;
+                (original instanceof DataFiles files && files.folder() == null) || original instanceof JdbcSource || original instanceof JdbcTableSource;
         return onlyReads ? Optional.of(original.once()) : Optional.empty();
     }
 
@@ -36,13 +36,10 @@ final class ReadOnlySources {
     }
 
     private static DataFiles like(@Nullable SourceConnector original, DataFiles sample) {
-        if (original instanceof DataFiles it) {
+        if (original instanceof DataFiles it && !(it.format() instanceof WholeFiles)) {
             return sample.as(it.format()).withCharset(it.charset()).withMaxRecordBytes(it.maxRecordBytes());
         }
         if (original instanceof FileTail it) {
-            return sample.as(it.format()).withCharset(it.charset()).withMaxRecordBytes(it.maxRecordBytes());
-        }
-        if (original instanceof DirectoryWatch it && it.format() != null) {
             return sample.as(it.format()).withCharset(it.charset()).withMaxRecordBytes(it.maxRecordBytes());
         }
         return sample.as(byExtension(sample.path(), keyOf(original)));

@@ -1,7 +1,6 @@
 package io.splashdam.connect.types;
 
 import io.splashdam.connect.file.DataFiles;
-import io.splashdam.connect.file.DirectoryWatch;
 import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.format.FileFormat;
@@ -10,6 +9,7 @@ import io.splashdam.connect.format.ParquetRows;
 import io.splashdam.connect.format.RecordFormat;
 import io.splashdam.connect.format.TextEncoding;
 import io.splashdam.connect.format.TextLines;
+import io.splashdam.connect.format.WholeFiles;
 import io.splashdam.connect.http.HttpSource;
 import io.splashdam.connect.jdbc.Database;
 import io.splashdam.connect.jdbc.JdbcSource;
@@ -46,25 +46,21 @@ final class SourceTypes {
         return switch (type) {
             case "files" -> files(connectorProperties);
             case "file" -> file(connectorProperties);
-            case "directory" -> directory(connectorProperties);
             case "jdbc" -> jdbc(connectorProperties);
             case "topic" -> topic(connectorProperties);
             case "http" -> http(connectorProperties);
             default ->
                 throw new IllegalArgumentException(
-                        "type=" + type + ": expected files, file, directory, jdbc, topic or http");
+                        "type=" + type + ": expected files, file, jdbc, topic or http");
         };
     }
 
     private static SourceConnector files(ConnectorProperties connectorProperties) {
         DataFiles byDefault = files(connectorProperties.required("path"), connectorProperties.optional("mode"));
-        FileFormat format = format(connectorProperties, "text");
-        if (format == null) {
-            throw new IllegalArgumentException(
-                    "format=whole: expected text, utf8, json, csv or parquet, or type=directory");
-        }
+        FileFormat format = format(connectorProperties);
+        String folder = connectorProperties.optional("move.to");
         connectorProperties.warnUnless(format instanceof RecordFormat, "charset", "format=text, utf8, json or csv");
-        DataFiles files = byDefault
+        DataFiles files = (folder == null ? byDefault : byDefault.movingTo(folder))
                 .as(format)
                 .withCharset(charset(connectorProperties))
                 .withMaxRecordBytes(connectorProperties.number("max.record.bytes", byDefault.maxRecordBytes()))
@@ -86,10 +82,9 @@ final class SourceTypes {
 
     private static SourceConnector file(ConnectorProperties connectorProperties) {
         FileTail byDefault = FileTail.of(Path.of(connectorProperties.required("path")));
-        FileFormat chosen = format(connectorProperties, "text");
+        FileFormat chosen = format(connectorProperties);
         if (!(chosen instanceof RecordFormat format)) {
-            throw new IllegalArgumentException("format=" + (chosen == null ? "whole" : "parquet")
-                    + ": expected text, utf8, json or csv, or " + (chosen == null ? "type=directory" : "type=files"));
+            throw new IllegalArgumentException("format=" + (chosen instanceof WholeFiles ? "whole" : "parquet") + ": expected text, utf8, json or csv, or type=files");
         }
         return new FileTail(
                 byDefault.path(),
@@ -102,35 +97,13 @@ final class SourceTypes {
                 InstantSource.system());
     }
 
-    private static SourceConnector directory(ConnectorProperties connectorProperties) {
-        DirectoryWatch byDefault = DirectoryWatch.of(Path.of(connectorProperties.required("directory")));
-        String done = connectorProperties.optional("done");
-        Path moved = done == null ? byDefault.done() : Path.of(done);
-        FileFormat format = format(connectorProperties, "whole");
-        boolean deletes = connectorProperties.flag("delete");
-        connectorProperties.warnUnless(!deletes, "done", "delete=false");
-        connectorProperties.warnUnless(format == null, "max.file.bytes", "format=whole");
-        connectorProperties.warnUnless(format instanceof RecordFormat, "charset", "format=text, utf8, json or csv");
-        return new DirectoryWatch(
-                byDefault.directory(),
-                format,
-                charset(connectorProperties),
-                deletes ? null : moved,
-                Path.of(connectorProperties.text("bad", byDefault.bad().toString())),
-                connectorProperties.flag("once"),
-                connectorProperties.number("settle.ms", (int) byDefault.settleMs()),
-                connectorProperties.number("max.file.bytes", byDefault.maxFileBytes()),
-                connectorProperties.number("max.record.bytes", byDefault.maxRecordBytes()),
-                byDefault.clock());
-    }
-
     private static @Nullable Charset charset(ConnectorProperties connectorProperties) {
         String name = connectorProperties.optional("charset");
         return name == null ? null : TextEncoding.charset(name);
     }
 
-    private static @Nullable FileFormat format(ConnectorProperties connectorProperties, String byDefault) {
-        String format = connectorProperties.text("format", byDefault);
+    private static FileFormat format(ConnectorProperties connectorProperties) {
+        String format = connectorProperties.text("format", "text");
         String key = connectorProperties.optional("key");
         String separator = connectorProperties.text("csv.separator", ",").replace("\\t", "\t");
         connectorProperties.warnUnless(format.matches("json|csv|parquet"), "key", "format=json, csv or parquet");
@@ -139,15 +112,14 @@ final class SourceTypes {
             throw new IllegalArgumentException("csv.separator=" + separator + ": expected one character");
         }
         return switch (format) {
-            case "whole" -> null;
+            case "whole" -> new WholeFiles();
             case "text" -> new TextLines(false);
             case "utf8" -> new TextLines(true);
             case "json" -> new JsonLines(key);
             case "csv" -> new CsvLines(separator.charAt(0), key);
             case "parquet" -> new ParquetRows(key);
             default ->
-                throw new IllegalArgumentException("format=" + format + ": expected text, utf8, json or csv"
-                        + (byDefault.equals("whole") ? ", or parquet or whole" : ", or parquet with type=files"));
+                throw new IllegalArgumentException("format=" + format + ": expected text, utf8, json or csv, or parquet or whole with type=files");
         };
     }
 

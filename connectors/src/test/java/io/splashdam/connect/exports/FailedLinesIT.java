@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.connect.file.DirectoryWatch;
+import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.format.CsvLines;
@@ -189,7 +189,7 @@ class FailedLinesIT {
         PipelineBuilder pipeline = reading("tail", HEADER + TWO_LINES.strip(), FailedLinesIT::copyWithTimes)
                 .source(
                         "inbox",
-                        DirectoryWatch.of(inbox).as(new JsonLines(null)).withSettleMs(0))
+                        DataFiles.feed(inbox).movingTo(inbox.resolve("done")).as(new JsonLines(null)).withSettleMs(0))
                 .set("deserialization.exception.handler", "continue")
                 .set("errors.dead.letter.queue.topic.name", "letters");
         runToEnd(pipeline);

@@ -3,7 +3,6 @@ package io.splashdam.connect.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.connect.CollectingOutput;
-import io.splashdam.connect.format.TextLines;
 import io.splashdam.pipeline.Source;
 import io.splashdam.pipeline.SourceConnector;
 import java.io.IOException;
@@ -83,7 +82,7 @@ class CopiedFilesTest {
         "cp -p d/in x && mv x d/in, 3000",
         "cp -R d x && rm -r d && mv x d, 3000",
         "touch -t 203701010000 d/in, 3000",
-        "sed s/2000/XXXX/ d/in > x && mv x d/in, 6000",
+        "seq 3001 6000 > x && mv x d/in, 6000",
         "cp -p d/in d/tomorrow, 6000"
     })
     void aFileThatWasCommittedButNotMovedIsOnlyReadAgainIfItDiffers(String change, int records) throws Exception {
@@ -178,9 +177,9 @@ class CopiedFilesTest {
         return FileTail.of(temp.resolve(path)).withClock(() -> Instant.ofEpochMilli(nowMs));
     }
 
-    private DirectoryWatch inbox() {
-        return DirectoryWatch.of(temp.resolve("d"))
-                .as(new TextLines(false))
+    private DataFiles inbox() {
+        return DataFiles.feed(temp.resolve("d")).movingTo(temp.resolve("d").resolve("done"))
+                .withHistory(out)
                 .withClock(() -> Instant.ofEpochMilli(nowMs));
     }
 

@@ -40,7 +40,7 @@ abstract class DataFilesFixture {
     DataFiles feed(String glob) {
         return DataFiles.feed(directory + "/" + glob)
                 .withClock(clock)
-                .withHistory((fromMs, receiver) -> out.records.stream().takeWhile(receiver).forEach(any -> {}));
+                .withHistory(out);
     }
 
     /** Returns the values of the topic. */

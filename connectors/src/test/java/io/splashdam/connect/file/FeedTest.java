@@ -111,6 +111,23 @@ class FeedTest extends DataFilesFixture {
     }
 
     @Test
+    void aNewColumnDoesNotDeliverTheOldLinesAgain() throws IOException {
+        DataFiles feed = feed().as(CsvLines.of("id"));
+        export("id 1 2 3");
+        run(feed);
+        export("id,n 2,a 3,a 4,a");
+        assertThatThrownBy(() -> run(feed)).hasMessageContaining("has other columns");
+
+        accept(feed);
+
+        run(feed);
+        assertThat(out.keys).containsExactly("4");
+        export("id,n 3,a 4,a 5,a");
+        run(feed);
+        assertThat(out.keys).containsExactly("5");
+    }
+
+    @Test
     void aLineThatWasOnlyRemovedStaysUntilTheFileIsReadAgain() throws IOException {
         runAll("1 2 3 4 / 2 4");
         assertTopic("1 2 3 4");

@@ -1,11 +1,11 @@
 package io.splashdam.connect.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.splashdam.connect.CollectingOutput;
 import io.splashdam.connect.format.TextLines;
+import io.splashdam.connect.format.WholeFiles;
 import io.splashdam.pipeline.Source;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -38,11 +38,11 @@ class UploadTest {
     private long nowMs = 1_000_000;
     private final CollectingOutput out = new CollectingOutput();
 
-    private DirectoryWatch files() {
-        return DirectoryWatch.of(directory).withSettleMs(SETTLE_MS).withClock(() -> Instant.ofEpochMilli(nowMs));
+    private DataFiles files() {
+        return DataFiles.feed(directory).movingTo(directory.resolve("done")).as(new WholeFiles()).withSettleMs(SETTLE_MS).withClock(() -> Instant.ofEpochMilli(nowMs)).withHistory(out);
     }
 
-    private DirectoryWatch lines() {
+    private DataFiles lines() {
         return files().as(new TextLines(false));
     }
 
@@ -62,7 +62,7 @@ class UploadTest {
         }
     }
 
-    private void openAndRead(DirectoryWatch watch, long ms) throws IOException {
+    private void openAndRead(DataFiles watch, long ms) throws IOException {
         try (Source source = watch.open(out.offsets)) {
             read(source, ms);
         }
@@ -235,21 +235,10 @@ class UploadTest {
         Path done = Files.createTempDirectory(memory, "done");
         try {
             append("a", "one\n");
-            DirectoryWatch watch = new DirectoryWatch(
-                    directory,
-                    new TextLines(false),
-                    null,
-                    done,
-                    directory.resolve("bad"),
-                    false,
-                    SETTLE_MS,
-                    1000,
-                    1000,
-                    () -> Instant.ofEpochMilli(nowMs));
-            openAndRead(watch, 3 * SETTLE_MS);
-            append(done.resolve("a"), "two\n");
-            openAndRead(watch, 3 * SETTLE_MS);
-            assertThat(out.values).containsExactly("one", "two");
+            openAndRead(lines().movingTo(done), 3 * SETTLE_MS);
+            openAndRead(lines().movingTo(done), 3 * SETTLE_MS);
+            assertThat(out.values).containsExactly("one");
+            assertThat(done.resolve("a")).hasContent("one");
             assertThat(directory.resolve("a")).doesNotExist();
         } finally {
             Files.deleteIfExists(done.resolve("a"));
@@ -258,13 +247,67 @@ class UploadTest {
     }
 
     @Test
-    void offsetsInUnreleasedFormatsAreRefused() throws IOException {
-        append("a", "one\ntwo\n");
-        for (String rest : List.of("done", "byte 4 line 2")) {
-            out.offsets.put("a", "inode 1 size 8 written 1 " + rest);
-            assertThatThrownBy(() -> openAndRead(lines(), 3 * SETTLE_MS))
-                    .hasMessageContaining("does not have the format of a directory");
+    void aFileIsMovedAfterTheCommitAlsoIfTheProcessIsKilledBefore() throws IOException {
+        append("b.eml", "second");
+        append("a.eml", "first\nwith lines");
+        try (Source source = files().once().open(out.offsets)) {
+            source.poll(out, 1 << 20);
+            assertThat(source.isExhausted()).isTrue();
         }
+        assertThat(directory.resolve("a.eml")).exists();
+
+        openAndRead(files().once(), 300);
+
+        assertThat(out.keys).containsExactly("a.eml", "b.eml");
+        assertThat(out.values).containsExactly("first\nwith lines", "second");
+        assertThat(directory.resolve("done/a.eml")).hasContent("first\nwith lines");
+        assertThat(directory.resolve("a.eml")).doesNotExist();
+    }
+
+    @Test
+    void theSameFileArrivesAgainAfterAKillThatFollowedTheMove() throws IOException {
+        for (int i = 0; i < 3; i++) {
+            append("a", "one");
+            openAndRead(lines().once(), 100);
+        }
+
+        assertThat(out.values).containsExactly("one", "one", "one");
+        assertThat(directory.resolve("done/a.2")).exists();
+    }
+
+    @Test
+    void aWholeFileThatIsTooLargeIsRejectedOnceAndKept() throws IOException {
+        append("large", "x".repeat(11));
+        append("small", "x".repeat(10));
+
+        openAndRead(files().withMaxRecordBytes(10), 3 * SETTLE_MS);
+
+        assertThat(out.values).containsExactly("xxxxxxxxxx");
+        assertThat(out.rejected).singleElement().asString().contains("large: has 11 bytes, more than max.record.bytes=10");
+        assertThat(directory.resolve("done/large")).exists();
+    }
+
+    @Test
+    void theOffsetsDoNotGrowWithTheFiles() throws IOException {
+        List<Integer> counts = new ArrayList<>();
+        for (int run = 0; run < 2; run++) {
+            for (int i = 0; i < 250; i++) {
+                append(run + "-" + i, "line\n");
+            }
+            openAndRead(lines(), 2 * SETTLE_MS);
+            counts.add(out.offsets.size());
+        }
+
+        assertThat(out.values).hasSize(500);
+        assertThat(counts.get(1)).isEqualTo(counts.get(0));
+    }
+
+    @Test
+    void aNewReadingKeepsTheRecordsOfMovedFiles() throws IOException {
+        append("a", "one\n");
+        openAndRead(lines().once(), 300);
+
+        assertThat(out.records).noneMatch(lines().review(out.offsets).orElseThrow().isReplaced());
     }
 
     @Test
@@ -278,7 +321,7 @@ class UploadTest {
     private void uploads(long seed) throws IOException {
         Random random = new Random(seed);
         Path inbox = Files.createDirectory(directory.resolve("seed-" + seed));
-        DirectoryWatch watch = DirectoryWatch.of(inbox)
+        DataFiles watch = DataFiles.feed(inbox).movingTo(inbox.resolve("done"))
                 .as(new TextLines(false))
                 .withSettleMs(SETTLE_MS)
                 .withClock(() -> Instant.ofEpochMilli(nowMs));

@@ -1,11 +1,12 @@
 package io.splashdam.connect.kill;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.connect.file.DirectoryWatch;
+import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.format.JsonLines;
+import io.splashdam.connect.format.WholeFiles;
 import io.splashdam.connect.http.HttpSink;
 import io.splashdam.connect.jdbc.Database;
 import io.splashdam.connect.jdbc.JdbcSink;
@@ -63,9 +64,9 @@ final class Connectors {
         ConnectRunner runner = new ConnectRunner("killed", Embedded.on(splashdam));
         FileTail tail = FileTail.of(temp.resolve("input.log")).withRotationWaitMs(50);
         runner.source("tail", "lines", tail.as(new JsonLines(null)), SETTINGS);
-        DirectoryWatch inbox = DirectoryWatch.of(temp.resolve("inbox")).withSettleMs(0);
+        DataFiles inbox = DataFiles.feed(temp.resolve("inbox")).movingTo(temp.resolve("inbox").resolve("done")).as(new WholeFiles()).withSettleMs(0);
         runner.source("inbox", "files", inbox, SETTINGS);
-        DirectoryWatch tables = DirectoryWatch.of(temp.resolve("tables")).withSettleMs(0);
+        DataFiles tables = DataFiles.feed(temp.resolve("tables")).movingTo(temp.resolve("tables").resolve("done")).withSettleMs(0);
         runner.source("tables", "tables", tables.as(CsvLines.of(null)), SETTINGS);
         for (String topic : List.of("lines", "files", "tables")) {
             runner.sink(topic + "-out", List.of(topic), files(temp.resolve("out-" + topic)), SETTINGS);

@@ -1,6 +1,6 @@
 package io.splashdam.connect.oracle;
 
-import io.splashdam.connect.file.DirectoryWatch;
+import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.PipelineBuilder;
@@ -97,7 +97,7 @@ record Input(String name, int partitions, String layout, List<List<Row>> files) 
         if (files.size() == 1) {
             pipeline.source(name, FileTail.of(file(directory, 0)).as(format));
         } else {
-            pipeline.source(name, DirectoryWatch.of(directory.resolve(name)).as(format));
+            pipeline.source(name, DataFiles.feed(directory.resolve(name)).movingTo(directory.resolve(name).resolve("done")).as(format));
         }
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.connect.file.DirectoryWatch;
+import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.topic.TopicSource;
@@ -83,7 +83,7 @@ class PipelineLoadIT extends LoadFixture {
                 Pipeline.builder("books")
                         .source(
                                 "raw",
-                                DirectoryWatch.of(inbox).withSettleMs(3_000).as(CsvLines.of("id")))
+                                DataFiles.feed(inbox).movingTo(inbox.resolve("done")).withSettleMs(3_000).as(CsvLines.of("id")))
                         .source("refunds", FileTail.of(refunds).as(CsvLines.of("id")))
                         .application("forward", forward)
                         .application("match", LoadFixture::match));
@@ -226,7 +226,7 @@ class PipelineLoadIT extends LoadFixture {
                         .source("prices", file)
                         .source(
                                 "raw",
-                                DirectoryWatch.of(inbox).withSettleMs(1_000).as(CsvLines.of("id")))
+                                DataFiles.feed(inbox).movingTo(inbox.resolve("done")).withSettleMs(1_000).as(CsvLines.of("id")))
                         .application(
                                 "forward",
                                 builder -> builder.withTypes(Event.class).stream("raw", old)
@@ -310,7 +310,7 @@ class PipelineLoadIT extends LoadFixture {
                 var pipeline = Pipeline.builder("books")
                         .source(
                                 "orders",
-                                DirectoryWatch.of(inbox).withSettleMs(settleMs).as(CsvLines.of("id")))
+                                DataFiles.feed(inbox).movingTo(inbox.resolve("done")).withSettleMs(settleMs).as(CsvLines.of("id")))
                         .source("refunds", FileTail.of(refunds).as(CsvLines.of("id")))
                         .application("match", topology)
                         .build(Embedded.on(log))) {

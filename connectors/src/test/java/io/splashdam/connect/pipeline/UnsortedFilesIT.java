@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.connect.file.DataFiles;
-import io.splashdam.connect.file.DirectoryWatch;
 import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.ConnectSettings;
@@ -401,7 +400,7 @@ class UnsortedFilesIT {
     }
 
     private static SourceConnector inbox(Path directory) throws IOException {
-        return DirectoryWatch.of(Files.createDirectories(directory.resolve("inbox")))
+        return DataFiles.feed(Files.createDirectories(directory.resolve("inbox"))).movingTo(directory.resolve("inbox/done"))
                 .withSettleMs(100)
                 .as(CsvLines.of("shop"));
     }

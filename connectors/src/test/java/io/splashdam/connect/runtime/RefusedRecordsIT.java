@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.connect.file.DirectoryWatch;
+import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.format.CsvLines;
+import io.splashdam.connect.format.WholeFiles;
 import io.splashdam.connect.topic.TopicSource;
 import io.splashdam.pipeline.ConnectRunner;
 import io.splashdam.pipeline.ConnectSettings;
@@ -86,12 +87,12 @@ class RefusedRecordsIT {
         Path inbox = Files.createDirectory(temp.resolve("inbox"));
         Files.writeString(inbox.resolve("a"), "x".repeat(3000));
         Files.writeString(inbox.resolve("b"), "small");
-        DirectoryWatch source = DirectoryWatch.of(inbox).withSettleMs(0);
+        DataFiles source = DataFiles.feed(inbox).movingTo(inbox.resolve("done")).as(new WholeFiles()).withSettleMs(0);
 
         runner.source("in", "rows", source, TOLERANT);
 
         assertThat(awaitRecords("in", 1)).isNullOrEmpty();
-        await().until(() -> Files.exists(source.bad().resolve("a")));
+        await().until(() -> Files.exists(inbox.resolve("done/a")));
     }
 
     @Test

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.connect.file.DirectoryWatch;
+import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.format.TextLines;
 import io.splashdam.connect.jdbc.Database;
@@ -77,7 +77,7 @@ class RenamedConnectorIT {
         sql("INSERT INTO items VALUES (1), (2)");
         SourceConnector source = switch (type) {
             case "file" -> FileTail.of(file);
-            case "directory" -> DirectoryWatch.of(temp).as(new TextLines(false)).withSettleMs(0);
+            case "directory" -> DataFiles.feed(temp).movingTo(temp.resolve("done")).as(new TextLines(false)).withSettleMs(0);
             case "jdbc" -> JdbcSource.of(DATABASE, "items", "n");
             default -> new TopicSource(() -> Embedded.on(splashdam), "origin");
         };

@@ -23,7 +23,7 @@ class SourceFingerprintsTest {
             type=files mode=feed path=./in/*.csv format=csv key=id once=true settle.ms=5 | files in/*.csv, format=csv, csv.separator=',', key=id
             type=files mode=mirror path=in format=parquet max.record.bytes=9 | files in, format=parquet
             type=file path=a.log format=json charset=latin1 rotation.wait.ms=5 | log a.log, format=json, charset=ISO-8859-1
-            type=directory directory=in delete=true | directory in, format=whole
+            type=files mode=feed path=in move.to=done format=whole | files in, format=whole
             type=jdbc url=jdbc:postgresql://db:5432/shop?password=x table=t key=a,b refresh.ms=1 | all rows of t in shop, key=a,b
             type=jdbc url=jdbc:sqlserver://db:1433;password=x table=t | all rows of t in
             type=jdbc url=jdbc:sqlite:/home/a/shop.db table=t incrementing=id batch.max.rows=5 | new rows of t in shop.db, incrementing=id

@@ -20,7 +20,7 @@ class SourceTypesTest {
     void aFollowedFileCannotBeOneRecord() {
         var settings = new ConnectorProperties("source.in.", Map.of("type", "file", "path", "in", "format", "whole"));
 
-        assertThatThrownBy(() -> SourceTypes.of(settings)).hasMessageContainingAll("format=whole", "type=directory");
+        assertThatThrownBy(() -> SourceTypes.of(settings)).hasMessageContainingAll("format=whole", "type=files");
     }
 
     /** See https://github.com/risingwavelabs/risingwave/issues/11156. */

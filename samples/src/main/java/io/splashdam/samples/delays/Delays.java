@@ -60,8 +60,8 @@ public final class Delays {
         return Pipeline.builder("delays")
                 .source(
                         "airlines",
-                        DataFiles.feed(files.resolve("airlines.csv")).as(CsvLines.of("carrier")))
-                .source("flights", DataFiles.feed(files.resolve("flights.csv")).as(CsvLines.of("carrier")))
+                        DataFiles.mirror(files.resolve("airlines.csv")).as(CsvLines.of("carrier")))
+                .source("flights", DataFiles.mirror(files.resolve("flights.csv")).as(CsvLines.of("carrier")))
                 .topic("flights", partitions)
                 .application("clean", Delays::clean)
                 .application("rank", Delays::rank)

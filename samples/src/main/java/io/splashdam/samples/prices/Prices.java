@@ -1,7 +1,8 @@
 package io.splashdam.samples.prices;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.connect.file.DirectoryWatch;
+import io.splashdam.connect.file.DataFiles;
+import io.splashdam.connect.format.WholeFiles;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.samples.Sample;
 import io.splashdam.streams.StreamsBuilder;
@@ -47,7 +48,7 @@ public final class Prices implements Sample {
             }
         }
         var prices = Pipeline.builder("prices")
-                .source("mails", DirectoryWatch.of(inbox).withSettleMs(0))
+                .source("mails", DataFiles.feed(inbox).movingTo(inbox.resolve("done")).as(new WholeFiles()))
                 .application("latest", topology());
         try (Splashdam splashdam = Splashdam.open(directory.resolve("data"));
                 Pipeline pipeline = prices.build(Embedded.on(splashdam))) {

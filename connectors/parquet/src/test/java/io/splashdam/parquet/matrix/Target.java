@@ -1,6 +1,6 @@
 package io.splashdam.parquet.matrix;
 
-import io.splashdam.connect.file.DirectoryWatch;
+import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.connect.file.FileSink.Format;
 import io.splashdam.connect.format.CsvLines;
@@ -56,7 +56,7 @@ enum Target {
                     .once();
         }
         FileFormat format = this == CSV ? CsvLines.of("id") : this == JSON ? new JsonLines("id") : ParquetRows.of("id");
-        return DirectoryWatch.of(directory.resolve(name(rows))).as(format).withSettleMs(0);
+        return DataFiles.feed(directory.resolve(name(rows))).movingTo(directory.resolve(name(rows)).resolve("done")).as(format).withSettleMs(0);
     }
 
     /** All seeds share the server of PostgreSQL, but each has its own directory. */

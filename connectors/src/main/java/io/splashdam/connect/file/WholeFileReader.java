@@ -1,0 +1,66 @@
+package io.splashdam.connect.file;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.splashdam.connect.file.FilePosition.Content;
+import io.splashdam.pipeline.RetriableFailure;
+import io.splashdam.pipeline.SourceOutput;
+import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.streams.engine.time.LineHeader;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.function.Supplier;
+
+/** Reads a data file as one record. */
+final class WholeFileReader implements DataFileReader {
+    private final DataFiles files;
+    private final DataFile file;
+    private final boolean isComplete;
+    private final Supplier<String> marks;
+    private FilePosition position;
+
+    /** @param isComplete false if the file may still grow. It is then not read */
+    WholeFileReader(DataFiles files, DataFile file, FilePosition from, boolean isComplete, Supplier<String> marks) {
+        this.files = files;
+        this.file = file;
+        this.position = from;
+        this.isComplete = isComplete;
+        this.marks = marks;
+    }
+
+    @Override
+    public Result read(SourceOutput output, long maxBytes) throws IOException {
+        if (!isComplete) {
+            return Result.UNFINISHED;
+        }
+        boolean fits = file.size() <= files.maxRecordBytes();
+        byte[] value = new byte[fits ? (int) file.size() : 0];
+        Content content;
+        try (TextFile stored = TextFile.openRaw(file.path())) {
+            stored.read(ByteBuffer.wrap(value), 0);
+            content = Content.stored(file, file.size());
+        } catch (RetriableFailure e) {
+            return Result.CHANGED;
+        }
+        if (file.hasChanged()) {
+            return Result.CHANGED;
+        }
+        if (fits) {
+            byte[] key = String.valueOf(file.path().getFileName()).getBytes(UTF_8);
+            output.offer(file.name(), SourceRecord.of(key, value).with(LineHeader.ofMark(marks.get())), file::name);
+        } else {
+            String reason = "has " + file.size() + " bytes, more than max.record.bytes=" + files.maxRecordBytes();
+            output.reject(file.name(), file.name(), value, reason);
+        }
+        position = position.advancedTo(content, 2, true);
+        return Result.END;
+    }
+
+    @Override
+    public FilePosition position() {
+        return position;
+    }
+
+    @Override
+    public void close() {}
+}
