@@ -45,7 +45,9 @@ abstract class DataFilesFixture {
 
     /** Returns the values of the topic. */
     List<String> topic() {
-        return out.records.stream().map(record -> new String(record.value(), UTF_8)).toList();
+        return out.records.stream()
+                .map(record -> new String(record.value(), UTF_8))
+                .toList();
     }
 
     /** Does what a recalculation does for a source that reads its files again. */
@@ -113,6 +115,7 @@ abstract class DataFilesFixture {
 
     void assertNoFindings(SourceConnector connector) throws IOException {
         InputReview review = review(connector);
-        assertThat(List.of(review.edits(), review.revisions(), review.obstacles())).allMatch(List::isEmpty);
+        assertThat(List.of(review.edits(), review.revisions(), review.obstacles()))
+                .allMatch(List::isEmpty);
     }
 }

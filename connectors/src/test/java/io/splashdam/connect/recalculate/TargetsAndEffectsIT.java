@@ -3,7 +3,6 @@ package io.splashdam.connect.recalculate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.splashdam.pipeline.RecalculateOptions;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.file.DataFiles;
@@ -15,6 +14,7 @@ import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.PipelineSummary;
+import io.splashdam.pipeline.RecalculateOptions;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.log.LogClient;
@@ -160,7 +160,9 @@ class TargetsAndEffectsIT {
         run(writing.apply("changes"));
 
         assertThat(run(writing.apply("history")).application("log").written()).isEqualTo(2);
-        assertThatThrownBy(() -> change(writing.apply("history"), pipeline -> pipeline.recalculate(new RecalculateOptions().reread("prices"))))
+        assertThatThrownBy(() -> change(
+                        writing.apply("history"),
+                        pipeline -> pipeline.recalculate(new RecalculateOptions().reread("prices"))))
                 .hasMessageContaining("earlier version");
     }
 

@@ -3,7 +3,6 @@ package io.splashdam.pipeline.provenance;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.util.Optional;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LogClient;
@@ -15,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -28,12 +28,15 @@ import org.jspecify.annotations.Nullable;
  *   key: rewrite/TOPIC/TOPIC_ID                        value: where the history of a rewritten topic begins
  *   key: unmatched/TOPIC                               value: the end offsets of a table when an event may have lacked a row
  *   key: skip/PART/TOPIC_ID/RECORD                     value: the time at which a user has allowed to skip the record
+ *   key: input/topics                                  value: the input topics that the pipeline has created, with their settings
+ *   key: log/ID                                        value: the time at which an instance has proposed this id of the log
  *   key: note/NAME                                     value: a record of the package recalculate, as JSON
  * </pre>
  */
 public record ProvenanceLog(LogClient logClient, String pipelineId) {
     private static final String REPLACE = "replace/";
     private static final String SKIP = "skip/";
+    private static final String LOG = "log/";
     private static final String NOTE = "note/";
     private static final ObjectMapper JSON =
             new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
@@ -65,6 +68,31 @@ public record ProvenanceLog(LogClient logClient, String pipelineId) {
     private Map<String, String> values() {
         // A request for the topic itself would fail if the pipeline has no permission for this name.
         return logClient.topics().contains(topic()) ? CompactedTopic.read(logClient, topic()) : Map.of();
+    }
+
+    /** Returns the random id of the pipeline's log, unless it has none yet. */
+    public Optional<String> logId() {
+        return firstLogId(values());
+    }
+
+    /**
+     * Returns the id of the log, and creates it if necessary. Instances that start at once each propose an id, and the first
+     * one in the topic counts. Compaction keeps that order, because each proposal has its own key.
+     */
+    public String createLogId() {
+        return logId().orElseGet(() -> {
+            Instant now = Instant.now();
+            CompactedTopic.write(
+                    logClient, pipelineId, topic(), Map.of(LOG + UUID.randomUUID(), now), now.toEpochMilli());
+            return firstLogId(CompactedTopic.read(logClient, topic())).orElseThrow();
+        });
+    }
+
+    private static Optional<String> firstLogId(Map<String, String> values) {
+        return values.keySet().stream()
+                .filter(key -> key.startsWith(LOG))
+                .map(key -> key.substring(LOG.length()))
+                .findFirst();
     }
 
     /** Returns the value of a key that contains a slash, and so describes no part. */

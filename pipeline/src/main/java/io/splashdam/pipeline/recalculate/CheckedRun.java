@@ -1,14 +1,11 @@
 package io.splashdam.pipeline.recalculate;
 
-import io.splashdam.pipeline.PipelineSummary.Unsent;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.Function;
 import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelinePlan;
+import io.splashdam.pipeline.PipelinePlan.Storage;
 import io.splashdam.pipeline.PipelineSummary;
+import io.splashdam.pipeline.PipelineSummary.Unsent;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.Recalculation.Obstacle;
 import io.splashdam.pipeline.definition.RecalculationKeys;
@@ -24,7 +21,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -94,28 +94,31 @@ public final class CheckedRun implements AutoCloseable {
 
     /** Returns what a run to the end would do, and what a recalculation would do. Changes nothing. */
     public PipelinePlan plan() {
+        return run.complete(reviewedPlan());
+    }
+
+    private PipelinePlan reviewedPlan() {
         return reviewing(reviewer -> {
             Review review = reviewer.reviewWithConflicts();
             Recalculation onChange = review.editedFeeds().isEmpty()
-                    ? reviewer.planOnChange(review, keys.isOnChange(), allowed)
-                            .describe(allowed)
+                    ? reviewer.planOnChange(review, keys.isOnChange(), allowed).describe(allowed)
                     : Recalculation.NONE;
             boolean isAutomatic = !onChange.steps().isEmpty();
             Recalculation possible = isAutomatic
                     ? onChange
-                    : RecalculationPlan.ofCommand(review, new Choices(allowed, Set.of(), Set.of(), false))
+                    : RecalculationPlan.ofCommand(review, new Choices(allowed, Set.of(), Set.of(), Set.of(), false))
                             .describe(allowed);
             var shown = new Recalculation(review.differences(any -> true), possible.steps(), possible.obstacles());
             if (isAutomatic) {
                 // The present state is about to be deleted, so it says nothing about the start.
                 PipelineException refusal =
                         onChange.obstacles().isEmpty() ? null : Refusals.impossible(onChange, Set.of());
-                return new PipelinePlan(List.of(), List.of(), shown, refusal == null, refusal);
+                return new PipelinePlan(List.of(), List.of(), shown, refusal == null, Storage.NONE, refusal);
             }
             PipelinePlan start = run.plan();
             RuntimeException refusal =
                     start.refusal() == null && isBlocked(review) ? Refusals.blocked(review, false) : start.refusal();
-            return new PipelinePlan(start.applications(), start.states(), shown, false, refusal);
+            return new PipelinePlan(start.applications(), start.states(), shown, false, Storage.NONE, refusal);
         });
     }
 
@@ -139,18 +142,19 @@ public final class CheckedRun implements AutoCloseable {
                 review -> options.isRecorded(review.provenanceLog)
                         ? RecalculationPlan.ofRun(review, Cause::isEdit)
                         : RecalculationPlan.ofCommand(review, choices),
-                isRestart ? new Choices(choices.allowed(), Set.of(), Set.of(), false) : choices);
+                isRestart ? new Choices(choices.allowed(), Set.of(), Set.of(), Set.of(), false) : choices);
         options.record(provenanceLog());
         hasServiceOptions = true;
     }
 
     private Recalculation recalculate(Function<Review, RecalculationPlan> planner, Choices choices) {
+        TakeOver takeOver = reviewing(reviewer -> new TakeOver(run, choices.takenOver()));
         Set<String> all = choices.allowed();
         Recalculation result = reviewing(reviewer -> {
             reviewer.adoptRenamedSources();
             Resending resending = Resending.of(choices.resent(), reviewer::review);
             // Nothing is lost for a recipient that gets all results again.
-            Recalculation done = reviewer.recalculate(planner, choices.allowing(resending.names()).allowed());
+            Recalculation done = reviewer.recalculate(planner.compose(takeOver::addConflicts), choices.allowing(resending.names()).allowed());
             if (done.obstacles().isEmpty()) {
                 resending.execute(reviewer::review);
             }
@@ -159,6 +163,7 @@ public final class CheckedRun implements AutoCloseable {
         if (!result.obstacles().isEmpty()) {
             throw Refusals.impossible(result, choices.reread());
         }
+        takeOver.finish();
         isAsked = true;
         allowed = all;
         recalculation = result;
@@ -228,7 +233,10 @@ public final class CheckedRun implements AutoCloseable {
 
             @Override
             public void beforeLoad() throws InterruptedException {
-                if (!isEnding && (replay.isPresent() || !replacements.isEmpty() || !recalculation.steps().isEmpty())) {
+                if (!isEnding
+                        && (replay.isPresent()
+                                || !replacements.isEmpty()
+                                || !recalculation.steps().isEmpty())) {
                     // Clients cannot wait for the end of a replay.
                     run.instance().connectors().unwrap(ConnectorHold.class).releaseReceivers();
                 }
@@ -358,8 +366,7 @@ public final class CheckedRun implements AutoCloseable {
             if (!keys.isOnChange() && !isAsked && !hasPassedBoundary) {
                 return false;
             }
-            Recalculation next = reviewer.planOnChange(review, true, allowed)
-                    .describe(allowed);
+            Recalculation next = reviewer.planOnChange(review, true, allowed).describe(allowed);
             obstaclesAtEnd = RecalculationPlan.ofRun(review, Reviewer.ON_CHANGE)
                     .describe(allowed)
                     .obstacles();

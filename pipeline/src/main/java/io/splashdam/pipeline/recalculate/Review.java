@@ -242,6 +242,10 @@ final class Review {
         }
     }
 
+    void addConflict(Part part, String text) {
+        addFound(part, Cause.CONFLICT, text);
+    }
+
     /** Describes an existing topic that is declared with another number of partitions. */
     Optional<String> wrongPartitions(String name) {
         int count = cluster.logClient().partitionCount(name);

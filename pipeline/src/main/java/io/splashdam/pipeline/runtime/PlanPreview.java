@@ -4,6 +4,7 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.PipelinePlan;
 import io.splashdam.pipeline.PipelinePlan.State;
+import io.splashdam.pipeline.PipelinePlan.Storage;
 import io.splashdam.pipeline.PipelinePlan.Tasks;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.definition.PipelineParts;
@@ -31,9 +32,9 @@ final class PlanPreview {
         try {
             throwConflicts(parts, previews, Remedy.RECALCULATE);
             previews.forEach(StartPreview::verify);
-            return new PipelinePlan(tasks, states, Recalculation.NONE, false, null);
+            return new PipelinePlan(tasks, states, Recalculation.NONE, false, Storage.NONE, null);
         } catch (StreamsException e) {
-            return new PipelinePlan(tasks, states, Recalculation.NONE, false, PipelineRun.failure(e));
+            return new PipelinePlan(tasks, states, Recalculation.NONE, false, Storage.NONE, PipelineRun.failure(e));
         }
     }
 
@@ -55,8 +56,7 @@ final class PlanPreview {
     /** Explains the conflicts of all applications, if there are any, with the keys that the pipeline's file needs. */
     static void throwConflicts(PipelineParts parts, List<StartPreview> previews, Remedy remedy) {
         List<StatePlan> plans = previews.stream().map(StartPreview::state).toList();
-        String recalculate =
-                "To get the results of a fresh run with the new topology, use " + remedy + ".\n";
+        String recalculate = "To get the results of a fresh run with the new topology, use " + remedy + ".\n";
         String conflicts = IntStream.range(0, plans.size())
                 .filter(index -> !plans.get(index).conflicts().isEmpty())
                 .mapToObj(index -> plans.get(index)
