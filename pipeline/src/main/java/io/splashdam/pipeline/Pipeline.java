@@ -96,7 +96,7 @@ public final class Pipeline implements AutoCloseable {
     }
 
     /**
-     * Returns what a start would do, why the results differ from those of a fresh run, and what {@link #recalculate()} would do.
+     * Returns what a start would do, what has changed, and what {@link #recalculate()} would do.
      * Changes nothing.
      *
      * @throws PipelineException if there is no plan, for example because an input topic is missing
@@ -238,8 +238,8 @@ public final class Pipeline implements AutoCloseable {
     }
 
     /**
-     * Discards the results that differ from those of a fresh run on the present code and files, with everything that depends on
-     * them. The next run calculates them again, and then replaces the pipeline's own tables and files. Unchanged earlier parts
+     * Discards the results that the present code and the log no longer give, with everything that depends on
+     * them. The next run replays the log, and then replaces the pipeline's own tables and files. Unchanged earlier parts
      * keep their results. Call it before the start or after {@link #close}. It can be repeated after a failure.
      *
      * @return the parts that start again; none if no difference has been noticed
@@ -257,8 +257,8 @@ public final class Pipeline implements AutoCloseable {
     }
 
     /**
-     * Keeps the results although they differ from those of a fresh run. Later runs no longer report that, and an edited file
-     * continues at its present end. Call it before the start or after {@link #close}.
+     * Keeps the results although a recalculation would change them. Later runs no longer report that, and the corrected lines
+     * of a file are ignored. Call it before the start or after {@link #close}.
      *
      * @return the differences that have been accepted
      * @throws PipelineException if the source of an edited file is running, or a recalculation has not finished

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param applications the stages and tasks of each application
  * @param states what happens to each store, and to each repartition topic that exists
- * @param recalculation why the results differ from those of a fresh run, and what a recalculation would do
+ * @param recalculation what has changed, and what a recalculation would do
  * @param isRecalculatedAtStart true if the next run to the end recalculates by itself
  * @param storage the input that the pipeline keeps
  * @param refusal what a start would throw, or null if it would succeed

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param waiting has an element for each operator in which results wait for event time. While the pipeline runs, it can
  *     be some seconds old
  * @param recalculation what this run has recalculated. The counts are those since then
- * @param differences why the results differ from those of a fresh run, as far as that was known at the start or the end
+ * @param differences the changes that apply from this run on, and the differences that need an answer
  * @param unsent the sinks and share groups that have skipped the results of old input
  */
 public record PipelineSummary(

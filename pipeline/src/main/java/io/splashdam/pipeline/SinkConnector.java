@@ -25,7 +25,7 @@ public interface SinkConnector {
 
     /**
      * Returns the settings that determine the content of the target, such as its name and its key. If the text changes, the
-     * target no longer equals that of a fresh run. It must not contain credentials, timeouts or sizes of batches.
+     * sink counts as changed. It must not contain credentials, timeouts or sizes of batches.
      */
     default String fingerprint() {
         return system();

@@ -46,8 +46,8 @@ public interface SourceConnector {
     }
 
     /**
-     * Returns the settings that determine the records, such as a path and a format. If the text changes, the results no
-     * longer equal those of a fresh run. It must not contain credentials, timeouts or sizes of batches.
+     * Returns the settings that determine the records, such as a path and a format. If the text changes, the source
+     * counts as changed. It must not contain credentials, timeouts or sizes of batches.
      */
     default String fingerprint() {
         return system();

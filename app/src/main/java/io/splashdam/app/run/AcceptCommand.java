@@ -13,8 +13,8 @@ import picocli.CommandLine.Mixin;
         sortOptions = false,
         customSynopsis = "splashdam accept FILE (--embedded DIR | --bootstrap HOST:PORT) [OPTIONS]",
         description = {
-            "Keep the results of a pipeline although they differ from those of a fresh run.",
-            "Later runs no longer report that, and an edited file continues at its present end.",
+            "Keep the results of a pipeline although a recalculation would change them.",
+            "Later runs no longer report that, and the corrected lines of a file are ignored.",
             ""
         },
         footerHeading = "%nExamples:%n",

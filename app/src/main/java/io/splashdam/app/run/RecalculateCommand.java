@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
         sortOptions = false,
         customSynopsis = "splashdam recalculate FILE (--embedded DIR | --bootstrap HOST:PORT) [OPTIONS]",
         description = {
-            "Give a stopped pipeline the results of a fresh run on the present code and files.",
+            "Replay the log of a stopped pipeline with its present code.",
             "Calculates the changed parts and all behind them again, processes all input, and then replaces the pipeline's own"
                     + " tables and files. `splashdam run FILE --plan` shows the steps. Fails with 5 if something would be lost"
                     + " or repeated.",

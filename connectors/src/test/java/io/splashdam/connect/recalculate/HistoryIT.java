@@ -1,5 +1,6 @@
 package io.splashdam.connect.recalculate;
 
+import io.splashdam.streams.embedded.TopicReader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -252,6 +253,49 @@ class HistoryIT extends ShopFixture {
             run(program(SHOP));
             expectFresh(SHOP);
         }
+    }
+
+    @Test
+    void sinksAndDeadLettersOfARewrittenTopicAreComplete() throws Exception {
+        execute("CREATE TABLE theirs (id PRIMARY KEY, cents)");
+        var orders = DataFiles.mirror(input.directory.resolve("orders")).as(CsvLines.of("shop"));
+        PipelineBuilder copying = Pipeline.builder("copy")
+                .source("orders", orders)
+                .set("source.orders.errors.tolerance", "all")
+                .set("source.orders.errors.dead.letter.queue.topic.name", "bad")
+                .sink("own", "orders", JdbcSink.into(database(), "own", List.of("id", "cents")).creatingTable())
+                .sink("theirs", "orders", JdbcSink.into(database(), "theirs", List.of("id", "cents")).replacing("id"));
+        exportDays(0, 1);
+        input.add("export", "s1", 2, "too,many");
+        run(copying);
+        produce(1);
+        run(copying);
+
+        input.correct("export", 1, 999);
+        run(copying);
+
+        assertThat(input.rows("own", "cents")).containsExactly("100", "7", "999");
+        assertThat(input.rows("theirs", "cents")).containsExactly("100", "7", "999");
+        List<String> letters = new ArrayList<>();
+        TopicReader.forEach(splashdam, "bad", Serdes.String(), Serdes.String(), (key, line) -> letters.add(line));
+        assertThat(letters).singleElement().asString().contains("too,many");
+    }
+
+    @Test
+    void correctedOrderLeavesTheRowsOfAllOthersAlone() throws Exception {
+        var orders = DataFiles.mirror(input.directory.resolve("orders")).as(CsvLines.of("shop"));
+        var shops = DataFiles.feed(input.directory.resolve("shops.csv")).as(CsvLines.of("id"));
+        exportDays(0, 1);
+        run(SHOP.pipeline(input.directory, shops, orders));
+        input.cities.put("s1", "Bodo");
+        input.writeShops();
+        exportDays(1, 2);
+        run(SHOP.pipeline(input.directory, shops, orders));
+
+        input.correct("export", 3, 999);
+        run(SHOP.pipeline(input.directory, shops, orders));
+
+        assertThat(revenue()).containsExactly("Bergen,200", "Bergen,999", "Bodo,101", "Oslo,100");
     }
 
     @Test

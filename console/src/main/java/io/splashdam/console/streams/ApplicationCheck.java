@@ -108,7 +108,7 @@ public record ApplicationCheck(History history) implements Check {
                 : Optional.of(Finding.slow(
                         Subject.ofApplication(application.id()),
                         "results.differ",
-                        "The results differ from those of a fresh run: " + String.join(" ", sentences)));
+                        "A recalculation would give other results: " + String.join(" ", sentences)));
     }
 
     private static Optional<Finding> deletedInput(ApplicationState application) {

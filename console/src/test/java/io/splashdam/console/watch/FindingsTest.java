@@ -59,7 +59,7 @@ class FindingsTest {
             assertThat(finding.kind()).isEqualTo("results.differ");
             assertThat(finding.text())
                     .isEqualTo(
-                            "The results differ from those of a fresh run: The code has changed. A file was edited.");
+                            "A recalculation would give other results: The code has changed. A file was edited.");
         });
 
         shop.differences = List.of();

@@ -241,7 +241,7 @@ public final class ProgramCommands {
             name = "recalculate",
             sortOptions = false,
             description = {
-                "Get the results of a fresh run on the present code and files.",
+                "Replay the log with the present code.",
                 "Calculates the changed parts and all behind them again, processes all input, and then replaces the pipeline's"
                         + " own tables and files. `plan` shows the steps. Fails with 5 if something would be lost or repeated.",
                 ""
@@ -278,8 +278,8 @@ public final class ProgramCommands {
             name = "accept",
             sortOptions = false,
             description = {
-                "Keep the results although they differ from those of a fresh run.",
-                "Later runs no longer report that, and an edited file continues at its present end.",
+                "Keep the results although a recalculation would change them.",
+                "Later runs no longer report that, and the corrected lines of a file are ignored.",
                 ""
             },
             footerHeading = "%nExamples:%n",

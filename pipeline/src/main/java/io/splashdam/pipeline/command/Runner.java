@@ -52,7 +52,7 @@ public final class Runner {
         }
     }
 
-    /** Keeps the results although they differ from those of a fresh run, and prints what has been accepted. */
+    /** Keeps the results although a recalculation would change them, and prints what has been accepted. */
     public void accept(Terminal terminal, boolean isJson) {
         try (var log = OpenedLog.of(definition.settings(), true);
                 var run = new CheckedRun(() -> new PipelineRun(definition, log.connection(), Launcher.NONE))) {
@@ -80,7 +80,7 @@ public final class Runner {
         return run(goal, report, any -> {});
     }
 
-    /** Discards the results that differ from those of a fresh run, and then runs like {@link #run(Goal, RunReport)}. */
+    /** Discards the results that a replay would change, and then runs like {@link #run(Goal, RunReport)}. */
     public boolean recalculate(RecalculateFlags flags, Goal goal, RunReport report) {
         Choices choices = flags.choices();
         return run(goal, report, run -> {

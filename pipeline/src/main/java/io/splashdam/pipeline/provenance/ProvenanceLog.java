@@ -30,14 +30,13 @@ import org.jspecify.annotations.Nullable;
  *   key: skip/PART/TOPIC_ID/RECORD                     value: the time at which a user has allowed to skip the record
  *   key: input/topics                                  value: the input topics that the pipeline has created, with their settings
  *   key: log/ID                                        value: the time at which an instance has proposed this id of the log
- *   key: note/NAME                                     value: a record of the package recalculate, as JSON
+ *   key: replay/NAME                                   value: what a replay has to know, such as the boundary of effects
  * </pre>
  */
 public record ProvenanceLog(LogClient logClient, String pipelineId) {
     private static final String REPLACE = "replace/";
     private static final String SKIP = "skip/";
     private static final String LOG = "log/";
-    private static final String NOTE = "note/";
     private static final ObjectMapper JSON =
             new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
@@ -100,9 +99,16 @@ public record ProvenanceLog(LogClient logClient, String pipelineId) {
         return Optional.ofNullable(values().get(key)).map(json -> parse(json, type));
     }
 
-    /** Sets the value of a key. Null deletes it. */
-    public void put(String key, @Nullable Object value) {
-        String json = value == null ? "" : JSON.valueToTree(value).toString();
+    /** Deletes a key, if it exists. */
+    public void delete(String key) {
+        if (values().containsKey(key)) {
+            CompactedTopic.write(logClient, pipelineId, topic(), Map.of(key, ""), System.currentTimeMillis());
+        }
+    }
+
+    /** Sets such a value. */
+    public void put(String key, Object value) {
+        String json = JSON.valueToTree(value).toString();
         CompactedTopic.write(logClient, pipelineId, topic(), Map.of(key, json), System.currentTimeMillis());
     }
 
@@ -121,22 +127,6 @@ public record ProvenanceLog(LogClient logClient, String pipelineId) {
     /** Returns true after {@link #allowSkip}. */
     public boolean allowsSkip(String partAndRecord) {
         return values().containsKey(SKIP + partAndRecord);
-    }
-
-    /** Returns what {@link #writeNote} has stored. */
-    public <T> Optional<T> note(String name, Class<T> type) {
-        return Optional.ofNullable(values().get(NOTE + name)).map(json -> parse(json, type));
-    }
-
-    public void writeNote(String name, Record note) {
-        Map<String, String> value = Map.of(NOTE + name, JSON.valueToTree(note).toString());
-        CompactedTopic.write(logClient, pipelineId, topic(), value, System.currentTimeMillis());
-    }
-
-    public void deleteNote(String name) {
-        if (values().containsKey(NOTE + name)) {
-            CompactedTopic.write(logClient, pipelineId, topic(), Map.of(NOTE + name, ""), System.currentTimeMillis());
-        }
     }
 
     private <T> T parse(String json, Class<T> type) {

@@ -31,19 +31,19 @@ record Boundary(
         Map<String, Set<String>> shareGroups,
         Set<String> resent,
         boolean closesWindows) {
-    private static final String NOTE = "boundary";
+    private static final String KEY = "replay/boundary";
 
     /** Returns the boundary that the applications have yet to reach. */
     static Optional<Boundary> read(ProvenanceLog log) {
-        return log.note(NOTE, Boundary.class);
+        return log.value(KEY, Boundary.class);
     }
 
     static void delete(ProvenanceLog log) {
-        log.deleteNote(NOTE);
+        log.delete(KEY);
     }
 
     void write(ProvenanceLog log) {
-        log.writeNote(NOTE, this);
+        log.put(KEY, this);
     }
 
     /** Returns the offset of each partition of an input topic, or nothing if no boundary lies in it. */

@@ -32,12 +32,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a pipeline so that it ends with the results of a fresh run, or says why not. Used by the thread that waits for the
+ * Runs a pipeline so that its results follow from its code and its log, or says why not. Used by the thread that waits for the
  * pipeline. Any thread may read its summary and close it.
  *
  * <pre>
  *   review ─► recalculate, or refuse ─► record ─► PipelineRun ─► review ─► the sinks replace their targets
- *                  ▲──────────────── at most once, for what only the run has found ──┘
+ *                  ▲──────────────── at most once, for records that were late ────────┘
  * </pre>
  */
 public final class CheckedRun implements AutoCloseable {
@@ -48,18 +48,9 @@ public final class CheckedRun implements AutoCloseable {
     private final Fingerprints fingerprints;
     private final List<TargetReplacement> replacements = new ArrayList<>();
     private volatile PipelineRun run;
-    private final Map<String, Unsent> unsent = new ConcurrentSkipListMap<>();
-    private volatile Recalculation recalculation = Recalculation.NONE;
-    private volatile List<Difference> differences = List.of();
-
-    /** The changes of code and settings that apply from this run on. */
-    private volatile List<Difference> newChanges = List.of();
-
-    /** What the summary says if a source copies rows, by the name of the source. */
-    private volatile Map<String, Difference> updatedLookups = Map.of();
+    private final RunFindings findings = new RunFindings();
 
     private @Nullable UnmatchedEvents unmatched;
-    private volatile List<String> storedLosses = List.of();
     private volatile @Nullable LossRecorder losses;
     private boolean isClosed;
     private boolean isSecondRun;
@@ -94,39 +85,10 @@ public final class CheckedRun implements AutoCloseable {
 
     /** Returns what a run to the end would do, and what a recalculation would do. Changes nothing. */
     public PipelinePlan plan() {
-        return run.complete(reviewedPlan());
+        return run.complete(reviewing(reviewer -> reviewer.plan(keys.isOnChange(), allowed)));
     }
 
-    private PipelinePlan reviewedPlan() {
-        return reviewing(reviewer -> {
-            Review review = reviewer.reviewWithConflicts();
-            Recalculation onChange = review.editedFeeds().isEmpty()
-                    ? reviewer.planOnChange(review, keys.isOnChange(), allowed).describe(allowed)
-                    : Recalculation.NONE;
-            boolean isAutomatic = !onChange.steps().isEmpty();
-            Recalculation possible = isAutomatic
-                    ? onChange
-                    : RecalculationPlan.ofCommand(review, new Choices(allowed, Set.of(), Set.of(), Set.of(), false))
-                            .describe(allowed);
-            var shown = new Recalculation(review.differences(any -> true), possible.steps(), possible.obstacles());
-            if (isAutomatic) {
-                // The present state is about to be deleted, so it says nothing about the start.
-                PipelineException refusal =
-                        onChange.obstacles().isEmpty() ? null : Refusals.impossible(onChange, Set.of());
-                return new PipelinePlan(List.of(), List.of(), shown, refusal == null, Storage.NONE, refusal);
-            }
-            PipelinePlan start = run.plan();
-            RuntimeException refusal =
-                    start.refusal() == null && isBlocked(review) ? Refusals.blocked(review, false) : start.refusal();
-            return new PipelinePlan(start.applications(), start.states(), shown, false, Storage.NONE, refusal);
-        });
-    }
-
-    private static boolean isBlocked(Review review) {
-        return review.has(cause -> cause.kind() == Difference.Kind.BLOCKED);
-    }
-
-    /** Discards the results that differ from those of a fresh run, or throws a {@link PipelineException} with the obstacles. */
+    /** Discards the results that a replay would change, or throws a {@link PipelineException} with the obstacles. */
     public Recalculation recalculate(Choices given) {
         Choices choices = given.allowing(keys.allowed());
         return recalculate(review -> RecalculationPlan.ofCommand(review, choices), choices);
@@ -142,7 +104,7 @@ public final class CheckedRun implements AutoCloseable {
                 review -> options.isRecorded(review.provenanceLog)
                         ? RecalculationPlan.ofRun(review, Cause::isEdit)
                         : RecalculationPlan.ofCommand(review, choices),
-                isRestart ? new Choices(choices.allowed(), Set.of(), Set.of(), Set.of(), false) : choices);
+                isRestart ? Choices.onlyAllowing(choices.allowed()) : choices);
         options.record(provenanceLog());
         hasServiceOptions = true;
     }
@@ -166,14 +128,14 @@ public final class CheckedRun implements AutoCloseable {
         takeOver.finish();
         isAsked = true;
         allowed = all;
-        recalculation = result;
+        findings.add(result);
         return result;
     }
 
     /** Keeps the results, and returns the differences that are no longer reported. */
     public List<Difference> accept() {
         return reviewing(reviewer -> {
-            addUnsent(NewSinks.position(reviewer.review()));
+            findings.add(NewSinks.position(reviewer.review()));
             List<Difference> accepted = new ArrayList<>(Acceptance.execute(reviewer.review()));
             accepted.removeAll(reviewer.newReview().differences(any -> true));
             return accepted;
@@ -200,15 +162,10 @@ public final class CheckedRun implements AutoCloseable {
             public void beforeChecks() throws InterruptedException {
                 try (Reviewer reviewer = new Reviewer(run, fingerprints)) {
                     adopt(reviewer);
-                    boolean recalculates = isEnding
-                            && (keys.isOnChange()
-                                    || isSecondRun
-                                    || !RecalculationPlan.ofRun(reviewer.review(), cause -> false)
-                                            .parts()
-                                            .isEmpty());
+                    boolean recalculates = isEnding && (keys.isOnChange() || isSecondRun || reviewer.hasWorkForEachRun());
                     boolean hasWarned = recalculates && !recalculateOnChange(reviewer);
                     Review review = reviewer.review();
-                    if (isBlocked(review)) {
+                    if (review.isBlocked()) {
                         throw Refusals.blocked(review, !isEnding);
                     }
                     changes = review.changedEntries();
@@ -236,13 +193,13 @@ public final class CheckedRun implements AutoCloseable {
                 if (!isEnding
                         && (replay.isPresent()
                                 || !replacements.isEmpty()
-                                || !recalculation.steps().isEmpty())) {
+                                || findings.hasRecalculated())) {
                     // Clients cannot wait for the end of a replay.
                     run.instance().connectors().unwrap(ConnectorHold.class).releaseReceivers();
                 }
                 if (replay.isPresent()) {
                     hasPassedBoundary = true;
-                    addUnsent(replay.get().run(isEnding));
+                    findings.add(replay.get().run(isEnding));
                 }
             }
         });
@@ -251,14 +208,7 @@ public final class CheckedRun implements AutoCloseable {
     /** Gives renamed sources and new sinks their offsets. This precedes any step that stores the entries of the parts. */
     private void adopt(Reviewer reviewer) {
         reviewer.adoptRenamedSources();
-        addUnsent(NewSinks.position(reviewer.review()));
-    }
-
-    private void addUnsent(List<Unsent> skipped) {
-        skipped.stream().filter(each -> each.records() > 0).forEach(each -> {
-            log.info("{}", each);
-            unsent.put(each.name(), each);
-        });
+        findings.add(NewSinks.position(reviewer.review()));
     }
 
     /** Records behind a boundary can be late, although a fresh run would count them. Its sources have yet to read them. */
@@ -273,7 +223,7 @@ public final class CheckedRun implements AutoCloseable {
         Recalculation result = reviewer.recalculate(
                 review -> reviewer.planOnChange(review, keys.isOnChange() || isSecondRun, allowed), allowed);
         if (result.obstacles().isEmpty()) {
-            recalculation = recalculation.followedBy(result);
+            findings.add(result);
             return true;
         }
         boolean canContinue = result.differences().stream().allMatch(each -> each.kind() == Difference.Kind.INCOMPLETE);
@@ -301,13 +251,7 @@ public final class CheckedRun implements AutoCloseable {
         }
         var recorder = new LossRecorder(review, run.instance(), isFreshRun);
         losses = recorder;
-        show(review);
-        newChanges = review.newChanges().stream()
-                .filter(each -> each.kind() == Difference.Kind.CHANGED)
-                .map(each -> new Difference(
-                        each.part(), each.kind(), each.reason() + ", and apply from this run on", each.affected()))
-                .toList();
-        updatedLookups = review.updatedLookups();
+        findings.onStart(review);
         List<Difference> notable =
                 review.differences(cause -> cause.kind() != Difference.Kind.CHANGED && cause != Cause.KEPT);
         recorder.applications()
@@ -317,15 +261,6 @@ public final class CheckedRun implements AutoCloseable {
                                         || each.affected().contains(part.name()))
                                 .map(Difference::toString)
                                 .toList()));
-    }
-
-    private void show(Review review) {
-        differences = review.differences(cause -> cause.kind() != Difference.Kind.CHANGED);
-        storedLosses = review.parts.stream()
-                .flatMap(part -> review.reasons(part).stream())
-                .map(Reason::loss)
-                .filter(loss -> !loss.isEmpty())
-                .toList();
     }
 
     /** Processes all existing data, and throws a {@link PipelineException} if this or an earlier run has had losses. */
@@ -368,7 +303,7 @@ public final class CheckedRun implements AutoCloseable {
         Objects.requireNonNull(unmatched).afterRun(run.summary().steps());
         return reviewing(reviewer -> {
             Review review = reviewer.review();
-            show(review);
+            findings.update(review);
             if (!keys.isOnChange() && !isAsked && !hasPassedBoundary) {
                 return false;
             }
@@ -397,27 +332,7 @@ public final class CheckedRun implements AutoCloseable {
 
     /** Returns what the pipeline has done so far, also after it has been closed. */
     public PipelineSummary summary() {
-        PipelineSummary own = run.summary();
-        List<String> allLosses = own.losses().isEmpty()
-                ? storedLosses.stream()
-                        .map(loss -> "In an earlier run, " + loss)
-                        .toList()
-                : own.losses();
-        List<Difference> shown = new ArrayList<>(newChanges);
-        own.connectors().stream()
-                .filter(each -> each.records() > 0)
-                .flatMap(each -> Stream.ofNullable(updatedLookups.get(each.name())))
-                .forEach(shown::add);
-        shown.addAll(differences);
-        return new PipelineSummary(
-                own.applications(),
-                own.connectors(),
-                allLosses,
-                own.waiting(),
-                recalculation,
-                List.copyOf(shown),
-                List.copyOf(unsent.values()),
-                own.steps());
+        return findings.addTo(run.summary());
     }
 
     private ProvenanceLog provenanceLog() {

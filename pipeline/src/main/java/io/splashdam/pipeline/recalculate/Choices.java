@@ -21,6 +21,11 @@ public record Choices(Set<String> allowed, Set<String> reread, Set<String> resen
         takenOver = Set.copyOf(takenOver);
     }
 
+    /** Returns the choices of a user who asks for nothing but the usual recalculation. */
+    static Choices onlyAllowing(Set<String> names) {
+        return new Choices(names, Set.of(), Set.of(), Set.of(), false);
+    }
+
     /** Returns a copy that accepts further obstacles. */
     Choices allowing(Set<String> names) {
         Set<String> all = new TreeSet<>(allowed);

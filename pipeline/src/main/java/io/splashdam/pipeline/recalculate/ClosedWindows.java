@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
  * @param offsets the greatest committed offset of the applications, by {@code TOPIC-PARTITION}
  */
 record ClosedWindows(Map<String, Long> offsets) {
-    private static final String NOTE = "closed-windows";
+    private static final String KEY = "replay/closed-windows";
 
     static void record(PipelineParts parts, LogClient log) {
         if (parts.applications().stream().anyMatch(PipelineApplication::canLeaveWindowsOpen)) {
@@ -24,14 +24,14 @@ record ClosedWindows(Map<String, Long> offsets) {
             parts.applications()
                     .forEach(each -> log.latestCommittedOffsets(each.config().applicationId())
                             .forEach((partition, offset) -> offsets.merge(partition.toString(), offset, Math::max)));
-            new ProvenanceLog(log, parts.id()).writeNote(NOTE, new ClosedWindows(offsets));
+            new ProvenanceLog(log, parts.id()).put(KEY, new ClosedWindows(offsets));
         }
     }
 
     /** Returns true if no record has been processed since the windows were closed. */
     static boolean areClosedAt(Map<String, List<Long>> processed, Review review) {
         return review.provenanceLog
-                .note(NOTE, ClosedWindows.class)
+                .value(KEY, ClosedWindows.class)
                 .filter(closed ->
                         processed.entrySet().stream().allMatch(each -> closed.isAt(each.getKey(), each.getValue())))
                 .isPresent();

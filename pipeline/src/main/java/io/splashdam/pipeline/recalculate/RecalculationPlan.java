@@ -32,13 +32,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Decides which parts a recalculation starts again, and what stands in its way. It changes nothing. Used by one thread.
- *
- * <p>There are two rules. If a part starts again, so do the readers of its topics, and the other writers of an application's
- * topics. If such a part reads a topic that has lost records, the applications and mirrors that write this topic start again too.
- * Any other source starts again only if the user names it.
- */
+/** Plans a recalculation: which {@link Restarts} it has, and what stands in its way. It changes nothing. Used by one thread. */
 final class RecalculationPlan {
 
     final Review review;
@@ -46,13 +40,10 @@ final class RecalculationPlan {
     private final Cluster cluster;
     private final BiPredicate<Part, Cause> isCause;
 
-    private final Set<Part> restarted = new HashSet<>();
-
-    /** The topics whose readers begin again. Each of them is emptied or rewritten. */
-    private final Set<String> renewed = new TreeSet<>();
+    private final Restarts restarts;
+    private final Set<String> renewed;
 
     private final Set<String> rewritten = new TreeSet<>();
-    private final Map<Part, Replacement> targets = new HashMap<>();
     private final Set<Obstacle> obstacles = new LinkedHashSet<>();
 
     /** Null until the plan is checked, which reads the origins of its sources. */
@@ -68,10 +59,10 @@ final class RecalculationPlan {
         this.review = review;
         this.cluster = review.request.cluster();
         this.isCause = isCause;
-        review.parts.stream()
+        this.restarts = new Restarts(review, review.parts.stream()
                 .filter(part -> isChosen.test(part) || (hasCause(part) && startsAgainUnnamed(part)))
-                .forEach(this::restart);
-        emptyDeadLetters();
+                .toList());
+        this.renewed = restarts.renewedTopics();
     }
 
     /**
@@ -123,112 +114,6 @@ final class RecalculationPlan {
                 || review.entry(part).has(Cause.UNFINISHED);
     }
 
-    private void restart(Part part) {
-        if (!restarted.add(part)) {
-            return;
-        }
-        for (String topic : part.stage().writes()) {
-            if (review.input(part).isPresent()) {
-                renew(topic);
-            } else {
-                empty(topic);
-            }
-        }
-        part.stage().reads().stream()
-                .filter(topic -> review.canBeWrittenAgain(topic) && lacksRecords(part, topic))
-                .forEach(this::empty);
-        if (readsAllAgain(part)) {
-            part.stage().reads().stream()
-                    .flatMap(review::writersOf)
-                    .filter(this::differsFromItsTopic)
-                    .forEach(this::restart);
-        }
-    }
-
-    /** Returns true if a part needs records of a topic that it gets only if the topic is written again. */
-    private boolean lacksRecords(Part reader, String topic) {
-        return readsAllAgain(reader) && missingHistory(reader, topic).isPresent();
-    }
-
-    /** Returns true for a mirror whose topic has an accepted edit, or rows that would not apply to all events. */
-    private boolean differsFromItsTopic(Part source) {
-        return review.isMirror(source)
-                && (review.entry(source).has(Cause.ACCEPTED)
-                        || !review.input(source).orElseThrow().revisions().isEmpty());
-    }
-
-    /** Empties the topics of dead letters whose writers will all reject their records again. Their readers can add further ones. */
-    private void emptyDeadLetters() {
-        int before;
-        do {
-            before = renewed.size();
-            review.parts.stream()
-                    .flatMap(part -> Stream.ofNullable(part.stage().deadLetters()))
-                    .filter(letters -> review.parts.stream()
-                            .filter(part -> part.stage().isWriterOf(letters))
-                            .allMatch(this::repeatsRecords))
-                    .forEach(this::empty);
-        } while (renewed.size() > before);
-    }
-
-    private boolean repeatsRecords(Part part) {
-        return restarted.contains(part) && (review.isMirror(part) || readsAllAgain(part) || readsEmptiedTopic(part));
-    }
-
-    private boolean readsEmptiedTopic(Part part) {
-        return part.stage().reads().stream().anyMatch(renewed::contains);
-    }
-
-    /** Lets all writers and readers of a topic start again. */
-    private void empty(String topic) {
-        renew(topic);
-        review.writersOf(topic).forEach(this::restart);
-    }
-
-    private void renew(String topic) {
-        if (renewed.add(topic)) {
-            review.parts.stream()
-                    .filter(part -> part.stage().reads().contains(topic))
-                    .forEach(this::restart);
-        }
-    }
-
-    /** A sink that keeps its target reads only the topics that are emptied. */
-    private boolean readsAllAgain(Part part) {
-        return part.application() != null || replacesTarget(part) || hasEmptiedTarget(part);
-    }
-
-    private Optional<String> missingHistory(Part reader, String topic) {
-        if (renewed.contains(topic) || cluster.logClient().partitionCount(topic) < 0) {
-            return Optional.empty();
-        }
-        // Only sinks skip the results that a return to a savepoint has withdrawn.
-        if (reader.application() != null && hasWithdrawnRecords(topic)) {
-            return Optional.of("it has records that a return to a savepoint has withdrawn");
-        }
-        History history = new History(review.topic(topic));
-        return history.expired().or(() -> needsUpdates(reader, topic) ? history.compacted() : Optional.empty());
-    }
-
-    private boolean hasWithdrawnRecords(String topic) {
-        LogClient logClient = cluster.logClient();
-        return review.request.withdrawal().returns(logClient.topicId(topic), logClient.partitionCount(topic)).stream()
-                .anyMatch(returns -> !returns.isEmpty());
-    }
-
-    /** The last rows are enough for a join of tables, and for a table that has never changed. */
-    private boolean needsUpdates(Part reader, String topic) {
-        StageApplication application = reader.stage().application();
-        if (application != null
-                && (application.globals().contains(topic)
-                        || application.tables().containsAll(reader.stage().reads()))) {
-            return false;
-        }
-        boolean isUnchanged = review.writersOf(topic).findAny().isPresent()
-                && review.writersOf(topic).allMatch(each -> review.isMirror(each) && !differsFromItsTopic(each));
-        return !(isUnchanged && review.definition().parts().isOnlyTable(topic));
-    }
-
     // ---------------------------------------------------------------- obstacles
 
     /** Finds the obstacles, and the topics that have to keep records. Only the first call takes long. */
@@ -261,7 +146,7 @@ final class RecalculationPlan {
 
     /** Returns true for a source that starts again, and whose origin cannot be compared with its topics, such as a plugin. */
     private boolean emptiesItsTopics(Part source) {
-        return restarted.contains(source) && review.input(source).isEmpty();
+        return restarts.contains(source) && review.input(source).isEmpty();
     }
 
     /** Returns true if it matters when the records of a topic arrived: for the rows that they met, or for the results that were sent. */
@@ -284,9 +169,9 @@ final class RecalculationPlan {
     }
 
     private void check(Part part) {
-        if (readsAllAgain(part)) {
+        if (restarts.readsAllAgain(part)) {
             for (String topic : part.stage().reads()) {
-                missingHistory(part, topic)
+                restarts.missingHistory(part, topic)
                         .ifPresent(
                                 text -> addObstacle("topic." + topic, text + ", so the new results would lack some"));
             }
@@ -355,7 +240,7 @@ final class RecalculationPlan {
     }
 
     private void checkSink(Part sink) {
-        Replacement target = target(sink);
+        Replacement target = restarts.target(sink);
         if (target.kind() == Replacement.Kind.IMPOSSIBLE && hasRunBefore(sink)) {
             obstacles.add(new Obstacle(sink.name(), target.text(), false));
         } else if (effects().repeats(sink) && hasRunBefore(sink)) {
@@ -394,31 +279,6 @@ final class RecalculationPlan {
 
     // ---------------------------------------------------------------- the targets of sinks
 
-    private Replacement target(Part sink) {
-        return targets.computeIfAbsent(sink, any -> {
-            SinkConnector connector = sink.sink();
-            if (connector == null) {
-                return new Replacement(Replacement.Kind.FOREIGN, "the target of a plugin keeps what it has received");
-            }
-            try {
-                return connector.replacement(review.replacementOf(sink));
-            } catch (IOException e) {
-                return new Replacement(Replacement.Kind.IMPOSSIBLE, String.valueOf(e.getMessage()));
-            }
-        });
-    }
-
-    boolean replacesTarget(Part part) {
-        return part.kind() == StageKind.SINK && target(part).kind() == Replacement.Kind.OWN;
-    }
-
-    /** The user may have emptied the target of a sink that cannot replace it, and the sink may still have its offsets. */
-    boolean hasEmptiedTarget(Part part) {
-        return part.kind() == StageKind.SINK
-                && target(part).kind() == Replacement.Kind.EMPTY
-                && review.hasProgress(part);
-    }
-
     /** A renamed part has done nothing itself, but has a reason that stems from its predecessor. */
     private boolean hasRunBefore(Part part) {
         return review.hasResults(part)
@@ -432,7 +292,7 @@ final class RecalculationPlan {
             return application.choosesTopics() && hasRunBefore(part);
         }
         return part.kind() == StageKind.SINK
-                && target(part).kind() == Replacement.Kind.FOREIGN
+                && restarts.target(part).kind() == Replacement.Kind.FOREIGN
                 && hasRunBefore(part)
                 && !Recipient.isRecipient(part, review);
     }
@@ -441,12 +301,16 @@ final class RecalculationPlan {
 
     /** Returns true if a start would still be refused afterwards, because the user has not decided about an edited feed. */
     boolean leavesEditedFeed() {
-        return !restarted.containsAll(review.editedFeeds());
+        return !review.editedFeeds().stream().allMatch(restarts::contains);
     }
 
     /** Returns the parts that start again, in the order of the pipeline. */
     List<Part> parts() {
-        return review.parts.stream().filter(restarted::contains).toList();
+        return review.parts.stream().filter(restarts::contains).toList();
+    }
+
+    Restarts restarts() {
+        return restarts;
     }
 
     Effects effects() {
@@ -477,7 +341,7 @@ final class RecalculationPlan {
     Recalculation describe(Set<String> allowed) {
         check();
         return new Recalculation(
-                review.differences((part, cause) -> restarted.contains(part) && isCause.test(part, cause)),
+                review.differences((part, cause) -> restarts.contains(part) && isCause.test(part, cause)),
                 parts().stream().map(this::step).toList(),
                 obstacles.stream()
                         .filter(each -> !(each.canBeAllowed() && allowed.contains(each.name())))
@@ -500,11 +364,11 @@ final class RecalculationPlan {
                         "reads " + reads + " with empty state" + (writes.isEmpty() ? "" : ", and replaces " + writes));
             case SINK ->
                 new Step(
-                        replacesTarget(part) ? "replace" : "continue",
+                        restarts.replacesTarget(part) ? "replace" : "continue",
                         part.name(),
                         effects().skips(part)
                                 ? "gets no results of the input that has been processed"
-                                : target(part).text());
+                                : restarts.target(part).text());
         };
     }
 }

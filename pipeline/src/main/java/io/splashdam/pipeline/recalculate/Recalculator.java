@@ -47,13 +47,18 @@ final class Recalculator {
         review.provenanceLog.write(review.changedEntries());
         review.provenanceLog.write(markedAsUnfinished(plan));
         plan.effects().record(plan.emptied());
-        rewriteInputs(plan, pause);
-        plan.parts().stream().filter(plan::hasEmptiedTarget).forEach(sink -> startOver(sink, request));
+        
+        plan.parts().stream().filter(plan.restarts()::hasEmptiedTarget).forEach(sink -> startOver(sink, request));
         Set<String> applications = plan.parts().stream()
                 .filter(part -> part.application() != null)
                 .map(part -> part.stage().id())
                 .collect(Collectors.toSet());
         ResetOperation.ofRecalculation(applications, plan.emptied()).run(request);
+        if (!plan.rewritten().isEmpty()) {
+            // The sources write their dead letters meanwhile, and the applications need the new beginnings afterwards.
+            rewriteInputs(plan, pause);
+            ResetOperation.ofRecalculation(applications, Set.of()).run(request);
+        }
         for (Part source : plan.parts()) {
             if (source.source() != null
                     && !plan.rewritten().containsAll(source.stage().writes())) {
@@ -85,9 +90,7 @@ final class Recalculator {
     }
 
     private static void rewriteInputs(RecalculationPlan plan, TopicRewrite.Pause pause) throws InterruptedException {
-        if (plan.rewritten().isEmpty()) {
-            return;
-        }
+        
         try (Stopped stopped = new Stopped(
                 plan.review.request, plan.parts().stream().map(Part::stage).toList())) {
             stopped.fence();
@@ -108,7 +111,7 @@ final class Recalculator {
         for (Part part : plan.parts()) {
             entries.parts().put(part.key(), afterwards(plan, part).with(UNFINISHED));
             if (part.kind() == StageKind.SINK) {
-                entries.replacing().put(part.key(), plan.replacesTarget(part) ? part.fingerprint() : "");
+                entries.replacing().put(part.key(), plan.restarts().replacesTarget(part) ? part.fingerprint() : "");
             }
         }
         return entries;

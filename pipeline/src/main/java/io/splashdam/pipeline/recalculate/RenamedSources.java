@@ -47,6 +47,6 @@ final class RenamedSources {
                 source.stage().id(),
                 Part.idOf(formerKey));
         review.provenanceLog.write(Map.of(source.key(), former));
-        review.provenanceLog.put(formerKey, null);
+        review.provenanceLog.delete(formerKey);
     }
 }

@@ -313,6 +313,11 @@ final class Review {
                 .toList();
     }
 
+    /** Returns true if a start has to be refused. */
+    boolean isBlocked() {
+        return has(cause -> cause.kind() == Difference.Kind.BLOCKED);
+    }
+
     boolean has(Predicate<Cause> isWanted) {
         return parts.stream().anyMatch(part -> has(part, isWanted));
     }

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * @param fingerprints those of the parts, by their keys
  */
 record ServiceOptions(String options, Map<String, String> fingerprints) {
-    private static final String NOTE = "service-options";
+    private static final String KEY = "replay/service-options";
 
     static ServiceOptions of(String options, Review review) {
         return new ServiceOptions(
@@ -20,14 +20,14 @@ record ServiceOptions(String options, Map<String, String> fingerprints) {
     }
 
     boolean isRecorded(ProvenanceLog log) {
-        return log.note(NOTE, ServiceOptions.class).filter(this::equals).isPresent();
+        return log.value(KEY, ServiceOptions.class).filter(this::equals).isPresent();
     }
 
     void record(ProvenanceLog log) {
-        log.writeNote(NOTE, this);
+        log.put(KEY, this);
     }
 
     static void forget(ProvenanceLog log) {
-        log.deleteNote(NOTE);
+        log.delete(KEY);
     }
 }

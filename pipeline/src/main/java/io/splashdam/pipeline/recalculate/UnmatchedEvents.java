@@ -44,7 +44,7 @@ final class UnmatchedEvents {
 
     /** Called when the events are about to be joined again with the present rows. */
     static void forget(InputTopic table) {
-        table.provenanceLog().put(key(table), null);
+        table.provenanceLog().delete(key(table));
     }
 
     private static void recordEnds(InputTopic table) {

@@ -1,5 +1,5 @@
 /**
- * Finds out whether the results of a pipeline equal those of a fresh run, and makes them so (ADR 184). Used by the thread that
+ * Finds out whether a replay of the log would change the results of a pipeline, and replays it (ADRs 184 and 210). Used by the thread that
  * starts the pipeline.
  *
  * <pre>

@@ -56,7 +56,7 @@ final class PlanPreview {
     /** Explains the conflicts of all applications, if there are any, with the keys that the pipeline's file needs. */
     static void throwConflicts(PipelineParts parts, List<StartPreview> previews, Remedy remedy) {
         List<StatePlan> plans = previews.stream().map(StartPreview::state).toList();
-        String recalculate = "To get the results of a fresh run with the new topology, use " + remedy + ".\n";
+        String recalculate = "To replay the log with the new topology, use " + remedy + ".\n";
         String conflicts = IntStream.range(0, plans.size())
                 .filter(index -> !plans.get(index).conflicts().isEmpty())
                 .mapToObj(index -> plans.get(index)

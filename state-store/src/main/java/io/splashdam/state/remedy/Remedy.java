@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
  * the message is written, so do not keep the text in a constant. Immutable.
  */
 public record Remedy(String tool, String program, String java) {
-    /** Names the recalculation of the parts whose results differ from those of a fresh run. */
+    /** Names the recalculation of the parts whose results a replay would change. */
     public static final Remedy RECALCULATE =
             new Remedy("`splashdam recalculate FILE`", "this program's `recalculate`", "`pipeline.recalculate()`");
 

@@ -50,7 +50,7 @@ public record InstanceReport(
                 .collect(Collectors.toMap(index -> DIFFERENCE + index, differences::get));
     }
 
-    /** Returns texts that say why the results differ from those of a fresh run. */
+    /** Returns texts that say why a recalculation would give other results. */
     public List<String> differences() {
         return IntStream.range(0, MAX_DIFFERENCES)
                 .mapToObj(index -> settings.get(DIFFERENCE + index))

@@ -383,7 +383,7 @@ public final class Lifecycle {
         isFailureReportedByCaller = true;
     }
 
-    /** Lets the console show why the results differ from those of a fresh run. Replaces the texts of earlier calls. */
+    /** Lets the console show why a recalculation would give other results. Replaces the texts of earlier calls. */
     public void showDifferences(List<String> texts) {
         differences = List.copyOf(texts);
     }
