@@ -102,7 +102,7 @@ class PipelineFileIT {
     @ValueSource(strings = {"raw", "result"})
     void runFailsUntilTheUserAcceptsThatRetentionHasDeletedUnreadInput(String topic) throws IOException {
         TestPipelines.append(temp, List.of());
-        succeed("a>copy:raw:result");
+        succeed("a>copy:raw:result keep.input=7d");
         writeAndWaitAMonth(topic);
 
         CommandRun run = run("a>copy:raw:result");
@@ -121,10 +121,11 @@ class PipelineFileIT {
         succeed("a>copy:raw:result");
     }
 
-    @Test
-    void longerRetentionKeepsUnreadInput() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"", " keep.input=60d", " topic.raw.retention.ms=60d"})
+    void unreadInputIsKept(String limit) throws IOException {
         TestPipelines.append(temp, List.of());
-        succeed("a>copy:raw:result topic.raw.retention.ms=60d");
+        succeed("a>copy:raw:result" + limit);
         writeAndWaitAMonth("raw");
 
         succeed("a>copy:raw:result");
@@ -234,12 +235,12 @@ class PipelineFileIT {
             assertThat(Stream.of("result", "joined", "raw", "codes", "bad").map(log::partitionCount))
                     .containsExactly(5, 5, 2, 2, 2);
             assertThat(log.topicSettings("a.delete")).containsEntry("retention.ms", "3600000");
-            assertThat(log.topicSettings("codes")).containsEntry("cleanup.policy", "compact");
+            assertThat(log.topicSettings("codes")).containsEntry("cleanup.policy", "compact,delete");
         });
         CommandRun changed = run(lines + " topic.raw.partitions=3 topic.codes.cleanup.policy=delete");
         assertThat(changed.err())
                 .contains(
-                        "topic codes has cleanup.policy=compact instead of delete; topic raw has partitions=2 instead of 3");
+                        "topic codes has cleanup.policy=compact,delete instead of delete; topic raw has partitions=2 instead of 3");
         assertThat(changed.exitCode()).isEqualTo(1);
     }
 

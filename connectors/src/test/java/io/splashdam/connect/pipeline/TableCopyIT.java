@@ -53,7 +53,7 @@ class TableCopyIT {
                         Pipeline run = pipeline.build(Embedded.on(splashdam))) {
                     run.runToEnd();
                     assertThat(Embedded.on(splashdam).unwrap(LogClient.class).topicSettings("products"))
-                            .containsEntry("cleanup.policy", "compact");
+                            .containsEntry("cleanup.policy", "compact,delete");
                     if (change.startsWith("UPDATE")) {
                         assertThat(run.status()).allMatch(each -> each.records() == 30);
                     }
