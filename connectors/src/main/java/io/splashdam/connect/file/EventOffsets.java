@@ -124,6 +124,15 @@ final class EventOffsets {
         }
     }
 
+    /** Stores a position again, so that there is a commit. */
+    void repeat(String name) {
+        changes.put(FILE + name, String.valueOf(of(name)));
+    }
+
+    List<String> names() {
+        return List.copyOf(positions.keySet());
+    }
+
     void remove(String name) {
         positions.remove(name);
         changes.put(FILE + name, null);
@@ -173,14 +182,15 @@ final class EventOffsets {
     /** Begins another reading of a file of a feed that has been overwritten. */
     void onOverwritten(DataFile file) {
         FilePosition position = Objects.requireNonNull(of(file.name()));
-        if (position.state() == State.FINISHED) {
+        if (position.state() == State.FINISHED && files.folder() == null) {
             addExport(file.name(), position.content());
         }
         Reading last = open(file.name());
         List<Reading> earlier = new ArrayList<>(earlierOf(last));
-        // An export that has only lost records may be incomplete, so the next one is compared with its predecessor.
-        if (last.hasDelivered()
-                || last.count() >= (earlier.isEmpty() ? 1 : earlier.get(0).count())) {
+        // An export that has only lost records may be incomplete or old, so the next one is compared with its predecessor.
+        boolean hasAll = earlier.isEmpty()
+                || earlier.get(0).without(new RecordIds(last.spans())).isEmpty();
+        if (last.hasDelivered() || (hasAll && last.count() > 0)) {
             earlier.add(0, last);
         }
         restart(file, 0, earlier);
