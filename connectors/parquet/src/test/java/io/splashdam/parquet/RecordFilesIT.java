@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -140,6 +141,7 @@ class RecordFilesIT {
         while (Files.exists(file)) {
             try (Source source = watch("in").once().open(Map.copyOf(output.offsets))) {
                 source.poll(output, 10_000);
+                source.onCommitted();
             }
         }
 
@@ -172,11 +174,33 @@ class RecordFilesIT {
         assertThat(output.rejected).hasSize(2);
         assertThat(output.rejected.get(0)).contains("b.parquet row 1", "is not a Parquet file");
         assertThat(output.rejected.get(1)).contains("a.parquet row 2", "has no field id");
-        assertThat(temp.resolve("in/bad/b.parquet")).exists();
+        assertThat(temp.resolve("in/done/b.parquet")).exists();
+    }
+
+    @Test
+    void aRollingExportDeliversItsNewRows() throws Exception {
+        Path file = temp.resolve("a.parquet");
+        CollectingOutput output = new CollectingOutput();
+        DataFiles feed = DataFiles.feed(file)
+                .as(ParquetRows.of("id"))
+                .withHistory(output)
+                .once();
+
+        for (String range : List.of("1, 4", "2, 5", "3, 6")) {
+            DuckDb.execute("COPY (SELECT range AS id FROM range(" + range + ")) TO '" + file + "'");
+            try (Source source = feed.open(Map.copyOf(output.offsets))) {
+                while (!source.isExhausted()) {
+                    source.poll(output, 1 << 20);
+                }
+            }
+        }
+
+        assertThat(output.keys).containsExactly("1", "2", "3", "4", "5");
     }
 
     private DataFiles watch(String directory) {
-        return DataFiles.feed(temp.resolve(directory)).movingTo(temp.resolve(directory).resolve("done"))
+        return DataFiles.feed(temp.resolve(directory))
+                .movingTo(temp.resolve(directory).resolve("done"))
                 .as(ParquetRows.of("id"))
                 .withSettleMs(0);
     }

@@ -67,7 +67,8 @@ public record DataFiles(
             throw new IllegalArgumentException("move.to=" + folder + ": a mirror needs its files; read them as a feed");
         }
         if (folder != null && isBelow(path, folder)) {
-            throw new IllegalArgumentException("move.to=" + folder + ": expected a folder that does not contain " + path);
+            throw new IllegalArgumentException(
+                    "move.to=" + folder + ": expected a folder that does not contain " + path);
         }
     }
 
@@ -129,7 +130,8 @@ public record DataFiles(
 
     /** Returns a copy that splits each file into records of this format. */
     public DataFiles as(FileFormat form) {
-        return new DataFiles(path, glob, isMirror, folder, form, charset, maxRecordBytes, settleMs, isOnce, isTable, clock, history);
+        return new DataFiles(
+                path, glob, isMirror, folder, form, charset, maxRecordBytes, settleMs, isOnce, isTable, clock, history);
     }
 
     /**
@@ -139,7 +141,8 @@ public record DataFiles(
      * @throws IllegalArgumentException if this is a mirror
      */
     public DataFiles movingTo(Path done) {
-        return new DataFiles(path, glob, isMirror, done, format, charset, maxRecordBytes, settleMs, isOnce, false, clock, history);
+        return new DataFiles(
+                path, glob, isMirror, done, format, charset, maxRecordBytes, settleMs, isOnce, false, clock, history);
     }
 
     /** Returns a feed that moves each file to a folder. See {@link #movingTo(Path)}. */
@@ -149,38 +152,78 @@ public record DataFiles(
 
     /** Returns a copy with another {@link #charset}. */
     public DataFiles withCharset(@Nullable Charset encoding) {
-        return new DataFiles(path, glob, isMirror, folder, format, encoding, maxRecordBytes, settleMs, isOnce, isTable, clock, history);
+        return new DataFiles(
+                path,
+                glob,
+                isMirror,
+                folder,
+                format,
+                encoding,
+                maxRecordBytes,
+                settleMs,
+                isOnce,
+                isTable,
+                clock,
+                history);
     }
 
     /** Returns a copy that rejects records of more than this many bytes. */
     public DataFiles withMaxRecordBytes(int bytes) {
-        return new DataFiles(path, glob, isMirror, folder, format, charset, bytes, settleMs, isOnce, isTable, clock, history);
+        return new DataFiles(
+                path, glob, isMirror, folder, format, charset, bytes, settleMs, isOnce, isTable, clock, history);
     }
 
     /** Returns a copy with another {@link #settleMs}. */
     public DataFiles withSettleMs(long ms) {
-        return new DataFiles(path, glob, isMirror, folder, format, charset, maxRecordBytes, ms, isOnce, isTable, clock, history);
+        return new DataFiles(
+                path, glob, isMirror, folder, format, charset, maxRecordBytes, ms, isOnce, isTable, clock, history);
     }
 
     /** Returns a copy that measures waiting times and the age of files with another clock. */
     public DataFiles withClock(InstantSource source) {
-        return new DataFiles(path, glob, isMirror, folder, format, charset, maxRecordBytes, settleMs, isOnce, isTable, source, history);
+        return new DataFiles(
+                path,
+                glob,
+                isMirror,
+                folder,
+                format,
+                charset,
+                maxRecordBytes,
+                settleMs,
+                isOnce,
+                isTable,
+                source,
+                history);
     }
 
     @Override
     public DataFiles once() {
-        return new DataFiles(path, glob, isMirror, folder, format, charset, maxRecordBytes, settleMs, true, isTable, clock, history);
+        return new DataFiles(
+                path, glob, isMirror, folder, format, charset, maxRecordBytes, settleMs, true, isTable, clock, history);
     }
 
     /** A feed that moves its files passes on all their rows, because it has no earlier files to compare them with. */
     @Override
     public DataFiles asTable() {
-        return new DataFiles(path, glob, isMirror, folder, format, charset, maxRecordBytes, settleMs, isOnce, folder == null, clock, history);
+        return new DataFiles(
+                path,
+                glob,
+                isMirror,
+                folder,
+                format,
+                charset,
+                maxRecordBytes,
+                settleMs,
+                isOnce,
+                folder == null,
+                clock,
+                history);
     }
 
     @Override
     public DataFiles withHistory(SourceHistory topic) {
-        return new DataFiles(path, glob, isMirror, folder, format, charset, maxRecordBytes, settleMs, isOnce, isTable, clock, topic);
+        return new DataFiles(
+                path, glob, isMirror, folder, format, charset, maxRecordBytes, settleMs, isOnce, isTable, clock, topic);
     }
 
     @Override
@@ -235,7 +278,9 @@ public record DataFiles(
     }
 
     private static boolean isBelow(Path file, Path directory) {
-        return file.toAbsolutePath().normalize().startsWith(directory.toAbsolutePath().normalize());
+        return file.toAbsolutePath()
+                .normalize()
+                .startsWith(directory.toAbsolutePath().normalize());
     }
 
     /** Returns true if a service reads a file only when it has settled, and then takes it as complete. */

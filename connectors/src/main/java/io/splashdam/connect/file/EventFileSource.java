@@ -257,7 +257,9 @@ final class EventFileSource implements Source {
         }
         if (!file.stamp().equals(unfinished.get(file.name()))) {
             if (moved.contains(file.name())) {
-                log.warn("{} has grown after it was moved, so its rest is read now. Raise settle.ms, or write the file elsewhere and rename it", file.name());
+                log.warn(
+                        "{} has grown after it was moved, so its rest is read now. Raise settle.ms, or write the file elsewhere and rename it",
+                        file.name());
             }
             pending.add(file);
             isLoading |= !position.hasRecords()
@@ -354,7 +356,8 @@ final class EventFileSource implements Source {
         if (reader == null) {
             String writer = offsets.writer().id();
             Supplier<String> marks = () -> writer + Long.toString(reading.nextId(), Span.RADIX);
-            reader = DataFileReader.open(files, file, before, files.isOnce() || files.readsSettledFiles(), marks, growing);
+            reader = DataFileReader.open(
+                    files, file, before, files.isOnce() || files.readsSettledFiles(), marks, growing);
         }
         if (reader == null) {
             return Result.CHANGED;

@@ -187,7 +187,8 @@ final class EventOffsets {
         }
         Reading last = open(file.name());
         List<Reading> earlier = new ArrayList<>(earlierOf(last));
-        // An export that has only lost records may be incomplete or old, so the next one is compared with its predecessor.
+        // An export that has only lost records may be incomplete or old, so the next one is compared with its
+        // predecessor.
         boolean hasAll = earlier.isEmpty()
                 || earlier.get(0).without(new RecordIds(last.spans())).isEmpty();
         if (last.hasDelivered() || (hasAll && last.count() > 0)) {

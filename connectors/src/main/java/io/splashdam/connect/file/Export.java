@@ -56,7 +56,10 @@ final class Export {
     private boolean hasOtherColumns() {
         boolean hasColumns = files.format() instanceof CsvLines || files.format() instanceof ParquetRows;
         byte[] before = known.sample();
-        return hasColumns && before != null && sample != null && !columnsOf(before).equals(columnsOf(sample));
+        return hasColumns
+                && before != null
+                && sample != null
+                && !columnsOf(before).equals(columnsOf(sample));
     }
 
     private static List<String> columnsOf(byte[] row) {
@@ -77,7 +80,8 @@ final class Export {
     /** Passes the records from a position on to a receiver, ignores bad lines, and returns the position at the end. */
     static FilePosition read(DataFiles files, DataFile file, FilePosition from, Consumer<SourceRecord> receiver)
             throws IOException {
-        try (DataFileReader reader = DataFileReader.open(files, file, from, files.isOnce() || files.readsSettledFiles(), () -> "")) {
+        try (DataFileReader reader =
+                DataFileReader.open(files, file, from, files.isOnce() || files.readsSettledFiles(), () -> "")) {
             Result result = Result.MORE;
             while (reader != null && result == Result.MORE) {
                 result = reader.read(new Records(receiver), BYTES_PER_READ);
@@ -135,7 +139,8 @@ final class Export {
             return file.name() + " was overwritten, and cannot be compared, because the topic no longer has " + missing
                     + " of the records that the file held";
         }
-        return file.name() + (hasOtherColumns() ? " has other columns" : " was edited") + " (gone: " + goneLines(writer) + "; new: " + newLines() + ")";
+        return file.name() + (hasOtherColumns() ? " has other columns" : " was edited") + " (gone: " + goneLines(writer)
+                + "; new: " + newLines() + ")";
     }
 
     private String goneLines(WriterId writer) {

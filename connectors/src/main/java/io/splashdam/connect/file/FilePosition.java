@@ -72,7 +72,7 @@ record FilePosition(
         return new IOException(
                 "the source offset '" + offset
                         + "' does not have the format of a data file; use the version that has written it, or choose a new"
- + " connector name to read the files from their beginning, which can repeat records",
+                        + " connector name to read the files from their beginning, which can repeat records",
                 cause);
     }
 

@@ -73,7 +73,8 @@ final class FileSelection {
     /** Fails if nothing is selected, unless a service can wait for the files of a glob or a directory. An inbox may be empty. */
     void checkFirstStart() throws IOException {
         boolean isDirectory = Files.isDirectory(files.path());
-        boolean mayWait = files.folder() != null ? isDirectory : !files.isOnce() && (files.glob() != null || isDirectory);
+        boolean mayWait =
+                files.folder() != null ? isDirectory : !files.isOnce() && (files.glob() != null || isDirectory);
         if (!mayWait && find().paths().stream().noneMatch(Files::isRegularFile)) {
             throw new IOException(describeNothing() + "; name files that can be read");
         }

@@ -55,7 +55,11 @@ final class KnownRecords {
                 lines.add(span);
             }
         }
-        this.sampleId = readings.get(0).spans().stream().filter(span -> span.hash() == null).mapToLong(Span::first).max().orElse(-1);
+        this.sampleId = readings.get(0).spans().stream()
+                .filter(span -> span.hash() == null)
+                .mapToLong(Span::first)
+                .max()
+                .orElse(-1);
         this.hashes = new long[missingCount + lines.size()];
         this.keys = new long[hashes.length];
         this.nexts = new int[hashes.length];

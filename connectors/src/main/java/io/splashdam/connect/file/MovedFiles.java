@@ -93,7 +93,9 @@ final class MovedFiles {
     void move(String name) throws IOException {
         FilePosition position = offsets.of(name);
         Path path = pathOf(name);
-        if (position == null || position.state() != State.FINISHED || !position.stamp().equals(FileStamp.at(path))) {
+        if (position == null
+                || position.state() != State.FINISHED
+                || !position.stamp().equals(FileStamp.at(path))) {
             return;
         }
         int number = 0;
@@ -105,7 +107,8 @@ final class MovedFiles {
             Files.createDirectories(target.toAbsolutePath().getParent());
             move(path, target);
         } catch (IOException e) {
-            throw new IOException(name + " cannot be moved to " + target + "; check the permissions of both folders: " + e, e);
+            throw new IOException(
+                    name + " cannot be moved to " + target + "; check the permissions of both folders: " + e, e);
         }
         rename(name, target, position);
     }

@@ -162,7 +162,8 @@ final class TextFileReader implements DataFileReader {
         if (text.isGzip()) {
             return files.isOnce() || !text.isIncomplete();
         }
-        // A file that has grown since it was listed is still being written. A service also reads a copy that has replaced it.
+        // A file that has grown since it was listed is still being written. A service also reads a copy that has
+        // replaced it.
         return readsLastLine && text.storedBytes() == file.size() && (files.isOnce() || !file.hasChanged());
     }
 

@@ -25,8 +25,9 @@ final class ReadOnlySources {
         if (original instanceof FileTail tail) {
             return Optional.of(ofSample(tail, tail.path(), null));
         }
-        boolean onlyReads =
-                (original instanceof DataFiles files && files.folder() == null) || original instanceof JdbcSource || original instanceof JdbcTableSource;
+        boolean onlyReads = (original instanceof DataFiles files && files.folder() == null)
+                || original instanceof JdbcSource
+                || original instanceof JdbcTableSource;
         return onlyReads ? Optional.of(original.once()) : Optional.empty();
     }
 

@@ -50,8 +50,7 @@ final class SourceTypes {
             case "topic" -> topic(connectorProperties);
             case "http" -> http(connectorProperties);
             default ->
-                throw new IllegalArgumentException(
-                        "type=" + type + ": expected files, file, jdbc, topic or http");
+                throw new IllegalArgumentException("type=" + type + ": expected files, file, jdbc, topic or http");
         };
     }
 
@@ -85,7 +84,8 @@ final class SourceTypes {
         FileTail byDefault = FileTail.of(Path.of(connectorProperties.required("path")));
         FileFormat chosen = format(connectorProperties);
         if (!(chosen instanceof RecordFormat format)) {
-            throw new IllegalArgumentException("format=" + (chosen instanceof WholeFiles ? "whole" : "parquet") + ": expected text, utf8, json or csv, or type=files");
+            throw new IllegalArgumentException("format=" + (chosen instanceof WholeFiles ? "whole" : "parquet")
+                    + ": expected text, utf8, json or csv, or type=files");
         }
         return new FileTail(
                 byDefault.path(),
@@ -120,7 +120,8 @@ final class SourceTypes {
             case "csv" -> new CsvLines(separator.charAt(0), key);
             case "parquet" -> new ParquetRows(key);
             default ->
-                throw new IllegalArgumentException("format=" + format + ": expected text, utf8, json or csv, or parquet or whole with type=files");
+                throw new IllegalArgumentException(
+                        "format=" + format + ": expected text, utf8, json or csv, or parquet or whole with type=files");
         };
     }
 

@@ -189,7 +189,10 @@ class FailedLinesIT {
         PipelineBuilder pipeline = reading("tail", HEADER + TWO_LINES.strip(), FailedLinesIT::copyWithTimes)
                 .source(
                         "inbox",
-                        DataFiles.feed(inbox).movingTo(inbox.resolve("done")).as(new JsonLines(null)).withSettleMs(0))
+                        DataFiles.feed(inbox)
+                                .movingTo(inbox.resolve("done"))
+                                .as(new JsonLines(null))
+                                .withSettleMs(0))
                 .set("deserialization.exception.handler", "continue")
                 .set("errors.dead.letter.queue.topic.name", "letters");
         runToEnd(pipeline);

@@ -178,7 +178,8 @@ class CopiedFilesTest {
     }
 
     private DataFiles inbox() {
-        return DataFiles.feed(temp.resolve("d")).movingTo(temp.resolve("d").resolve("done"))
+        return DataFiles.feed(temp.resolve("d"))
+                .movingTo(temp.resolve("d").resolve("done"))
                 .withHistory(out)
                 .withClock(() -> Instant.ofEpochMilli(nowMs));
     }

@@ -38,9 +38,7 @@ abstract class DataFilesFixture {
     }
 
     DataFiles feed(String glob) {
-        return DataFiles.feed(directory + "/" + glob)
-                .withClock(clock)
-                .withHistory(out);
+        return DataFiles.feed(directory + "/" + glob).withClock(clock).withHistory(out);
     }
 
     /** Returns the values of the topic. */

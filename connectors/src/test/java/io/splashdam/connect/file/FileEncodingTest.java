@@ -48,8 +48,11 @@ class FileEncodingTest {
             assertThat(source.isExhausted()).isTrue();
         }
         CollectingOutput out = new CollectingOutput();
-        DataFiles watch =
-                DataFiles.feed(inbox).movingTo(inbox.resolve("done")).as(format).withCharset(charset).once();
+        DataFiles watch = DataFiles.feed(inbox)
+                .movingTo(inbox.resolve("done"))
+                .as(format)
+                .withCharset(charset)
+                .once();
         for (int i = 0; i < 100 && Files.exists(inbox.resolve("data")); i++) {
             // The source is reopened for each piece, because it must be able to continue from every position.
             try (Source source = watch.open(out.offsets)) {

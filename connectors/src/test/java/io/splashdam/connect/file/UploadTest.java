@@ -39,7 +39,12 @@ class UploadTest {
     private final CollectingOutput out = new CollectingOutput();
 
     private DataFiles files() {
-        return DataFiles.feed(directory).movingTo(directory.resolve("done")).as(new WholeFiles()).withSettleMs(SETTLE_MS).withClock(() -> Instant.ofEpochMilli(nowMs)).withHistory(out);
+        return DataFiles.feed(directory)
+                .movingTo(directory.resolve("done"))
+                .as(new WholeFiles())
+                .withSettleMs(SETTLE_MS)
+                .withClock(() -> Instant.ofEpochMilli(nowMs))
+                .withHistory(out);
     }
 
     private DataFiles lines() {
@@ -283,7 +288,10 @@ class UploadTest {
         openAndRead(files().withMaxRecordBytes(10), 3 * SETTLE_MS);
 
         assertThat(out.values).containsExactly("xxxxxxxxxx");
-        assertThat(out.rejected).singleElement().asString().contains("large: has 11 bytes, more than max.record.bytes=10");
+        assertThat(out.rejected)
+                .singleElement()
+                .asString()
+                .contains("large: has 11 bytes, more than max.record.bytes=10");
         assertThat(directory.resolve("done/large")).exists();
     }
 
@@ -307,7 +315,8 @@ class UploadTest {
         append("a", "one\n");
         openAndRead(lines().once(), 300);
 
-        assertThat(out.records).noneMatch(lines().review(out.offsets).orElseThrow().isReplaced());
+        assertThat(out.records)
+                .noneMatch(lines().review(out.offsets).orElseThrow().isReplaced());
     }
 
     @Test
@@ -321,7 +330,8 @@ class UploadTest {
     private void uploads(long seed) throws IOException {
         Random random = new Random(seed);
         Path inbox = Files.createDirectory(directory.resolve("seed-" + seed));
-        DataFiles watch = DataFiles.feed(inbox).movingTo(inbox.resolve("done"))
+        DataFiles watch = DataFiles.feed(inbox)
+                .movingTo(inbox.resolve("done"))
                 .as(new TextLines(false))
                 .withSettleMs(SETTLE_MS)
                 .withClock(() -> Instant.ofEpochMilli(nowMs));

@@ -64,9 +64,14 @@ final class Connectors {
         ConnectRunner runner = new ConnectRunner("killed", Embedded.on(splashdam));
         FileTail tail = FileTail.of(temp.resolve("input.log")).withRotationWaitMs(50);
         runner.source("tail", "lines", tail.as(new JsonLines(null)), SETTINGS);
-        DataFiles inbox = DataFiles.feed(temp.resolve("inbox")).movingTo(temp.resolve("inbox").resolve("done")).as(new WholeFiles()).withSettleMs(0);
+        DataFiles inbox = DataFiles.feed(temp.resolve("inbox"))
+                .movingTo(temp.resolve("inbox").resolve("done"))
+                .as(new WholeFiles())
+                .withSettleMs(0);
         runner.source("inbox", "files", inbox, SETTINGS);
-        DataFiles tables = DataFiles.feed(temp.resolve("tables")).movingTo(temp.resolve("tables").resolve("done")).withSettleMs(0);
+        DataFiles tables = DataFiles.feed(temp.resolve("tables"))
+                .movingTo(temp.resolve("tables").resolve("done"))
+                .withSettleMs(0);
         runner.source("tables", "tables", tables.as(CsvLines.of(null)), SETTINGS);
         for (String topic : List.of("lines", "files", "tables")) {
             runner.sink(topic + "-out", List.of(topic), files(temp.resolve("out-" + topic)), SETTINGS);

@@ -97,7 +97,11 @@ record Input(String name, int partitions, String layout, List<List<Row>> files) 
         if (files.size() == 1) {
             pipeline.source(name, FileTail.of(file(directory, 0)).as(format));
         } else {
-            pipeline.source(name, DataFiles.feed(directory.resolve(name)).movingTo(directory.resolve(name).resolve("done")).as(format));
+            pipeline.source(
+                    name,
+                    DataFiles.feed(directory.resolve(name))
+                            .movingTo(directory.resolve(name).resolve("done"))
+                            .as(format));
         }
     }
 

@@ -83,7 +83,10 @@ class PipelineLoadIT extends LoadFixture {
                 Pipeline.builder("books")
                         .source(
                                 "raw",
-                                DataFiles.feed(inbox).movingTo(inbox.resolve("done")).withSettleMs(3_000).as(CsvLines.of("id")))
+                                DataFiles.feed(inbox)
+                                        .movingTo(inbox.resolve("done"))
+                                        .withSettleMs(3_000)
+                                        .as(CsvLines.of("id")))
                         .source("refunds", FileTail.of(refunds).as(CsvLines.of("id")))
                         .application("forward", forward)
                         .application("match", LoadFixture::match));
@@ -226,7 +229,10 @@ class PipelineLoadIT extends LoadFixture {
                         .source("prices", file)
                         .source(
                                 "raw",
-                                DataFiles.feed(inbox).movingTo(inbox.resolve("done")).withSettleMs(1_000).as(CsvLines.of("id")))
+                                DataFiles.feed(inbox)
+                                        .movingTo(inbox.resolve("done"))
+                                        .withSettleMs(1_000)
+                                        .as(CsvLines.of("id")))
                         .application(
                                 "forward",
                                 builder -> builder.withTypes(Event.class).stream("raw", old)
@@ -310,7 +316,10 @@ class PipelineLoadIT extends LoadFixture {
                 var pipeline = Pipeline.builder("books")
                         .source(
                                 "orders",
-                                DataFiles.feed(inbox).movingTo(inbox.resolve("done")).withSettleMs(settleMs).as(CsvLines.of("id")))
+                                DataFiles.feed(inbox)
+                                        .movingTo(inbox.resolve("done"))
+                                        .withSettleMs(settleMs)
+                                        .as(CsvLines.of("id")))
                         .source("refunds", FileTail.of(refunds).as(CsvLines.of("id")))
                         .application("match", topology)
                         .build(Embedded.on(log))) {

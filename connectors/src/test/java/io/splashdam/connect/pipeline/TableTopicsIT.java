@@ -41,8 +41,10 @@ class TableTopicsIT {
         PipelineBuilder pipeline = Pipeline.builder("p")
                 .set("state.dir", temp.resolve("state"))
                 .topic("raw", 1)
-                .application("first", builder -> builder.withTypes(Shop.class).stream("raw", SHOPS)
-                        .to("shops"))
+                .application(
+                        "first",
+                        builder -> builder.withTypes(Shop.class).stream("raw", SHOPS)
+                                .to("shops"))
                 .application("second", builder -> builder.withTypes(Shop.class).table("shops", SHOPS));
 
         assertThat(settings(pipeline))

@@ -400,7 +400,8 @@ class UnsortedFilesIT {
     }
 
     private static SourceConnector inbox(Path directory) throws IOException {
-        return DataFiles.feed(Files.createDirectories(directory.resolve("inbox"))).movingTo(directory.resolve("inbox/done"))
+        return DataFiles.feed(Files.createDirectories(directory.resolve("inbox")))
+                .movingTo(directory.resolve("inbox/done"))
                 .withSettleMs(100)
                 .as(CsvLines.of("shop"));
     }

@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -65,8 +64,6 @@ final class Origins {
 
     /** The files that the last run has read, and that have not changed since. */
     private final Set<String> readFiles = new TreeSet<>();
-
-    
 
     private long hourOfLastNight;
 
@@ -213,11 +210,10 @@ final class Origins {
         input.add(file, shop, atHour, random.nextInt(100, 1000));
     }
 
-    
     private boolean addLateOrder() throws IOException {
         String shop = knownShop();
         long atHour = hourOfLastNight - random.nextInt(50);
-        
+
         diary.add("late order of " + shop);
         append(newFile(), shop, atHour);
         return true;

@@ -106,9 +106,11 @@ final class Year implements AutoCloseable {
         if (hasAlerts) {
             int factor = shop.factor();
             URI url = URI.create("http://127.0.0.1:" + receiver.getAddress().getPort() + "/");
-            builder.application("alerts", streams -> Shop.sales(streams, factor)
-                            .mapValues(sale -> new Shop.Alert(sale.id() + "," + sale.cents() / factor))
-                            .to("alerts"))
+            builder.application(
+                            "alerts",
+                            streams -> Shop.sales(streams, factor)
+                                    .mapValues(sale -> new Shop.Alert(sale.id() + "," + sale.cents() / factor))
+                                    .to("alerts"))
                     .sink("alerts", HttpSink.single(url));
         }
         return isOnChange ? builder.recalculateOnChange() : builder;
@@ -116,7 +118,8 @@ final class Year implements AutoCloseable {
 
     private boolean editCode() {
         // A topic that has to keep records also keeps its partitions.
-        boolean canBeCreatedAgain = origins.isMirror && origins.shops == Origins.Shops.MIRROR && !origins.hasProducer && !hasAlerts;
+        boolean canBeCreatedAgain =
+                origins.isMirror && origins.shops == Origins.Shops.MIRROR && !origins.hasProducer && !hasAlerts;
         shop = switch (random.nextInt(canBeCreatedAgain ? 6 : 5)) {
             case 0 -> shop.withFactor(random.nextInt(1, 4));
             case 1 -> shop.withLargeCents(300 * random.nextInt(3));

@@ -87,7 +87,10 @@ class RefusedRecordsIT {
         Path inbox = Files.createDirectory(temp.resolve("inbox"));
         Files.writeString(inbox.resolve("a"), "x".repeat(3000));
         Files.writeString(inbox.resolve("b"), "small");
-        DataFiles source = DataFiles.feed(inbox).movingTo(inbox.resolve("done")).as(new WholeFiles()).withSettleMs(0);
+        DataFiles source = DataFiles.feed(inbox)
+                .movingTo(inbox.resolve("done"))
+                .as(new WholeFiles())
+                .withSettleMs(0);
 
         runner.source("in", "rows", source, TOLERANT);
 

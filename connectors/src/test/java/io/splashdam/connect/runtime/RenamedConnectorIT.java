@@ -77,7 +77,11 @@ class RenamedConnectorIT {
         sql("INSERT INTO items VALUES (1), (2)");
         SourceConnector source = switch (type) {
             case "file" -> FileTail.of(file);
-            case "directory" -> DataFiles.feed(temp).movingTo(temp.resolve("done")).as(new TextLines(false)).withSettleMs(0);
+            case "directory" ->
+                DataFiles.feed(temp)
+                        .movingTo(temp.resolve("done"))
+                        .as(new TextLines(false))
+                        .withSettleMs(0);
             case "jdbc" -> JdbcSource.of(DATABASE, "items", "n");
             default -> new TopicSource(() -> Embedded.on(splashdam), "origin");
         };

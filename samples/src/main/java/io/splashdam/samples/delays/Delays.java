@@ -61,7 +61,9 @@ public final class Delays {
                 .source(
                         "airlines",
                         DataFiles.mirror(files.resolve("airlines.csv")).as(CsvLines.of("carrier")))
-                .source("flights", DataFiles.mirror(files.resolve("flights.csv")).as(CsvLines.of("carrier")))
+                .source(
+                        "flights",
+                        DataFiles.mirror(files.resolve("flights.csv")).as(CsvLines.of("carrier")))
                 .topic("flights", partitions)
                 .application("clean", Delays::clean)
                 .application("rank", Delays::rank)

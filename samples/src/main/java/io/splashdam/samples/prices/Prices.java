@@ -48,7 +48,9 @@ public final class Prices implements Sample {
             }
         }
         var prices = Pipeline.builder("prices")
-                .source("mails", DataFiles.feed(inbox).movingTo(inbox.resolve("done")).as(new WholeFiles()))
+                .source(
+                        "mails",
+                        DataFiles.feed(inbox).movingTo(inbox.resolve("done")).as(new WholeFiles()))
                 .application("latest", topology());
         try (Splashdam splashdam = Splashdam.open(directory.resolve("data"));
                 Pipeline pipeline = prices.build(Embedded.on(splashdam))) {

@@ -56,7 +56,10 @@ enum Target {
                     .once();
         }
         FileFormat format = this == CSV ? CsvLines.of("id") : this == JSON ? new JsonLines("id") : ParquetRows.of("id");
-        return DataFiles.feed(directory.resolve(name(rows))).movingTo(directory.resolve(name(rows)).resolve("done")).as(format).withSettleMs(0);
+        return DataFiles.feed(directory.resolve(name(rows)))
+                .movingTo(directory.resolve(name(rows)).resolve("done"))
+                .as(format)
+                .withSettleMs(0);
     }
 
     /** All seeds share the server of PostgreSQL, but each has its own directory. */

@@ -315,8 +315,7 @@ record FillCheck(
 
     /** Compaction can advance the log start offset too, but keeps all rows. */
     private boolean hasDeleted(String topic) {
-        return partitions(topic).anyMatch(each -> logClient.beginningOffset(each) > 0)
-                && !logClient.keepsRows(topic);
+        return partitions(topic).anyMatch(each -> logClient.beginningOffset(each) > 0) && !logClient.keepsRows(topic);
     }
 
     private Stream<TopicPartition> partitions(String topic) {

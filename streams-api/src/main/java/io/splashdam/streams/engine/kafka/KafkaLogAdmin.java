@@ -154,7 +154,9 @@ record KafkaLogAdmin(KafkaCluster cluster, SharedAdminClient admin) implements L
         Map<String, Long> sizes = new HashMap<>();
         largest.forEach((topic, partitions) -> {
             if (partitions.size() == cluster.partitionCount(topic)) {
-                sizes.put(topic, partitions.values().stream().mapToLong(Long::longValue).sum());
+                sizes.put(
+                        topic,
+                        partitions.values().stream().mapToLong(Long::longValue).sum());
             }
         });
         return sizes;
@@ -163,12 +165,15 @@ record KafkaLogAdmin(KafkaCluster cluster, SharedAdminClient admin) implements L
     /** Returns none if the user may not describe the cluster, or a broker does not answer. Sizes are only for information. */
     private List<LogDirDescription> logDirectories() {
         try {
-            List<Integer> brokers =
-                    admin.call("listing brokers", client -> client.describeCluster().nodes()).stream()
-                            .map(Node::id)
-                            .toList();
+            List<Integer> brokers = admin
+                    .call("listing brokers", client -> client.describeCluster().nodes())
+                    .stream()
+                    .map(Node::id)
+                    .toList();
             return admin
-                    .call("reading the sizes of topics", client -> client.describeLogDirs(brokers).allDescriptions())
+                    .call(
+                            "reading the sizes of topics",
+                            client -> client.describeLogDirs(brokers).allDescriptions())
                     .values()
                     .stream()
                     .flatMap(ofBroker -> ofBroker.values().stream())

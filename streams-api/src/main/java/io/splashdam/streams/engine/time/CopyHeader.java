@@ -26,9 +26,10 @@ public record CopyHeader(long formerOffset, boolean isReplaced) {
 
     /** Returns null unless a record is a copy. */
     public static @Nullable CopyHeader of(List<Header> headers) {
-        byte[] value = headers.isEmpty() || !PositionHeader.KEY.equals(headers.get(0).key())
-                ? null
-                : headers.get(0).value();
+        byte[] value =
+                headers.isEmpty() || !PositionHeader.KEY.equals(headers.get(0).key())
+                        ? null
+                        : headers.get(0).value();
         return value != null && value.length == BYTES && (value[0] == KEPT || value[0] == REPLACED)
                 ? new CopyHeader(ByteBuffer.wrap(value).getLong(1), value[0] == REPLACED)
                 : null;
@@ -41,7 +42,8 @@ public record CopyHeader(long formerOffset, boolean isReplaced) {
 
     /** Returns the headers for the copy of a record. */
     public List<Header> addTo(List<Header> headers) {
-        ByteBuffer value = ByteBuffer.allocate(BYTES).put(isReplaced ? REPLACED : KEPT).putLong(formerOffset);
+        ByteBuffer value =
+                ByteBuffer.allocate(BYTES).put(isReplaced ? REPLACED : KEPT).putLong(formerOffset);
         List<Header> all = new ArrayList<>(remove(headers));
         all.add(0, new RecordHeader(PositionHeader.KEY, value.array()));
         return all;
