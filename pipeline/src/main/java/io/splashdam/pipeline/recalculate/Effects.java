@@ -42,6 +42,9 @@ final class Effects {
 
     private final Chain chain;
 
+    /** The event time that the windows still wait for after {@link #deliver}, by topic. */
+    private Map<String, Long> heldMs = Map.of();
+
     /** @param replaced the topics that the recalculation writes again */
     Effects(Review review, Set<String> replaced) {
         this.review = review;
@@ -71,8 +74,14 @@ final class Effects {
 
     /** Returns true if the boundary lies in an input topic, so that a rewrite has to keep its processed records first. */
     boolean hasBoundaryIn(String topic) {
-        return pending.flatMap(boundary -> boundary.of(topic)).isPresent()
-                || chain.processed().containsKey(topic);
+        return !hasPluginSource(topic)
+                && (pending.flatMap(boundary -> boundary.of(topic)).isPresent()
+                        || chain.processed().containsKey(topic));
+    }
+
+    /** Kafka Connect starts after the replay, so all records that a plugin reads again are new input. */
+    private boolean hasPluginSource(String topic) {
+        return review.writersOf(topic).anyMatch(part -> part.stage().plugin() != null);
     }
 
     /** Returns true if a sink gets no results of the input that had been processed. */
@@ -107,6 +116,12 @@ final class Effects {
                 .filter(part -> !Collections.disjoint(part.stage().writes(), replaced) && hasDelay(part))
                 .forEach(part -> found.add(new Obstacle(
                         part.name(), "it would delay the old results once more, and they would be sent again", true)));
+        chain.inputs().stream()
+                .filter(topic -> replaced.contains(topic) && hasPluginSource(topic))
+                .forEach(topic -> recipients.forEach(each -> found.add(new Obstacle(
+                        each.name(),
+                        "it would get the results again, because a plugin writes topic " + topic + " again",
+                        true))));
         List<Part> runnable = runnable();
         found.addAll(unread(part -> !runnable.contains(part), recipient -> !recipient.isOwnSink(), ""));
         return found;
@@ -217,17 +232,24 @@ final class Effects {
             // The open transactions of a killed run would hide records.
             stopped.fence();
         }
-        NewSinks.position(review);
         // The new code may process records, even if the recalculation is then refused.
         review.provenanceLog.write(review.changedEntries());
+        List<Part> runnable = runnable();
+        // The results that wait for late records can be released only if all applications take part.
+        boolean runsAll = runnable.containsAll(chain.applications);
+        Map<String, Long> heldBeforeMs = chain.heldMs();
+        heldMs = runsAll ? Map.of() : heldBeforeMs;
+        boolean runsApplications =
+                runsAll || !unread(runnable::contains, recipient -> false, "").isEmpty();
         String cause = "";
         try {
-            run(run, runnable(), sinks);
+            run(run, runsApplications ? runnable : List.of(), sinks);
         } catch (PipelineException e) {
             if (e.reason() == PipelineException.Reason.STOPPED) {
                 throw e;
             }
             cause = String.valueOf(e.getMessage());
+            heldMs = heldBeforeMs;
         }
         return unread(part -> true, recipient -> true, cause);
     }
@@ -243,8 +265,6 @@ final class Effects {
                 List.of());
         Map<String, List<Long>> ends = new TreeMap<>(chain.processed());
         chain.inputs().forEach(topic -> ends.putIfAbsent(topic, List.of()));
-        // The results that wait for late records can be released only if all applications take part.
-        Map<String, Long> heldMs = applications.containsAll(chain.applications) ? Map.of() : chain.heldMs();
         try {
             LimitedRun.deliver(run, started, Chain.ids(chain.applications), ends, heldMs);
         } catch (RuntimeException e) {
@@ -271,7 +291,7 @@ final class Effects {
         var boundary = new Boundary(
                 processed,
                 unread,
-                chain.heldMs(),
+                heldMs,
                 replaced,
                 shareGroups,
                 Set.of(),

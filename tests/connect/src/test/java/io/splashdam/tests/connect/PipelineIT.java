@@ -59,6 +59,24 @@ class PipelineIT extends WithPlugins {
 
     @Test
     @Tag("soak")
+    void anAddedSinkSkipsOldRecordsUntilTheyAreResent() throws Exception {
+        String source = keys("source.own.", "type=file", "path=input", "topic=numbers");
+        String toTheEnd = "run p.properties --embedded data --console off --exit-at-end";
+        machine.write("p.properties", source);
+        machine.write("input", "a", "b");
+        machine.start(toTheEnd).awaitExit(0);
+        machine.write("p.properties", source, SINK, "connect.offset.flush.interval.ms=100");
+        machine.write("input", "a", "b", "c");
+
+        machine.start(toTheEnd).awaitExit(0);
+        assertThat(machine.lines("lines")).containsExactly("c");
+
+        machine.start("recalculate p.properties --embedded data --resend out").awaitExit(0);
+        assertThat(machine.lines("lines")).containsExactly("c", "a", "b", "c");
+    }
+
+    @Test
+    @Tag("soak")
     void aRecalculationStartsSourceAndSinkAgain() throws Exception {
         Path file = machine.write("p.properties", SOURCE, SINK, "connect.offset.storage.partitions=5");
         assertThat(command(0, "run " + file + " --print text"))
@@ -73,7 +91,7 @@ class PipelineIT extends WithPlugins {
         assertThat(machine.start(recalculate).awaitExit(5)).contains("all records of topic numbers would be deleted");
         machine.write("lines");
 
-        machine.start(recalculate + " --allow source.in --set source.in.end.quiet.ms=2000")
+        machine.start(recalculate + " --allow source.in --resend out --set source.in.end.quiet.ms=2000")
                 .awaitExit(0);
 
         assertThat(machine.lines("lines")).isEqualTo(TestPlugins.numbers(20));
