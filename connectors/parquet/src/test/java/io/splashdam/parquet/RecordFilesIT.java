@@ -66,7 +66,7 @@ class RecordFilesIT {
         Path in = Files.createDirectory(temp.resolve("in"));
         Files.createFile(in.resolve("_SUCCESS"));
         DuckDb.execute("COPY (FROM range(3) t(id)) TO '" + in.resolve("a.parquet") + "'");
-        DataFiles events = DataFiles.feed(in).as(ParquetRows.of("id")).once();
+        DataFiles events = DataFiles.mirror(in).as(ParquetRows.of("id")).once();
         CollectingOutput rows = new CollectingOutput();
         CollectingOutput table = new CollectingOutput();
         poll(events, rows, 1, 2);
