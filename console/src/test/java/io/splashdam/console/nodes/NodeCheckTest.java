@@ -88,8 +88,8 @@ class NodeCheckTest {
         List<NodeState> nodes = new ArrayList<>();
         for (int id : partition.replicas()) {
             brokers.put(id, new BrokerImage(id, 0, Map.of(), null, id == fencedNode, false));
-            var replica = new Replica(
-                    "orders", 0, id == leader, 0, 0, 0, 0, 0, replicaBytes, id == damagedNode ? "wrong CRC" : "");
+            var replica =
+                    new Replica("orders", 0, id == leader, 0, 0, 0, 0, 0, replicaBytes, id == damagedNode ? "wrong CRC" : "");
             nodes.add(new NodeState(id, id == fencedNode ? null : report(replica), ""));
         }
         var topic = new TopicImage(new UUID(1, 1), "orders", settings, List.of(partition));

@@ -103,9 +103,7 @@ public record PlanReport(PrintStream out, boolean isJson) {
         if (ms <= 0) {
             return ms < 0 ? "forever" : "the last row of each key";
         }
-        return time.toDays() > 1
-                ? Words.count(time.toDays(), "day")
-                : time.toString().substring(2).toLowerCase(Locale.ROOT);
+        return time.toDays() > 1 ? Words.count(time.toDays(), "day") : time.toString().substring(2).toLowerCase(Locale.ROOT);
     }
 
     private void printRecalculation(PipelinePlan plan) {

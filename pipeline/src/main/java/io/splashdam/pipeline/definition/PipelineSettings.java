@@ -145,8 +145,7 @@ public record PipelineSettings(
     /** There is no unit "m", because a user who means months would lose the input after minutes. */
     private static Duration keptTime(String text) {
         try {
-            Duration time =
-                    Duration.parse(text.replaceFirst("^(\\d+)d$", "P$1D").replaceFirst("^(\\d+)h$", "PT$1H"));
+            Duration time = Duration.parse(text.replaceFirst("^(\\d+)d$", "P$1D").replaceFirst("^(\\d+)h$", "PT$1H"));
             if (time.toMillis() > 0) {
                 return time;
             }

@@ -154,9 +154,7 @@ public final class CheckedRun implements AutoCloseable {
             adopt(reviewer);
             Resending resending = Resending.of(choices.resent(), reviewer::review);
             // Nothing is lost for a recipient that gets all results again.
-            Recalculation done = reviewer.recalculate(
-                    planner.compose(takeOver::addConflicts),
-                    choices.allowing(resending.names()).allowed());
+            Recalculation done = reviewer.recalculate(planner.compose(takeOver::addConflicts), choices.allowing(resending.names()).allowed());
             if (done.obstacles().isEmpty()) {
                 resending.execute(reviewer::review);
             }

@@ -106,11 +106,7 @@ final class KeptInput {
             });
             log.info("The input topic {} has got {}", topic, changes);
         } catch (LogAccessFailure e) {
-            log.warn(
-                    "The input topic {} needs {}; set that with `splashdam configs`: {}",
-                    topic,
-                    changes,
-                    e.getMessage());
+            log.warn("The input topic {} needs {}; set that with `splashdam configs`: {}", topic, changes, e.getMessage());
         }
         return new Created(settings, nowMs, 0);
     }

@@ -89,8 +89,7 @@ public final class TopicRetention {
                 settings.remove(RETENTION_MS);
             }
         } else if (isCompactedBySource || (hasRows && (limit != null || needsOnlyLastRows(topic)))) {
-            // With "delete", a source that is read again can remove its old records. A declared retention must not
-            // remove rows.
+            // With "delete", a source that is read again can remove its old records. A declared retention must not remove rows.
             settings.put(CLEANUP, hasRetention(declared) ? "compact" : "compact,delete");
             if (!declared.containsKey(MAX_LAG_MS)) {
                 settings.put(LAG_MS, String.valueOf(limit == null ? Long.MAX_VALUE : limit.toMillis()));
