@@ -253,7 +253,8 @@ public final class Pipeline implements AutoCloseable {
 
     /** Like {@link #recalculate()}, with options. */
     public Recalculation recalculate(RecalculateOptions options) {
-        return run.recalculate(new Choices(options.allowed, options.reread, options.resent, Set.of(), options.includesAll));
+        return run.recalculate(
+                new Choices(options.allowed, options.reread, options.resent, Set.of(), options.includesAll));
     }
 
     /**

@@ -13,6 +13,7 @@ import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.RecalculateOptions;
 import io.splashdam.pipeline.Source;
 import io.splashdam.pipeline.SourceConnector;
 import io.splashdam.pipeline.SourceOutput;
@@ -303,7 +304,9 @@ class HttpSourceIT {
                         .contains("a run to the end");
             }
             try (var pipeline = revenue(shops, HttpSource.of("other"), 10).build(Embedded.on(log))) {
-                assertThatThrownBy(pipeline::recalculate).hasMessageContaining("the only copy of its records");
+                assertThat(pipeline.recalculate().parts()).isEmpty();
+                assertThatThrownBy(() -> pipeline.recalculate(new RecalculateOptions().reread("orders")))
+                        .hasMessageContaining("all records of topic orders would be deleted");
             }
             assertThat(Hook.keys(log)).containsExactly("s1");
         }

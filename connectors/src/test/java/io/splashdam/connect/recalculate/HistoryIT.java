@@ -1,6 +1,5 @@
 package io.splashdam.connect.recalculate;
 
-import io.splashdam.streams.embedded.TopicReader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,6 +18,7 @@ import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.RecalculateOptions;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.embedded.TopicReader;
 import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.kstream.Consumed;
 import java.io.IOException;
@@ -263,8 +263,15 @@ class HistoryIT extends ShopFixture {
                 .source("orders", orders)
                 .set("source.orders.errors.tolerance", "all")
                 .set("source.orders.errors.dead.letter.queue.topic.name", "bad")
-                .sink("own", "orders", JdbcSink.into(database(), "own", List.of("id", "cents")).creatingTable())
-                .sink("theirs", "orders", JdbcSink.into(database(), "theirs", List.of("id", "cents")).replacing("id"));
+                .sink(
+                        "own",
+                        "orders",
+                        JdbcSink.into(database(), "own", List.of("id", "cents")).creatingTable())
+                .sink(
+                        "theirs",
+                        "orders",
+                        JdbcSink.into(database(), "theirs", List.of("id", "cents"))
+                                .replacing("id"));
         exportDays(0, 1);
         input.add("export", "s1", 2, "too,many");
         run(copying);

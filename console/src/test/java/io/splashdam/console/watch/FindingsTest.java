@@ -58,8 +58,7 @@ class FindingsTest {
         assertThat(shop.watch(10)).singleElement().satisfies(finding -> {
             assertThat(finding.kind()).isEqualTo("results.differ");
             assertThat(finding.text())
-                    .isEqualTo(
-                            "A recalculation would give other results: The code has changed. A file was edited.");
+                    .isEqualTo("A recalculation would give other results: The code has changed. A file was edited.");
         });
 
         shop.differences = List.of();

@@ -47,7 +47,8 @@ public final class RecalculateFlags {
     private List<String> takenOver = new ArrayList<>();
 
     Choices choices() {
-        return new Choices(Set.copyOf(allowed), Set.copyOf(reread), Set.copyOf(resent), Set.copyOf(takenOver), includesAll);
+        return new Choices(
+                Set.copyOf(allowed), Set.copyOf(reread), Set.copyOf(resent), Set.copyOf(takenOver), includesAll);
     }
 
     boolean isEmpty() {

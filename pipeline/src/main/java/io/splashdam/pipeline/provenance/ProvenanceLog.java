@@ -16,7 +16,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes the compacted topic {@code ID-splashdam-provenance} of a pipeline. Thread-safe, but the last write of an

@@ -1,7 +1,6 @@
 package io.splashdam.pipeline.recalculate;
 
 import io.splashdam.pipeline.provenance.ProvenanceLog;
-import io.splashdam.pipeline.reread.TopicRewrite;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -3,15 +3,12 @@ package io.splashdam.pipeline.recalculate;
 import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelinePlan;
-import io.splashdam.pipeline.PipelinePlan.Storage;
 import io.splashdam.pipeline.PipelineSummary;
-import io.splashdam.pipeline.PipelineSummary.Unsent;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.Recalculation.Obstacle;
 import io.splashdam.pipeline.definition.RecalculationKeys;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.ProvenanceLog;
-import io.splashdam.pipeline.provenance.Reason;
 import io.splashdam.pipeline.reread.InputTopic;
 import io.splashdam.pipeline.runtime.PipelineRun;
 import io.splashdam.pipeline.runtime.StartSteps;
@@ -19,14 +16,11 @@ import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.streams.engine.app.Lifecycle;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -116,7 +110,9 @@ public final class CheckedRun implements AutoCloseable {
             adopt(reviewer);
             Resending resending = Resending.of(choices.resent(), reviewer::review);
             // Nothing is lost for a recipient that gets all results again.
-            Recalculation done = reviewer.recalculate(planner.compose(takeOver::addConflicts), choices.allowing(resending.names()).allowed());
+            Recalculation done = reviewer.recalculate(
+                    planner.compose(takeOver::addConflicts),
+                    choices.allowing(resending.names()).allowed());
             if (done.obstacles().isEmpty()) {
                 resending.execute(reviewer::review);
             }
@@ -162,7 +158,8 @@ public final class CheckedRun implements AutoCloseable {
             public void beforeChecks() throws InterruptedException {
                 try (Reviewer reviewer = new Reviewer(run, fingerprints)) {
                     adopt(reviewer);
-                    boolean recalculates = isEnding && (keys.isOnChange() || isSecondRun || reviewer.hasWorkForEachRun());
+                    boolean recalculates =
+                            isEnding && (keys.isOnChange() || isSecondRun || reviewer.hasWorkForEachRun());
                     boolean hasWarned = recalculates && !recalculateOnChange(reviewer);
                     Review review = reviewer.review();
                     if (review.isBlocked()) {
@@ -190,10 +187,7 @@ public final class CheckedRun implements AutoCloseable {
 
             @Override
             public void beforeLoad() throws InterruptedException {
-                if (!isEnding
-                        && (replay.isPresent()
-                                || !replacements.isEmpty()
-                                || findings.hasRecalculated())) {
+                if (!isEnding && (replay.isPresent() || !replacements.isEmpty() || findings.hasRecalculated())) {
                     // Clients cannot wait for the end of a replay.
                     run.instance().connectors().unwrap(ConnectorHold.class).releaseReceivers();
                 }

@@ -12,7 +12,8 @@ import java.util.TreeSet;
  * @param takenOver the names of the sinks that take their targets over from another log
  * @param includesAll true to recalculate all applications
  */
-public record Choices(Set<String> allowed, Set<String> reread, Set<String> resent, Set<String> takenOver, boolean includesAll) {
+public record Choices(
+        Set<String> allowed, Set<String> reread, Set<String> resent, Set<String> takenOver, boolean includesAll) {
 
     public Choices {
         allowed = Set.copyOf(allowed);
@@ -35,6 +36,7 @@ public record Choices(Set<String> allowed, Set<String> reread, Set<String> resen
 
     /** Returns the same text for all choices that ask for the same work. */
     String work() {
-        return "all=" + includesAll + " reread=" + new TreeSet<>(reread) + " resend=" + new TreeSet<>(resent) + " take-over=" + new TreeSet<>(takenOver);
+        return "all=" + includesAll + " reread=" + new TreeSet<>(reread) + " resend=" + new TreeSet<>(resent)
+                + " take-over=" + new TreeSet<>(takenOver);
     }
 }

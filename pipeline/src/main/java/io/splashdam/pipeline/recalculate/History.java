@@ -33,7 +33,8 @@ final class History {
             return false;
         }
         Map<TopicPartition, Long> first = cluster.offsets(topic, Start.BEGINNING);
-        if (first.values().stream().allMatch(offset -> offset == 0) || cluster.logClient().keepsRows(topic)) {
+        if (first.values().stream().allMatch(offset -> offset == 0)
+                || cluster.logClient().keepsRows(topic)) {
             return false;
         }
         List<Long> start = input.historyStart();

@@ -5,31 +5,22 @@ import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.Recalculation.Obstacle;
 import io.splashdam.pipeline.Replacement;
 import io.splashdam.pipeline.ResetReport.Step;
-import io.splashdam.pipeline.SinkConnector;
 import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.Scope;
-import io.splashdam.pipeline.reset.StageApplication;
 import io.splashdam.pipeline.reset.StageKind;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.changes.Announcements;
 import io.splashdam.streams.engine.changes.TopologySummary;
-import io.splashdam.streams.engine.log.LogClient;
-import java.io.IOException;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Plans a recalculation: which {@link Restarts} it has, and what stands in its way. It changes nothing. Used by one thread. */
@@ -59,9 +50,11 @@ final class RecalculationPlan {
         this.review = review;
         this.cluster = review.request.cluster();
         this.isCause = isCause;
-        this.restarts = new Restarts(review, review.parts.stream()
-                .filter(part -> isChosen.test(part) || (hasCause(part) && startsAgainUnnamed(part)))
-                .toList());
+        this.restarts = new Restarts(
+                review,
+                review.parts.stream()
+                        .filter(part -> isChosen.test(part) || (hasCause(part) && startsAgainUnnamed(part)))
+                        .toList());
         this.renewed = restarts.renewedTopics();
     }
 

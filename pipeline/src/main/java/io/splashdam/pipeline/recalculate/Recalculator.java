@@ -47,7 +47,7 @@ final class Recalculator {
         review.provenanceLog.write(review.changedEntries());
         review.provenanceLog.write(markedAsUnfinished(plan));
         plan.effects().record(plan.emptied());
-        
+
         plan.parts().stream().filter(plan.restarts()::hasEmptiedTarget).forEach(sink -> startOver(sink, request));
         Set<String> applications = plan.parts().stream()
                 .filter(part -> part.application() != null)
@@ -90,7 +90,7 @@ final class Recalculator {
     }
 
     private static void rewriteInputs(RecalculationPlan plan, TopicRewrite.Pause pause) throws InterruptedException {
-        
+
         try (Stopped stopped = new Stopped(
                 plan.review.request, plan.parts().stream().map(Part::stage).toList())) {
             stopped.fence();

@@ -1,21 +1,22 @@
 package io.splashdam.pipeline.recalculate;
 
+import io.splashdam.pipeline.Replacement;
+import io.splashdam.pipeline.SinkConnector;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.reset.Cluster;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.io.IOException;
-import java.util.List;
-import io.splashdam.streams.engine.log.LogClient;
-import java.util.Map;
-import java.util.Optional;
-import io.splashdam.pipeline.Replacement;
-import java.util.Set;
-import io.splashdam.pipeline.SinkConnector;
 import io.splashdam.pipeline.reset.StageApplication;
 import io.splashdam.pipeline.reset.StageKind;
-import java.util.stream.Stream;
+import io.splashdam.streams.engine.log.LogClient;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+
 /**
  * Decides which parts a recalculation starts again. It changes nothing. Used by one thread.
  *

@@ -1,8 +1,8 @@
 package io.splashdam.pipeline.recalculate;
 
+import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelinePlan;
 import io.splashdam.pipeline.PipelinePlan.Storage;
-import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.Recalculation.Obstacle;
 import io.splashdam.pipeline.definition.PipelineParts;
@@ -91,26 +91,25 @@ final class Reviewer implements AutoCloseable {
 
     /** Returns what a run to the end would do, and what a recalculation would do. Changes nothing. */
     PipelinePlan plan(boolean isOnChange, Set<String> allowed) {
-            Review review = reviewWithConflicts();
-            Recalculation onChange = review.editedFeeds().isEmpty()
-                    ? planOnChange(review, isOnChange, allowed).describe(allowed)
-                    : Recalculation.NONE;
-            boolean isAutomatic = !onChange.steps().isEmpty();
-            Recalculation possible = isAutomatic
-                    ? onChange
-                    : RecalculationPlan.ofCommand(review, Choices.onlyAllowing(allowed))
-                            .describe(allowed);
-            var shown = new Recalculation(review.differences(any -> true), possible.steps(), possible.obstacles());
-            if (isAutomatic) {
-                // The present state is about to be deleted, so it says nothing about the start.
-                PipelineException refusal =
-                        onChange.obstacles().isEmpty() ? null : Refusals.impossible(onChange, Set.of());
-                return new PipelinePlan(List.of(), List.of(), shown, refusal == null, Storage.NONE, refusal);
-            }
-            PipelinePlan start = run.plan();
-            RuntimeException refusal =
-                    start.refusal() == null && review.isBlocked() ? Refusals.blocked(review, false) : start.refusal();
-            return new PipelinePlan(start.applications(), start.states(), shown, false, Storage.NONE, refusal);
+        Review review = reviewWithConflicts();
+        Recalculation onChange = review.editedFeeds().isEmpty()
+                ? planOnChange(review, isOnChange, allowed).describe(allowed)
+                : Recalculation.NONE;
+        boolean isAutomatic = !onChange.steps().isEmpty();
+        Recalculation possible = isAutomatic
+                ? onChange
+                : RecalculationPlan.ofCommand(review, Choices.onlyAllowing(allowed))
+                        .describe(allowed);
+        var shown = new Recalculation(review.differences(any -> true), possible.steps(), possible.obstacles());
+        if (isAutomatic) {
+            // The present state is about to be deleted, so it says nothing about the start.
+            PipelineException refusal = onChange.obstacles().isEmpty() ? null : Refusals.impossible(onChange, Set.of());
+            return new PipelinePlan(List.of(), List.of(), shown, refusal == null, Storage.NONE, refusal);
+        }
+        PipelinePlan start = run.plan();
+        RuntimeException refusal =
+                start.refusal() == null && review.isBlocked() ? Refusals.blocked(review, false) : start.refusal();
+        return new PipelinePlan(start.applications(), start.states(), shown, false, Storage.NONE, refusal);
     }
 
     /** Returns true if a run to the end has to recalculate even without {@code recalculate.on.change}. Skips the checks of a start. */

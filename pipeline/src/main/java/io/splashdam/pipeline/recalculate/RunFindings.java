@@ -1,17 +1,17 @@
 package io.splashdam.pipeline.recalculate;
 
-import java.util.ArrayList;
-import java.util.concurrent.ConcurrentSkipListMap;
 import io.splashdam.pipeline.Difference;
+import io.splashdam.pipeline.PipelineSummary;
+import io.splashdam.pipeline.PipelineSummary.Unsent;
+import io.splashdam.pipeline.Recalculation;
+import io.splashdam.pipeline.provenance.Reason;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.util.Map;
-import io.splashdam.pipeline.PipelineSummary;
-import io.splashdam.pipeline.PipelineException.Reason;
-import io.splashdam.pipeline.Recalculation;
-import java.util.stream.Stream;
-import io.splashdam.pipeline.PipelineSummary.Unsent;
 
 /** Collects what the reviews and recalculations of a run add to its summary. Thread-safe. */
 final class RunFindings {

@@ -1,13 +1,14 @@
 package io.splashdam.pipeline.recalculate;
 
 import io.splashdam.pipeline.reread.Bookmarks;
+import io.splashdam.pipeline.runtime.RunBoundaries;
 import io.splashdam.streams.engine.log.InputHistory;
-import java.util.List;
 import io.splashdam.streams.engine.log.LogClient;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import io.splashdam.pipeline.runtime.RunBoundaries;
 import java.util.TreeMap;
+
 /**
  * Collects the offsets of an input topic that a replay needs: how far each application had processed it, the {@link Boundary} of
  * effects, and the boundaries between the runs.
@@ -24,7 +25,9 @@ record TopicBookmarks(Review review, String topic) implements Bookmarks {
                 .ifPresent(offsets -> all.put(BOUNDARY, offsets));
         for (Part reader : readers()) {
             InputHistory history = InputHistory.read(log(), reader.stage().id());
-            all.put(reader.key(), Chain.partitions(log(), topic).map(history::processed).toList());
+            all.put(
+                    reader.key(),
+                    Chain.partitions(log(), topic).map(history::processed).toList());
         }
         return all;
     }
@@ -46,7 +49,8 @@ record TopicBookmarks(Review review, String topic) implements Bookmarks {
 
     private List<Part> readers() {
         return review.parts.stream()
-                .filter(part -> part.application() != null && part.stage().reads().contains(topic))
+                .filter(part ->
+                        part.application() != null && part.stage().reads().contains(topic))
                 .toList();
     }
 

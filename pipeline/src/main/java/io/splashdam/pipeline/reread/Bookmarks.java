@@ -2,6 +2,7 @@ package io.splashdam.pipeline.reread;
 
 import java.util.List;
 import java.util.Map;
+
 /** Gives access to the offsets that have been stored for a topic, and that must keep their place among its records. */
 public interface Bookmarks {
 

@@ -1,22 +1,22 @@
 package io.splashdam.pipeline.reread;
 
-import java.util.ArrayList;
-import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
-import org.apache.kafka.common.header.Header;
-import java.io.IOException;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.nio.charset.StandardCharsets;
-import java.io.UncheckedIOException;
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
+import org.jspecify.annotations.Nullable;
 
 /** Holds the headers of many records in a temporary file. All of them are written before the first are read. Used by one thread. */
 final class HeaderFile implements AutoCloseable {
@@ -64,7 +64,8 @@ final class HeaderFile implements AutoCloseable {
     List<Header> read(long position) {
         try {
             out.flush();
-            ByteBuffer fields = bytesAt(position + Integer.BYTES, bytesAt(position, Integer.BYTES).getInt());
+            ByteBuffer fields = bytesAt(
+                    position + Integer.BYTES, bytesAt(position, Integer.BYTES).getInt());
             List<Header> headers = new ArrayList<>();
             while (fields.hasRemaining()) {
                 String key = new String(Objects.requireNonNull(readField(fields)), StandardCharsets.UTF_8);

@@ -1,14 +1,15 @@
 package io.splashdam.pipeline.reread;
 
+import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.streams.engine.time.CopyHeader;
 import java.util.ArrayList;
 import java.util.Collections;
-import io.splashdam.streams.engine.time.CopyHeader;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import io.splashdam.pipeline.SourceRecord;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+
 /** Finds the places of bookmarks in a rewritten topic. Each follows the last copy of a record that preceded it. Used once. */
 final class MovedBookmarks {
 

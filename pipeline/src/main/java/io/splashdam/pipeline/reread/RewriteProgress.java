@@ -2,6 +2,7 @@ package io.splashdam.pipeline.reread;
 
 import java.util.List;
 import java.util.Map;
+
 /**
  * Records how far a {@link TopicRewrite} has come. It is stored as JSON, so the names are part of the format. Each list has an
  * offset for each partition. Immutable.

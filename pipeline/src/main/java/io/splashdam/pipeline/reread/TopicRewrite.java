@@ -1,39 +1,39 @@
 package io.splashdam.pipeline.reread;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.stream.Collectors;
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.ConnectRunner;
-import io.splashdam.pipeline.definition.ConnectorDefinition;
-import io.splashdam.pipeline.task.ConnectorFailures;
-import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.ConnectorStatus;
-import io.splashdam.streams.engine.time.CopyHeader;
-import org.apache.kafka.common.header.Header;
-import java.io.IOException;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.splashdam.streams.engine.time.LoadHeader;
-import io.splashdam.streams.engine.log.LogClient;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
-import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.pipeline.PipelineException;
-import java.util.function.Predicate;
-import io.splashdam.streams.engine.plan.ProcessingGuarantee;
-import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.pipeline.SourceConnector;
-import io.splashdam.pipeline.task.SourceOffsets;
 import io.splashdam.pipeline.SourceRecord;
-import io.splashdam.broker.cluster.TopicPartition;
-import java.io.UncheckedIOException;
+import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.reread.RewriteProgress.Before;
 import io.splashdam.pipeline.reread.RewriteProgress.Step;
+import io.splashdam.pipeline.task.ConnectorFailures;
+import io.splashdam.pipeline.task.ConnectorHold;
+import io.splashdam.pipeline.task.SourceOffsets;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.OutputTransaction;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
+import io.splashdam.streams.engine.time.CopyHeader;
+import io.splashdam.streams.engine.time.LoadHeader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Replaces the records of some sources in a topic whose history has to stay. The topic is never deleted, so producers may continue.
@@ -107,7 +107,8 @@ public final class TopicRewrite {
         return switch (progress.step()) {
             case MARK -> mark(progress, transaction);
             case READ -> progress;
-            case COPY_FIRST, COPY_REST -> beginning(switchOver(merge(progress, transaction)).start());
+            case COPY_FIRST, COPY_REST ->
+                beginning(switchOver(merge(progress, transaction)).start());
             case SWITCH -> beginning(switchOver(progress).start());
             case DONE -> beginning(progress.start());
         };
@@ -201,7 +202,9 @@ public final class TopicRewrite {
                     return header == null ? null : record.headers();
                 }
                 int index = read.take(RecordBag.hash(record));
-                return index < 0 ? null : new CopyHeader(header.formerOffset(), false).addTo(headers.read(positions[index]));
+                return index < 0
+                        ? null
+                        : new CopyHeader(header.formerOffset(), false).addTo(headers.read(positions[index]));
             });
         } catch (IOException e) {
             throw new UncheckedIOException("a temporary file cannot be used: " + e.getMessage(), e);
@@ -210,8 +213,11 @@ public final class TopicRewrite {
 
     private void copyNewEvents(RewriteProgress progress, OutputTransaction transaction) {
         RecordBag replaced = bagOf(progress, TopicRewrite::isReplaced);
-        copy(progress, transaction, (offset, record) ->
-                isCopy(record) || replaced.take(RecordBag.hash(record)) >= 0 ? null : unchanged(record));
+        copy(
+                progress,
+                transaction,
+                (offset, record) ->
+                        isCopy(record) || replaced.take(RecordBag.hash(record)) >= 0 ? null : unchanged(record));
     }
 
     private RecordBag bagOf(RewriteProgress progress, Predicate<SourceRecord> isSelected) {
@@ -247,7 +253,9 @@ public final class TopicRewrite {
             if (headers != null && offset >= next.get(record.partition())) {
                 row.key().wrapBytes(record.key());
                 row.value().wrapBytes(record.value());
-                transaction.topic(topic.name()).append(record.partition(), row.reuse(record.timestampMs(), headers, null));
+                transaction
+                        .topic(topic.name())
+                        .append(record.partition(), row.reuse(record.timestampMs(), headers, null));
                 next.set(record.partition(), offset + 1);
                 if (transaction.bufferedBytes() >= maxBytes) {
                     commit(progress.withNext(next), transaction);
