@@ -193,8 +193,7 @@ final class Year implements AutoCloseable {
             assertThat(assertThrows(PipelineException.class, pipeline::runToEndKeepingWindows))
                     .hasMessageContainingAll(".reread(\"orders\")", "accept()");
         }
-        // An acceptance would keep the results of the old code too.
-        if (hasNewCode || random.nextBoolean()) {
+        if (random.nextBoolean()) {
             diary.add("reread orders");
             recalculate(() -> new RecalculateOptions().reread("orders"));
             origins.onOrdersReread();

@@ -27,16 +27,17 @@ final class Acceptance {
                     PipelineException.Reason.CONFLICT,
                     "a recalculation has already deleted results; finish it with " + Remedy.RECALCULATE);
         }
+        List<Part> feeds = review.editedFeeds();
+        if (!feeds.isEmpty()) {
+            // The start has asked only about these. The next run still follows its mirrors and its code.
+            acceptInputs(review, feeds);
+            return review.differences((part, cause) -> feeds.contains(part));
+        }
         List<Part> sources = review.parts.stream()
                 .filter(part -> part.source() != null
                         && review.has(part, cause -> cause == Cause.CONFLICT || cause == Cause.NEWER_ROWS))
                 .toList();
-        try (Stopped stopped =
-                new Stopped(review.request, sources.stream().map(Part::stage).toList())) {
-            stopped.await();
-            stopped.fence();
-            sources.forEach(source -> acceptInput(review, source));
-        }
+        acceptInputs(review, sources);
         review.parts.stream().filter(review::isTargetRemoved).forEach(sink -> acceptRemovedTarget(review, sink));
         review.provenanceLog.write(review.changedEntries());
         review.provenanceLog.update(review.parts.stream().map(Part::key).toList(), (key, entry) -> {
@@ -45,6 +46,15 @@ final class Acceptance {
             return isMirror ? accepted.with(ACCEPTED) : accepted;
         });
         return review.differences(any -> true);
+    }
+
+    private static void acceptInputs(Review review, List<Part> sources) {
+        try (Stopped stopped =
+                new Stopped(review.request, sources.stream().map(Part::stage).toList())) {
+            stopped.await();
+            stopped.fence();
+            sources.forEach(source -> acceptInput(review, source));
+        }
     }
 
     private static void acceptRemovedTarget(Review review, Part part) {
