@@ -343,6 +343,20 @@ class HistoryIT extends ShopFixture {
     }
 
     @Test
+    void feedThatIsReadAgainDoesNotLoseTheResultsOfExpiredRecordsUnasked() throws Exception {
+        input.add("archived", "s1", 0, 50);
+        run(fed(SHOP));
+        input.delete("archived");
+        ShopFiles.expire(splashdam, "orders");
+        exportDays(1, 2);
+        run(fed(SHOP));
+
+        assertThatThrownBy(() -> recalculate(fed(SHOP), new RecalculateOptions().reread("orders")))
+                .hasMessageContainingAll("topic.orders", "the new results would lack");
+        expectFresh(SHOP);
+    }
+
+    @Test
     void renamedSourceContinues() throws Exception {
         Function<String, PipelineBuilder> named = name -> Pipeline.builder("copy")
                 .source(

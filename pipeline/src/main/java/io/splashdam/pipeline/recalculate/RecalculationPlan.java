@@ -122,6 +122,7 @@ final class RecalculationPlan {
         obstacles.addAll(checked.obstacles());
         obstacles.addAll(effects().obstacles());
         for (String topic : renewed) {
+            checkExpiredFeed(topic);
             if (isInput(topic)
                     && review.writersOf(topic).noneMatch(this::emptiesItsTopics)
                     && (!checked.replacesAll(topic) || needsItsOrder(topic))) {
@@ -146,6 +147,17 @@ final class RecalculationPlan {
     private boolean needsItsOrder(String topic) {
         return effects().hasBoundaryIn(topic)
                 || review.loadPlan.lookedUpBy(topic).stream().anyMatch(rows -> !review.canBeWrittenAgain(rows));
+    }
+
+    /** The origin of a feed may have forgotten the expired records too. */
+    private void checkExpiredFeed(String topic) {
+        if (isInput(topic) && !review.canBeWrittenAgain(topic)) {
+            new History(review.topic(topic))
+                    .expired()
+                    .ifPresent(text -> addObstacle(
+                            "topic." + topic,
+                            text + ", so the new results would lack those that its origin no longer has"));
+        }
     }
 
     private void checkExpiredMirror(String topic) {
