@@ -451,6 +451,23 @@ class RepeatedEffectsIT {
         assertThat(pager.received()).hasSize(3).doesNotHaveDuplicates();
     }
 
+    @Test
+    void furtherColumnOfAMirrorDoesNotSendAllOrdersAgain() throws Exception {
+        Path orders = Files.writeString(directory.resolve("orders.csv"), "id,shop\n" + "o1,s1\n".repeat(101));
+        PipelineBuilder mailing = orders(orders)
+                .application(
+                        "mail",
+                        builder -> builder.withTypes(Order.class).stream("orders", Consumed.of(Order.class))
+                                .mapValues(Order::id)
+                                .to("mails"));
+        run(mailing);
+        Files.writeString(orders, "id,shop,note\n" + "o1,s1,none\n".repeat(101));
+
+        assertThatThrownBy(() -> run(mailing))
+                .hasMessageContainingAll("101 of its 101 records have changed", ".allow(\"source.orders\")");
+        assertThat(pager.requests()).isEqualTo(101);
+    }
+
     private PipelineBuilder orders(Path file) {
         return Pipeline.builder("shop")
                 .set("state.dir", directory.resolve("state").toString())

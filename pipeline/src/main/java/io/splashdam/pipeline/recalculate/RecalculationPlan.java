@@ -129,6 +129,9 @@ final class RecalculationPlan {
                 rewritten.add(topic);
                 checkExpiredMirror(topic);
                 checked.obstacleToRewriting(topic).ifPresent(obstacles::add);
+                if (needsItsOrder(topic)) {
+                    obstacles.addAll(checked.obstaclesToOrder(topic));
+                }
             }
         }
         review.parts.stream().filter(part -> part.kind() == StageKind.SOURCE).forEach(this::checkSource);

@@ -60,6 +60,16 @@ final class Rereads {
         return Optional.of(new Obstacle("topic." + topic, reason, false));
     }
 
+    /** Returns the obstacles of a topic for which it matters when its records arrived. A changed record counts as a new one. */
+    List<Obstacle> obstaclesToOrder(String topic) {
+        String effect = ", and would count as new: their results are sent again, and they get the present rows of tables";
+        return review.writersOf(topic)
+                .flatMap(source -> Stream.ofNullable(comparisons.get(source))
+                        .flatMap(comparison -> comparison.manyChanges().stream())
+                        .map(text -> new Obstacle(source.name(), text + effect, true)))
+                .toList();
+    }
+
     String describe(Part source) {
         OriginComparison comparison = comparisons.get(source);
         return comparison == null ? review.input(source).orElseThrow().input() : comparison.describe();

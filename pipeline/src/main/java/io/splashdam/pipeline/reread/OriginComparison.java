@@ -116,12 +116,23 @@ public final class OriginComparison {
         }
         long before = isTable ? rows.size() : replaced;
         long fewer = before - present.size();
-        boolean hasShrunk =
-                fewer > 0 && (present.size() == 0 || (fewer > HARMLESS_RECORDS && fewer > before / HARMLESS_SHARE));
+        boolean hasShrunk = fewer > 0 && (present.size() == 0 || isMany(fewer, before));
         return hasShrunk
                 ? Optional.of("it has " + count(present.size(), "record") + " instead of " + before + ", so " + fewer
                         + " would be lost")
                 : Optional.empty();
+    }
+
+    /** Says so if many events have another form now, for example because an export has got a further column. */
+    public Optional<String> manyChanges() {
+        long changed = Math.min(gone, present.left());
+        return !isTable && isMany(changed, replaced)
+                ? Optional.of(changed + " of its " + replaced + " records have changed")
+                : Optional.empty();
+    }
+
+    private static boolean isMany(long count, long total) {
+        return count > HARMLESS_RECORDS && count > total / HARMLESS_SHARE;
     }
 
     /** Returns a text such as {@code 3 files with 1.2 MB: 1 record gone, 2 new}. */
