@@ -21,6 +21,7 @@ import io.splashdam.pipeline.Recalculation;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.embedded.TopicReader;
 import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.engine.log.LogAdmin;
 import io.splashdam.streams.engine.log.LogClient;
@@ -31,6 +32,7 @@ import io.splashdam.streams.kstream.Watermarks;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -466,6 +468,27 @@ class RepeatedEffectsIT {
         assertThatThrownBy(() -> run(mailing))
                 .hasMessageContainingAll("101 of its 101 records have changed", ".allow(\"source.orders\")");
         assertThat(pager.requests()).isEqualTo(101);
+    }
+
+    @Test
+    void sinkThatSkipsKeepsItsDeadLetters() throws Exception {
+        Path orders = Files.writeString(directory.resolve("orders.csv"), "id,shop\no1,s1\no2,s2\n");
+        PipelineBuilder copy = Pipeline.builder("copy")
+                .source("orders", DataFiles.mirror(orders).as(CsvLines.of("shop")))
+                .sink("hook", "orders", HttpSink.single(pager.url()))
+                .set("sink.hook.errors.tolerance", "all")
+                .set("sink.hook.errors.dead.letter.queue.topic.name", "refused");
+        pager.answerWith(400);
+        run(copy);
+        pager.answerWith(200);
+        Files.writeString(orders, "id,shop\no3,s1\no1,s1\no2,s2\n");
+
+        run(copy);
+
+        List<String> letters = new ArrayList<>();
+        TopicReader.forEach(splashdam, "refused", Serdes.String(), Serdes.String(), (key, line) -> letters.add(line));
+        assertThat(letters).hasSize(2);
+        assertThat(pager.received()).singleElement().asString().contains("o3");
     }
 
     private PipelineBuilder orders(Path file) {

@@ -98,8 +98,11 @@ final class Restarts {
         } while (renewed.size() > before);
     }
 
+    /** A recipient skips the old results, so only its dead letters say which of them have never arrived. */
     private boolean repeatsRecords(Part part) {
-        return restarted.contains(part) && (review.isMirror(part) || readsAllAgain(part) || readsEmptiedTopic(part));
+        return restarted.contains(part)
+                && (review.isMirror(part) || readsAllAgain(part) || readsEmptiedTopic(part))
+                && !Recipient.isRecipient(part, review);
     }
 
     boolean readsEmptiedTopic(Part part) {
