@@ -236,6 +236,8 @@ class HistoryIT extends ShopFixture {
 
     @Test
     void rewriteOfATopicCanBeKilledBeforeEachStep() throws Exception {
+        // If the copies of so many records were counted too, the mirror would seem to have shrunk.
+        input.addMany("earlier", 101);
         exportDays(0, 3);
         run(program(SHOP));
         produce(10);

@@ -4,6 +4,7 @@ import io.splashdam.pipeline.SourceRecord;
 import io.splashdam.pipeline.provenance.ProvenanceLog;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.task.TopicScan;
+import io.splashdam.streams.engine.time.CopyHeader;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,9 +45,24 @@ public record InputTopic(Cluster cluster, String pipelineId, String name) {
         return new ProvenanceLog(cluster.logClient(), pipelineId);
     }
 
-    /** Reads the whole history. */
+    /** Reads the whole history. Of an interrupted rewrite, it reads only the records with which that has begun, each of them once. */
     void readHistory(RecordReceiver receiver) {
-        read(historyStart(), cluster.ends(name), receiver);
+        RewriteProgress progress = progress().orElse(null);
+        if (progress == null) {
+            read(List.of(), cluster.ends(name), receiver);
+            return;
+        }
+        RecordReceiver ofCopies = (offset, record) -> {
+            if (CopyHeader.of(record.headers()) != null) {
+                receiver.accept(offset, record);
+            }
+        };
+        switch (progress.step()) {
+            case MARK -> read(progress.start(), progress.ends(), receiver);
+            case READ -> read(progress.start(), cluster.ends(name), ofCopies);
+            case COPY_FIRST, COPY_REST -> read(progress.start(), progress.ends(), ofCopies);
+            case SWITCH, DONE -> read(progress.start(), cluster.ends(name), receiver);
+        }
     }
 
     /** Reads each partition between two offsets. A missing start stands for the beginning. */
