@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -356,6 +357,36 @@ class HistoryIT extends ShopFixture {
         assertThatThrownBy(() -> recalculate(fed(SHOP), new RecalculateOptions().reread("orders")))
                 .hasMessageContainingAll("topic.orders", "the new results would lack");
         expectFresh(SHOP);
+    }
+
+    @Test
+    void changedRowsOfAGlobalTableDoNotReachThePastUnasked() throws Exception {
+        IntFunction<PipelineBuilder> times = factor -> Pipeline.builder("shop")
+                .set("state.dir", input.directory.resolve("state").toString())
+                .source("shops", JdbcTableSource.of(database(), "shops"))
+                .source("orders", DataFiles.feed(input.directory.resolve("orders")).as(CsvLines.of("shop")))
+                .application("sales", builder -> {
+                    var shops = builder.withTypes(Shop.class).globalTable("shops", Consumed.of(Shop.Branch.class));
+                    builder.stream("orders", Consumed.of(Shop.Order.class))
+                            .join(
+                                    shops,
+                                    (shop, order) -> shop,
+                                    (order, shop) -> new Shop.Sale(order.id(), shop.city(), factor * order.cents()))
+                            .to("sales");
+                })
+                .sink("sales", JdbcSink.into(database(), "sales").creatingTable(), Shop.Sale.class)
+                .recalculateOnChange();
+        execute(
+                "CREATE TABLE shops (id TEXT PRIMARY KEY, city TEXT)",
+                "INSERT INTO shops VALUES ('s1', 'Oslo'), ('s2', 'Bergen')");
+        exportDays(0, 1);
+        run(times.apply(1));
+        run(times.apply(2));
+        execute("UPDATE shops SET city = 'Bodo' WHERE id = 's1'", "DELETE FROM shops WHERE id = 's2'");
+        run(times.apply(2));
+
+        assertThat(failure(times.apply(3))).hasMessageContainingAll("topic.shops", "2 of its rows have changed");
+        assertThat(input.rows("sales", "city, cents")).containsExactly("Bergen,400", "Oslo,200");
     }
 
     @Test

@@ -238,6 +238,7 @@ final class RecalculationPlan {
         if (application.choosesTopics()) {
             addObstacle(part.name(), "the topics that it chooses for each record would get the results twice");
         }
+        Objects.requireNonNull(part.stage().application()).globals().forEach(this::checkGlobalTable);
         Scope loops = Scope.ofApplications(review.request.stages().stream()
                 .filter(stage -> stage.application() != null)
                 .toList());
@@ -245,6 +246,19 @@ final class RecalculationPlan {
                 .filter(loops::mayHaveInput)
                 .forEach(topic ->
                         addObstacle("topic." + topic, "it is part of a loop, whose first records would be lost"));
+    }
+
+    /** A global table is loaded before the first event, so a replay cannot repeat the order of its changes. */
+    private void checkGlobalTable(String topic) {
+        if (renewed.contains(topic) || review.canBeWrittenAgain(topic)) {
+            return;
+        }
+        int changed = review.topic(topic).changedRows();
+        if (changed > 0) {
+            addObstacle(
+                    "topic." + topic,
+                    changed + " of its rows have changed, and a global table would apply that to all earlier events");
+        }
     }
 
     private void checkSink(Part sink) {

@@ -5,8 +5,12 @@ import io.splashdam.pipeline.provenance.ProvenanceLog;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.task.TopicScan;
 import io.splashdam.streams.engine.time.CopyHeader;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Reads a topic that sources write. Its history begins at offset 0, or where the last {@link TopicRewrite} has put it. It keeps no
@@ -63,6 +67,20 @@ public record InputTopic(Cluster cluster, String pipelineId, String name) {
             case COPY_FIRST, COPY_REST -> read(progress.start(), progress.ends(), ofCopies);
             case SWITCH, DONE -> read(progress.start(), cluster.ends(name), receiver);
         }
+    }
+
+    /** Returns the number of rows of a table that have been changed or deleted. Needs heap for each row. */
+    public int changedRows() {
+        Map<Long, Long> firstVersions = new HashMap<>();
+        Set<Long> changed = new HashSet<>();
+        readHistory((offset, row) -> {
+            long key = RecordBag.hash(row.key(), null);
+            long version = RecordBag.hash(row);
+            if (firstVersions.computeIfAbsent(key, any -> version) != version) {
+                changed.add(key);
+            }
+        });
+        return changed.size();
     }
 
     /** Reads each partition between two offsets. A missing start stands for the beginning. */
