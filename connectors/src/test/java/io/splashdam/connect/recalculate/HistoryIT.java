@@ -289,6 +289,11 @@ class HistoryIT extends ShopFixture {
         List<String> letters = new ArrayList<>();
         TopicReader.forEach(splashdam, "bad", Serdes.String(), Serdes.String(), (key, line) -> letters.add(line));
         assertThat(letters).singleElement().asString().contains("too,many");
+
+        execute("DELETE FROM theirs");
+        input.correct("export", 1, 998);
+        run(copying);
+        assertThat(input.rows("theirs", "cents")).containsExactly("100", "7", "998");
     }
 
     @Test

@@ -48,7 +48,9 @@ final class Recalculator {
         review.provenanceLog.write(markedAsUnfinished(plan));
         plan.effects().record(plan.emptied());
 
-        plan.parts().stream().filter(plan.restarts()::hasEmptiedTarget).forEach(sink -> startOver(sink, request));
+        plan.parts().stream()
+                .filter(plan.restarts()::hasEmptiedTarget)
+                .forEach(sink -> startOver(sink, sink.stage().reads(), request));
         Set<String> applications = plan.parts().stream()
                 .filter(part -> part.application() != null)
                 .map(part -> part.stage().id())
@@ -76,7 +78,7 @@ final class Recalculator {
                 plan.parts().stream().map(Part::key).toList(), (key, entry) -> entry.without(UNFINISHED::equals));
     }
 
-    private static void startOver(Part sink, Request request) {
+    private static void startOver(Part sink, Set<String> topics, Request request) {
         try (Stopped stopped = new Stopped(request, List.of(sink.stage()))) {
             stopped.fence();
         }
@@ -85,6 +87,7 @@ final class Recalculator {
                 log,
                 sink.group(request.pipelineId()),
                 sink.stage().reads().stream()
+                        .filter(topics::contains)
                         .flatMap(topic -> Chain.partitions(log, topic))
                         .toList());
     }
@@ -98,6 +101,11 @@ final class Recalculator {
         for (String topic : plan.rewritten()) {
             plan.rereads().rewrite(topic, pause);
         }
+        // The offsets of a sink that continues precede the new beginnings, which would look like a loss.
+        plan.parts().stream()
+                .filter(part -> part.kind() == StageKind.SINK && !plan.restarts().replacesTarget(part))
+                .filter(sink -> !plan.effects().skips(sink))
+                .forEach(sink -> startOver(sink, plan.rewritten(), plan.review.request));
     }
 
     private static ProvenanceLog.Entries markedAsUnfinished(RecalculationPlan plan) {
