@@ -171,15 +171,7 @@ class ReplayedJoinsIT {
     /** The new shop and its backdated order arrive in the run that replays. Each order is in the window of its day. */
     @Test
     void replayKeepsWindowsOpenForBackdatedOrders() throws Exception {
-        PipelineBuilder definition = prices(
-                "direct",
-                joined -> joined.groupBy((id, price) -> "all")
-                        .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofDays(1)))
-                        .count()
-                        .toStream((window, count) ->
-                                window.window().startTime().toString().substring(8, 10))
-                        .mapValues(count -> Long.toString(count))
-                        .to("results", Produced.with(Serdes.String(), Serdes.String())));
+        PipelineBuilder definition = ordersByDay();
         shops("a a1");
         orders("1 a 1", "1 a 4", "1 a 9");
         run(definition);
@@ -190,6 +182,26 @@ class ReplayedJoinsIT {
 
         assertThat(run(definition)).isEmpty();
         assertThat(results()).isEqualTo(Map.of("01", "1", "02", "3", "03", "1", "04", "1", "09", "1"));
+    }
+
+    /** The row keeps its timestamp, and the boundary follows it. So the partitions keep a logical time that is years after the new orders. */
+    @Test
+    void runAfterAReplayKeepsWindowsOpenForOrdersBeforeTheBoundary() throws Exception {
+        rowOrigin = "producer";
+        orderOrigin = "producer";
+        PipelineBuilder definition = ordersByDay();
+        shops("a a1");
+        orders("0 unknown 1");
+        run(definition);
+        orders("1 a 1", "2 a 1", "3 a 1", "4 a 1", "5 a 1");
+        run(definition);
+        recalculate(definition);
+        run(definition);
+
+        orders("1 a 2", "2 a 2", "3 a 2", "4 a 2", "5 a 2", "1 a 4", "2 a 4", "3 a 4", "4 a 4", "5 a 4");
+
+        assertThat(run(definition)).isEmpty();
+        assertThat(results()).isEqualTo(Map.of("01", "5", "02", "5", "04", "5"));
     }
 
     @Test
@@ -317,6 +329,18 @@ class ReplayedJoinsIT {
         shops("a a3", "d d1");
         orders("8 d 1", "9 a 6");
         run(definition);
+    }
+
+    private PipelineBuilder ordersByDay() {
+        return prices(
+                "direct",
+                joined -> joined.groupBy((id, price) -> "all")
+                        .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofDays(1)))
+                        .count()
+                        .toStream((window, count) ->
+                                window.window().startTime().toString().substring(8, 10))
+                        .mapValues(count -> Long.toString(count))
+                        .to("results", Produced.with(Serdes.String(), Serdes.String())));
     }
 
     private PipelineBuilder prices(String way) {

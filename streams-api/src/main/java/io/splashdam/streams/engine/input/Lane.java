@@ -217,6 +217,10 @@ final class Lane implements Merge.Input {
         return new MergeState.Progress(nextRow(), logicalTimeMs);
     }
 
+    long logicalTimeMs() {
+        return logicalTimeMs;
+    }
+
     /** Returns the first row that has not been processed. */
     long nextRow() {
         return isEmpty() && Origin.blockOfRow(nextRow) != addedOffset ? Origin.offsetOfRow(addedOffset, 0) : nextRow;

@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.input;
 import io.splashdam.broker.record.RowBlock;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.operator.RecordBatch;
+import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.time.Position;
 import io.splashdam.streams.engine.time.PositionHeader;
 import io.splashdam.streams.engine.time.TimedPosition;
@@ -50,6 +51,12 @@ final class Lanes {
 
     Lane of(long writer) {
         return byWriter.computeIfAbsent(writer, factory::apply);
+    }
+
+    /** Returns the logical time of the processed records of a writer, or {@link TaskProgress#NONE}. */
+    long logicalTimeMs(long writer) {
+        Lane lane = byWriter.get(writer);
+        return lane == null ? TaskProgress.NONE : lane.logicalTimeMs();
     }
 
     void startAt(long offset) {

@@ -101,11 +101,11 @@ public final class RecordQueue {
         this.task = task;
         this.order = order;
         this.context = context;
+        this.lanes = new Lanes(this::newLane, order.kind() == InputOrder.Kind.PACKED);
         InputWait wait = order.inputWait();
         InputHold hold = wait == null ? null : new InputHold(wait, context.arrivals(order.topic(), wait));
-        this.scanned = hold == null ? null : new ScannedInput(order, hold, task.addSource(order.topic()), context);
+        this.scanned = hold == null ? null : new ScannedInput(order, hold, task.addSource(order.topic()), lanes::logicalTimeMs, context);
         this.clock = new PartitionClock(order, task.id().subtopology(), watermarks, hold, context, this::isEmpty);
-        this.lanes = new Lanes(this::newLane, order.kind() == InputOrder.Kind.PACKED);
         this.isSplit = !order.writers().isEmpty();
         for (long writer : order.writers()) {
             lanes.of(writer == order.claimant() ? PositionHeader.NO_WRITER : writer)

@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.input;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.operator.RecordBatch;
+import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.task.TaskInput;
 import io.splashdam.streams.engine.time.InputHold;
 import io.splashdam.streams.engine.time.InputOrder;
@@ -15,6 +16,7 @@ import io.splashdam.streams.engine.time.ReplayTimes;
 import io.splashdam.streams.engine.time.TimedPosition;
 import java.util.Collection;
 import java.util.Set;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +31,7 @@ final class ScannedInput {
     private final InputOrder order;
     private final InputHold hold;
     private final TaskInput reader;
+    private final LongUnaryOperator logicalTimesMs;
     private final InputContext context;
     private final TimedPosition ignored = new TimedPosition(new Position());
     private long bytesSinceEnd;
@@ -52,8 +55,12 @@ final class ScannedInput {
 
     private LoadProgress.@Nullable Stall stall;
 
-    /** @param reader extracts the timestamps, and is used for nothing else */
-    ScannedInput(InputOrder order, InputHold hold, TaskInput reader, InputContext context) {
+    /**
+     * @param reader extracts the timestamps, and is used for nothing else
+     * @param logicalTimesMs returns the logical time of the processed records of a writer
+     */
+    ScannedInput(InputOrder order, InputHold hold, TaskInput reader, LongUnaryOperator logicalTimesMs, InputContext context) {
+        this.logicalTimesMs = logicalTimesMs;
         this.order = order;
         this.hold = hold;
         this.reader = reader;
@@ -188,17 +195,20 @@ final class ScannedInput {
                     && LoadHeader.timeMs(records.headers(index), order.kind() == InputOrder.Kind.TABLE) >= 0) {
                 hold.onScannedRow(offset, timestampMs);
             } else {
-                hold.onScanned(writer, offset, timestampMs);
-            }
-            ReplayTimes.Range replayed = context.replayRange(batch, index);
-            if (replayed != null && replayed.leastMs(records.timestampMs(index)) > timestampMs) {
-                hold.onScannedRow(offset, timestampMs);
+                hold.onScanned(writer, offset, timestampMs, leastMs(writer, batch, index));
             }
         }
         hold.onScannedTo(batch.nextOffset());
         if (hold.neededScan() == InputHold.Scan.FIRST) {
             context.lags().onScanned(records.count());
         }
+    }
+
+    /** Returns the logical time that the processed records of its lane or a replay give a record. */
+    private long leastMs(long writer, SourceBatch batch, int index) {
+        long ofLaneMs = order.hasLogicalTime(writer) ? logicalTimesMs.applyAsLong(writer) : TaskProgress.NONE;
+        ReplayTimes.Range replayed = context.replayRange(batch, index);
+        return replayed == null ? ofLaneMs : Math.max(ofLaneMs, replayed.leastMs(batch.records().timestampMs(index)));
     }
 
     private boolean advancesTime(long timestampMs) {

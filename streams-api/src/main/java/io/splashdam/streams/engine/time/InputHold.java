@@ -186,12 +186,15 @@ public final class InputHold {
         return scannedMs.computeIfAbsent(writer, any -> new long[] {newestMs});
     }
 
-    /** Called for each scanned record whose timestamp can advance time. */
-    public void onScanned(long writer, long offset, long timestampMs) {
+    /**
+     * Called for each scanned record whose timestamp can advance time.
+     *
+     * @param leastMs a logical time that the record has at least, or -1. After a replay, it can exceed all timestamps of the partition
+     */
+    public void onScanned(long writer, long offset, long timestampMs, long leastMs) {
         long[] latestMs = timeOf(writer);
-        if (timestampMs > latestMs[0]) {
-            latestMs[0] = timestampMs;
-        } else if (latestMs[0] - timestampMs > wait.graceMs()) {
+        latestMs[0] = Math.max(latestMs[0], timestampMs);
+        if (Math.max(latestMs[0], leastMs) - timestampMs > wait.graceMs()) {
             unread.add(offset, timestampMs);
         }
     }

@@ -281,7 +281,7 @@ class InputHoldTest {
     private void scan(long... backlogMs) {
         hold.onScanBegun();
         for (long timestampMs : backlogMs) {
-            hold.onScanned(PositionHeader.NO_WRITER, hold.scanOffset(), timestampMs);
+            hold.onScanned(PositionHeader.NO_WRITER, hold.scanOffset(), timestampMs, -1);
             hold.onScannedTo(hold.scanOffset() + 1);
         }
         hold.onScanEnded();
