@@ -22,6 +22,10 @@ import io.splashdam.streams.embedded.TopicReader;
 import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.kstream.Consumed;
 import java.io.IOException;
+import io.splashdam.pipeline.task.SourceOffsets;
+import io.splashdam.streams.engine.log.LogClient;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -142,6 +146,28 @@ class HistoryIT extends ShopFixture {
                 new RecalculateOptions().reread("shops").allow("source.shops"));
 
         assertThat(revenue()).containsExactly("Bergen,200", "Oslo,100", "Oslo,101");
+    }
+
+    /** With the time of the wall clock, the rows would let a replay read all later orders partition by partition. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void rowsOfAMirrorThatIsReadAgainKeepTheTimeOfAFirstLoad(boolean hasProducer) throws Exception {
+        exportDays(0, 1);
+        run(program(SHOP));
+        if (hasProducer) {
+            try (var writer = TopicWriter.of(splashdam, "shops", Serdes.String(), Serdes.String())) {
+                var unused = writer.write("s7", "{\"city\":\"Bodo\"}", 0);
+            }
+        }
+
+        input.cities.put("s2", "Bodo");
+        input.writeShops();
+        run(program(SHOP));
+
+        expectFresh(SHOP);
+        try (LogClient logClient = Embedded.on(splashdam).unwrap(LogClient.class)) {
+            assertThat(SourceOffsets.newestRowMs(logClient, "shop", List.of("shops"))).isZero();
+        }
     }
 
     @Test

@@ -137,7 +137,7 @@ public final class TopicRewrite {
             hold.hold();
             for (OriginComparison each : sources) {
                 ConnectorDefinition source = each.source();
-                SourceOffsets.restart(logClient, topic.pipelineId(), source.name(), each.offsets());
+                SourceOffsets.restart(logClient, topic.pipelineId(), source.name(), each.offsets(), false);
                 SourceConnector once = Objects.requireNonNull(source.source()).once();
                 runner.source(source.name(), topic.name(), once, source.settings());
                 rowMarks.ifPresent(marks -> hold.markWith(source.name(), () -> marks));

@@ -147,12 +147,20 @@ public final class SourceOffsets {
         return offsets;
     }
 
-    /** Lets a stopped source read its origin again, from these offsets on. */
-    public static void restart(LogClient logClient, String applicationId, String source, Map<String, String> from) {
+    /**
+     * Lets a stopped source read its origin again, from these offsets on.
+     *
+     * @param isEmptied false if its topic may keep earlier rows, so that their recorded time stays
+     */
+    public static void restart(LogClient logClient, String applicationId, String source, Map<String, String> from, boolean isEmptied) {
+        // Without a recorded time, the rows would count from the time of the wall clock.
+        boolean resetsTime = isEmptied && entries(logClient, applicationId).containsKey(ROWS_PREFIX + source);
         replace(logClient, applicationId, source, (offsets, changes) -> {
             offsets.keySet().forEach(partition -> changes.put(source + "\t" + partition, ""));
             from.forEach((partition, offset) -> changes.put(source + "\t" + partition, offset));
-            changes.put(ROWS_PREFIX + source, "");
+            if (resetsTime) {
+                changes.put(ROWS_PREFIX + source, "0");
+            }
             changes.put(LoadState.KEY_PREFIX + source, "");
         });
     }
