@@ -16,16 +16,14 @@ import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.RecalculateOptions;
+import io.splashdam.pipeline.task.SourceOffsets;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
 import io.splashdam.streams.embedded.TopicWriter;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.kstream.Consumed;
 import java.io.IOException;
-import io.splashdam.pipeline.task.SourceOffsets;
-import io.splashdam.streams.engine.log.LogClient;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -40,6 +38,8 @@ import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lets files and tables forget, and checks that the log remembers (ADR 210). */
 @Timeout(180)
@@ -166,7 +166,8 @@ class HistoryIT extends ShopFixture {
 
         expectFresh(SHOP);
         try (LogClient logClient = Embedded.on(splashdam).unwrap(LogClient.class)) {
-            assertThat(SourceOffsets.newestRowMs(logClient, "shop", List.of("shops"))).isZero();
+            assertThat(SourceOffsets.newestRowMs(logClient, "shop", List.of("shops")))
+                    .isZero();
         }
     }
 

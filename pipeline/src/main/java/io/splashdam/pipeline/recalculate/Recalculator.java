@@ -66,7 +66,8 @@ final class Recalculator {
                         request.cluster().logClient(),
                         request.pipelineId(),
                         source.stage().id(),
-                        review.input(source).map(InputReview::offsets).orElse(Map.of()), true);
+                        review.input(source).map(InputReview::offsets).orElse(Map.of()),
+                        true);
             }
             if (review.isMirror(source)) {
                 UnmatchedEvents.forget(review.topicOf(source));

@@ -152,7 +152,8 @@ public final class SourceOffsets {
      *
      * @param isEmptied false if its topic may keep earlier rows, so that their recorded time stays
      */
-    public static void restart(LogClient logClient, String applicationId, String source, Map<String, String> from, boolean isEmptied) {
+    public static void restart(
+            LogClient logClient, String applicationId, String source, Map<String, String> from, boolean isEmptied) {
         // Without a recorded time, the rows would count from the time of the wall clock.
         boolean resetsTime = isEmptied && entries(logClient, applicationId).containsKey(ROWS_PREFIX + source);
         replace(logClient, applicationId, source, (offsets, changes) -> {

@@ -104,7 +104,9 @@ public final class RecordQueue {
         this.lanes = new Lanes(this::newLane, order.kind() == InputOrder.Kind.PACKED);
         InputWait wait = order.inputWait();
         InputHold hold = wait == null ? null : new InputHold(wait, context.arrivals(order.topic(), wait));
-        this.scanned = hold == null ? null : new ScannedInput(order, hold, task.addSource(order.topic()), lanes::logicalTimeMs, context);
+        this.scanned = hold == null
+                ? null
+                : new ScannedInput(order, hold, task.addSource(order.topic()), lanes::logicalTimeMs, context);
         this.clock = new PartitionClock(order, task.id().subtopology(), watermarks, hold, context, this::isEmpty);
         this.isSplit = !order.writers().isEmpty();
         for (long writer : order.writers()) {

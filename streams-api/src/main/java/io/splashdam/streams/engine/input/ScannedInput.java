@@ -59,7 +59,12 @@ final class ScannedInput {
      * @param reader extracts the timestamps, and is used for nothing else
      * @param logicalTimesMs returns the logical time of the processed records of a writer
      */
-    ScannedInput(InputOrder order, InputHold hold, TaskInput reader, LongUnaryOperator logicalTimesMs, InputContext context) {
+    ScannedInput(
+            InputOrder order,
+            InputHold hold,
+            TaskInput reader,
+            LongUnaryOperator logicalTimesMs,
+            InputContext context) {
         this.logicalTimesMs = logicalTimesMs;
         this.order = order;
         this.hold = hold;
@@ -208,7 +213,9 @@ final class ScannedInput {
     private long leastMs(long writer, SourceBatch batch, int index) {
         long ofLaneMs = order.hasLogicalTime(writer) ? logicalTimesMs.applyAsLong(writer) : TaskProgress.NONE;
         ReplayTimes.Range replayed = context.replayRange(batch, index);
-        return replayed == null ? ofLaneMs : Math.max(ofLaneMs, replayed.leastMs(batch.records().timestampMs(index)));
+        return replayed == null
+                ? ofLaneMs
+                : Math.max(ofLaneMs, replayed.leastMs(batch.records().timestampMs(index)));
     }
 
     private boolean advancesTime(long timestampMs) {
