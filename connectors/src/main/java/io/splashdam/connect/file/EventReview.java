@@ -81,15 +81,11 @@ final class EventReview {
             return List.of();
         }
         ExportDifference difference = export == null ? null : export.difference();
-        boolean isEdit = difference != null && difference.isEdit();
-        if (export != null && isEdit) {
+        if (export != null && export.difference().isEdit()) {
             edits.add(export.describeEdit(offsets.writer()));
         }
-        List<Span> replaced = new ArrayList<>(difference == null ? reading.spans() : difference.held());
+        List<Span> replaced = difference == null ? reading.spans() : difference.held();
         List<Reading> earlier = offsets.earlierOf(reading);
-        if (isEdit || !(reading.hasDelivered() || (difference != null && difference.hasNewRecords()))) {
-            replaced.addAll(earlier.get(0).goneFromMiddle(new RecordIds(replaced)));
-        }
         FilePosition end = export == null ? Objects.requireNonNull(offsets.of(file.name())) : export.end();
         offsets.removeExport(file.name(), end.content());
         offsets.restart(file, difference == null ? reading.count() : difference.count(), without(earlier, replaced));

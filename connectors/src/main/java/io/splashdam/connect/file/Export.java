@@ -47,10 +47,10 @@ final class Export {
         this.known = known;
         this.difference = new ExportDifference(known, reading);
         this.end = read(files, file, from, record -> {
-            add(difference, record);
+            difference.add(record);
             sample = record.value();
         });
-        difference.decide(hasOtherColumns());
+        difference.decide(hasOtherColumns(), receiver -> read(files, file, FilePosition.unread(file), receiver));
     }
 
     private boolean hasOtherColumns() {
@@ -71,10 +71,6 @@ final class Export {
             // The record was read with a format that has no columns.
             return List.of();
         }
-    }
-
-    private static int add(ExportDifference to, SourceRecord record) {
-        return to.add(KnownRecords.hash(record.value()), KnownRecords.hash(record.key()));
     }
 
     /** Passes the records from a position on to a receiver, ignores bad lines, and returns the position at the end. */
@@ -165,7 +161,7 @@ final class Export {
         List<String> lines = new ArrayList<>();
         ExportDifference again = new ExportDifference(known, reading);
         read(files, file, from, record -> {
-            if (places.contains(add(again, record))) {
+            if (places.contains(again.add(record))) {
                 lines.add(describe(record));
             }
         });

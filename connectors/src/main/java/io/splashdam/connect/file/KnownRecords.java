@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the hashes of the records that a file had in its earlier readings. It reads them from the topic, and needs about 40 bytes
- * of heap for each. A record is known by its index. Immutable.
+ * Holds the hashes of the records that a file had in its earlier readings. It reads them from the topic, and needs about 60 bytes
+ * of heap for each, and 8 for each field. A record is known by its index. Owned by one thread.
  */
 final class KnownRecords {
     static final int NONE = -1;
@@ -28,7 +28,9 @@ final class KnownRecords {
 
     private final Map<Span, Integer> lineIndexes = new HashMap<>();
     private final long[] hashes;
-    private final long[] keys;
+    private final Fields fields = new Fields();
+    private final long[][] rows;
+    private final Map<Reading, Resemblance> resemblances = new HashMap<>();
     private final BitSet found = new BitSet();
     private int missingCount;
 
@@ -61,7 +63,8 @@ final class KnownRecords {
                 .max()
                 .orElse(-1);
         this.hashes = new long[missingCount + lines.size()];
-        this.keys = new long[hashes.length];
+        this.rows = new long[hashes.length][];
+        Arrays.fill(rows, new long[0]);
         this.nexts = new int[hashes.length];
         this.firsts = new int[Integer.highestOneBit(Math.max(1, hashes.length)) * 4];
         load(ids.sinceMs(), writer, history);
@@ -99,7 +102,7 @@ final class KnownRecords {
             if (index >= 0 && !found.get(index)) {
                 found.set(index);
                 hashes[index] = hash(record.value());
-                keys[index] = hash(record.key());
+                rows[index] = fields.of(record);
                 sample = id == sampleId ? record.value() : sample;
                 missingCount--;
             }
@@ -111,7 +114,9 @@ final class KnownRecords {
         int index = Objects.requireNonNull(lineIndexes.get(line));
         found.set(index);
         hashes[index] = Objects.requireNonNull(line.hash());
-        keys[index] = line.isRejected() ? 0 : keys[(int) ids.indexOf(line.first())];
+        if (!line.isRejected()) {
+            rows[index] = rows[(int) ids.indexOf(line.first())];
+        }
     }
 
     private void link() {
@@ -177,13 +182,29 @@ final class KnownRecords {
         return !found.get(index);
     }
 
-    long hashAt(int index) {
-        return isMissing(index) ? index + 1L : hashes[index];
+    Fields fields() {
+        return fields;
     }
 
-    /** Returns the hash of a key, or 0 if there is none. */
-    long keyAt(int index) {
-        return keys[index];
+    /** Returns the fields of a record. An accepted correction has those of the record that the topic has. */
+    long[] rowAt(int index) {
+        return rows[index];
+    }
+
+    /** Keeps the result, because a service needs it for each appended line. */
+    Resemblance resemblanceOf(Reading reading) {
+        return resemblances.computeIfAbsent(reading, any -> {
+            BitSet seen = new BitSet();
+            List<long[]> distinct = new ArrayList<>();
+            indexesOf(reading.spans()).filter(index -> rows[index].length > 0).forEach(index -> {
+                int slot = slotOf(hashes[index]);
+                if (!seen.get(slot)) {
+                    seen.set(slot);
+                    distinct.add(rows[index]);
+                }
+            });
+            return new Resemblance(distinct, fields.width());
+        });
     }
 
     /** Returns a matcher for the records that follow those of a reading. */

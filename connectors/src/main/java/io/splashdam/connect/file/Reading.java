@@ -166,30 +166,11 @@ final class Reading {
         }
     }
 
-    /** Returns the records that another reading lacks, and that stand between two records which it has. */
-    List<Span> goneFromMiddle(RecordIds held) {
-        List<Span> gone = new ArrayList<>();
-        int enclosed = 0;
-        boolean isInside = false;
-        for (Span part : divide(held)) {
-            if (held.indexOf(part.first()) >= 0) {
-                isInside = true;
-                enclosed = gone.size();
-            } else if (isInside) {
-                gone.add(part);
-            }
-        }
-        return gone.subList(0, enclosed);
-    }
-
     /** Returns the spans without some records, and without the rejected lines. */
     List<Span> without(RecordIds removed) {
-        return divide(removed).stream()
+        return spans().stream()
+                .flatMap(span -> removed.divide(span).stream())
                 .filter(part -> removed.indexOf(part.first()) < 0)
                 .toList();
-    }
-
-    private List<Span> divide(RecordIds ids) {
-        return spans().stream().flatMap(span -> ids.divide(span).stream()).toList();
     }
 }

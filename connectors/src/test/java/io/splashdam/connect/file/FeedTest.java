@@ -12,6 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Overwrites the file of a feed of events. Each word is a line. */
 class FeedTest extends DataFilesFixture {
@@ -42,6 +43,8 @@ class FeedTest extends DataFilesFixture {
             a late row                  | 1 2 3 / 2 x 3 4 / x 3 4 5 / 4 5 6       | 1 2 3 x 4 5 6
             daily                       | 1 / 2 / 3                               | 1 2 3
             sorted again                | 1 2 3 / 3 x 1 2 / 1 2 4                 | 1 2 3 x 4
+            sorted by another column    | 3 1 4 2 / 3 5 4 6 / 7 5 8 6             | 3 1 4 2 5 6 7 8
+            a late row at the beginning | 1 2 3 / x 2 3 4                         | 1 2 3 x 4
             identical lines             | 1 1 2 / 1 2 2 3                         | 1 1 2 2 3
             empty                       | 1 2 3 / / / 2 3 4                       | 1 2 3 4
             half-written                | 1 2 3 / 2 / 2 3 4                       | 1 2 3 4
@@ -59,12 +62,12 @@ class FeedTest extends DataFilesFixture {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            1 2 3 4     | 2 c 4 5   | 1 2 3 4 5 | 1 2 c 4 5
-            1 2 3       | 2 c 4     | 1 2 3 4   | 1 2 c 4
-            1 2 3       | c 3 4     | 1 2 3 4   | 1 c 3 4
-            3 2 1       | 4 c 2     | 3 2 1 4   | 1 4 c 2
-            1 2 / 2 3 4 | 2 c 4     | 1 2 3 4   | 1 2 c 4
-            1 2 3 4     | 2 4 5     | 1 2 3 4 5 | 1 2 4 5
+            1,a 2,a 3,a 4,a       | 2,a 3,c 4,a 5,a | 1,a 2,a 3,a 4,a 5,a | 1,a 2,a 3,c 4,a 5,a
+            1,a 2,a 3,a           | 2,a 3,c 4,a     | 1,a 2,a 3,a 4,a     | 1,a 2,a 3,c 4,a
+            1,a 2,a 3,a           | 2,c 3,a 4,a     | 1,a 2,a 3,a 4,a     | 1,a 2,c 3,a 4,a
+            3,a 2,a 1,a           | 4,a 3,c 2,a     | 3,a 2,a 1,a 4,a     | 1,a 4,a 3,c 2,a
+            1,a 2,a / 2,a 3,a 4,a | 2,a 3,c 4,a     | 1,a 2,a 3,a 4,a     | 1,a 2,a 3,c 4,a
+            3,a 1,a 2,a           | 5,a 2,a 4,a 3,c | 3,a 1,a 2,a 5,a 4,a | 1,a 5,a 2,a 4,a 3,c
             """)
     void anEditStopsTheSourceUntilItIsAnswered(String exports, String edited, String accepted, String reread)
             throws IOException {
@@ -77,7 +80,7 @@ class FeedTest extends DataFilesFixture {
         accept(feed());
         runAll(edited);
         assertTopic(accepted);
-        runAll(edited.substring(2) + " / " + edited);
+        runAll(edited.substring(4) + " / " + edited);
         assertTopic(accepted);
 
         out.records.clear();
@@ -91,10 +94,11 @@ class FeedTest extends DataFilesFixture {
 
     @Test
     void theMessageShowsTheLines() throws IOException {
-        runAll("1 2 3 4");
-        export("2 c 4 5");
+        runAll("1,a 2,a 3,a 4,a");
+        export("2,a 3,c 4,a 5,a");
 
-        assertThat(review(feed()).edits()).containsExactly(path("a") + " was edited (gone: line 3 3; new: line 2 c)");
+        assertThat(review(feed()).edits())
+                .containsExactly(path("a") + " was edited (gone: line 3 3,a; new: line 2 3,c)");
     }
 
     @Test
@@ -108,6 +112,58 @@ class FeedTest extends DataFilesFixture {
 
         run(feed);
         assertThat(out.keys).containsExactly("9", "4");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            a rare value     | s,at,temp a,1,20 a,2,21 a,3,21                 | s,at,temp a,2,21 a,3,21 a,4,20                 | 4
+            several sensors  | at,id,temp 1,a,20 1,b,21 2,a,21                | at,id,temp 2,a,21 3,a,20                       | 4
+            a regular buyer  | by,id,town ann,1,x bob,2,y bob,3,y             | by,id,town bob,2,y bob,3,y ann,4,x             | 4
+            a common amount  | id,by,n 1,ann,5 2,ann,6                        | id,by,n 2,ann,6 3,ann,5                        | 3
+            ids that restart | id,at,n 1,mon,5 2,mon,6                        | id,at,n 1,tue,7 2,tue,8                        | 4
+            a stock list     | day,id,n 2027-02-01,a,5 2027-02-01,b,6         | day,id,n 2027-02-02,a,5 2027-02-02,b,6         | 4
+            a single record  | id,at,n a,mon,5                                | id,at,n a,tue,5                                | 2
+            """)
+    void similarRecordsWithoutACommonIdAreNoCorrections(String kind, String first, String second, int records)
+            throws IOException {
+        DataFiles feed = feed().as(CsvLines.of(first.substring(0, first.indexOf(','))));
+        export(first);
+        run(feed);
+        export(second);
+
+        run(feed);
+
+        assertThat(topic()).as(kind).hasSize(records);
+    }
+
+    @Test
+    void aTimeIdentifiesARecordIfNoColumnIsUnique() throws IOException {
+        runAll("2027-02-01,a,5 2027-02-01,b,5 2027-02-02,a,5");
+        export("2027-02-02,a,6 2027-02-03,a,5");
+
+        reread(feed());
+
+        assertTopic("2027-02-01,a,5 2027-02-01,b,5 2027-02-02,a,6 2027-02-03,a,5");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anotherFormatOfTimesIsAnEdit(boolean isAccepted) throws IOException {
+        DataFiles feed = feed().as(CsvLines.of("sku"));
+        export("id,sku,at,n 1,p,2027-02-01T10:00:00Z,1 2,p,2027-02-02T10:00:00Z,1 3,p,2027-02-03T10:00:00Z,1");
+        run(feed);
+        export(
+                "id,sku,at,n 2,p,2027-02-02T10:00:00.000Z,1 3,p,2027-02-03T10:00:00.000Z,1 4,p,2027-02-04T10:00:00.000Z,1");
+        assertThatThrownBy(() -> run(feed)).hasMessageContainingAll("was edited", "02T10:00:00Z", "02T10:00:00.000Z");
+
+        if (isAccepted) {
+            accept(feed);
+            run(feed);
+        } else {
+            reread(feed);
+        }
+
+        assertThat(topic()).hasSize(4).filteredOn(row -> row.contains(".000Z")).hasSize(isAccepted ? 1 : 3);
     }
 
     @Test
@@ -128,13 +184,13 @@ class FeedTest extends DataFilesFixture {
     }
 
     @Test
-    void aLineThatWasOnlyRemovedStaysUntilTheFileIsReadAgain() throws IOException {
+    void aLineThatIsGoneStaysWhenTheFileIsReadAgain() throws IOException {
         runAll("1 2 3 4 / 2 4");
         assertTopic("1 2 3 4");
 
         reread(feed());
 
-        assertTopic("1 2 4");
+        assertTopic("1 3 2 4");
     }
 
     @Test
@@ -199,16 +255,16 @@ class FeedTest extends DataFilesFixture {
 
     @Test
     void aServiceFollowsAnOverwrittenFileAndPausesAtACorrection() throws IOException {
-        export("1 2 3");
+        export("1,a 2,a 3,a");
         try (Source source = feed().open(Map.of())) {
             follow(source, 400);
-            export("2");
+            export("2,a");
             assertThat(follow(source, 60_000)).isEmpty();
-            append("a", "3\n4\n");
-            assertThat(follow(source, 400)).containsExactly("4");
-            append("a", "5\n");
-            assertThat(follow(source, 400)).containsExactly("5");
-            export("3 c 5 6");
+            append("a", "3,a\n4,a\n");
+            assertThat(follow(source, 400)).containsExactly("4,a");
+            append("a", "5,a\n");
+            assertThat(follow(source, 400)).containsExactly("5,a");
+            export("3,a 4,c 5,a 6,a");
             assertThat(follow(source, 4000)).isEmpty();
 
             assertThatThrownBy(() -> follow(source, 60_000)).hasMessageContaining("was edited");

@@ -39,6 +39,7 @@ class RandomFeedTest {
     enum Style {
         ROLLING,
         NEWEST_FIRST,
+        ROLLING_SHUFFLED,
         DAILY,
         ALL_SHUFFLED
     }
@@ -109,19 +110,17 @@ class RandomFeedTest {
                 days.get(days.size() - 1).add(newLine());
             }
             int mishap = days.size() < 3 ? -1 : random.nextInt(12);
-            boolean overlaps = style == Style.ROLLING || style == Style.NEWEST_FIRST;
+            boolean overlaps = style != Style.DAILY;
             List<Integer> yesterday = days.get(Math.max(0, days.size() - 2));
-            if (mishap == 0 && style != Style.DAILY) {
-                yesterday.add(1, newLine());
+            if (mishap == 0 && overlaps) {
+                yesterday.add(random.nextInt(yesterday.size()), newLine());
             }
             int corrected = mishap == 1 && overlaps ? yesterday.get(1) : -1;
             lines.computeIfPresent(corrected, (id, line) -> line.replace("}", ",\"corrected\":1}"));
             List<String> export = export();
             switch (mishap) {
                 case 2 -> writeAndRun(List.of());
-                // A part of a shuffled export lacks records everywhere, and so is an edit.
-                case 3 ->
-                    writeAndRun(export.subList(0, style == Style.ALL_SHUFFLED ? 0 : random.nextInt(export.size())));
+                case 3 -> writeAndRun(export.subList(0, random.nextInt(export.size())));
                 case 4 -> writeAndRun(exports.get(random.nextInt(exports.size())));
                 case 5 -> {
                     Files.delete(file);
@@ -166,7 +165,7 @@ class RandomFeedTest {
                     .forEach(day -> day.forEach(id -> export.add(lines.get(id))));
             if (style == Style.NEWEST_FIRST) {
                 Collections.reverse(export);
-            } else if (style == Style.ALL_SHUFFLED) {
+            } else if (style == Style.ALL_SHUFFLED || style == Style.ROLLING_SHUFFLED) {
                 Collections.shuffle(export, random);
             }
             return export;

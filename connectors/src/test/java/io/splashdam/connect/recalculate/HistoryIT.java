@@ -396,7 +396,9 @@ class HistoryIT extends ShopFixture {
         IntFunction<PipelineBuilder> times = factor -> Pipeline.builder("shop")
                 .set("state.dir", input.directory.resolve("state").toString())
                 .source("shops", JdbcTableSource.of(database(), "shops"))
-                .source("orders", DataFiles.feed(input.directory.resolve("orders")).as(CsvLines.of("shop")))
+                .source(
+                        "orders",
+                        DataFiles.feed(input.directory.resolve("orders")).as(CsvLines.of("shop")))
                 .application("sales", builder -> {
                     var shops = builder.withTypes(Shop.class).globalTable("shops", Consumed.of(Shop.Branch.class));
                     builder.stream("orders", Consumed.of(Shop.Order.class))

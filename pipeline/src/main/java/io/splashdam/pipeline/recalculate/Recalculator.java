@@ -104,7 +104,8 @@ final class Recalculator {
         }
         // The offsets of a sink that continues precede the new beginnings, which would look like a loss.
         plan.parts().stream()
-                .filter(part -> part.kind() == StageKind.SINK && !plan.restarts().replacesTarget(part))
+                .filter(part ->
+                        part.kind() == StageKind.SINK && !plan.restarts().replacesTarget(part))
                 .filter(sink -> !plan.effects().skips(sink))
                 .forEach(sink -> startOver(sink, plan.rewritten(), plan.review.request));
     }

@@ -62,7 +62,8 @@ final class Rereads {
 
     /** Returns the obstacles of a topic for which it matters when its records arrived. A changed record counts as a new one. */
     List<Obstacle> obstaclesToOrder(String topic) {
-        String effect = ", and would count as new: their results are sent again, and they get the present rows of tables";
+        String effect =
+                ", and would count as new: their results are sent again, and they get the present rows of tables";
         return review.writersOf(topic)
                 .flatMap(source -> Stream.ofNullable(comparisons.get(source))
                         .flatMap(comparison -> comparison.manyChanges().stream())
