@@ -1,5 +1,6 @@
 package io.splashdam.connect.recalculate;
 
+import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -338,6 +339,59 @@ class HistoryIT extends ShopFixture {
         run(SHOP.pipeline(input.directory, shops, orders));
 
         assertThat(revenue()).containsExactly("Bergen,200", "Bergen,999", "Bodo,101", "Oslo,100");
+    }
+
+    @Test
+    void correctedOrdersAndFurtherColumnsKeepTheirRowsAndNewOrdersGetTheNewOnes() throws Exception {
+        twoNightsOfSales();
+
+        input.correct("export", 1, 999);
+        execute("UPDATE shops SET city = 'Alta' WHERE id = 's1'", "INSERT INTO shops VALUES ('s4', 'Moss')");
+        input.add("export", "s1", 48, 5);
+        input.add("export", "s4", 49, 6);
+        run(sales(false));
+        List<String> expected = List.of("Alta,5", "Bergen,999", "Bodo,3", "Moss,6", "Oslo,1", "Tromso,4");
+        assertThat(input.rows("sales", "city, cents")).isEqualTo(expected);
+
+        Path export = input.directory.resolve("orders/export.csv");
+        Files.write(export, Files.readAllLines(export).stream().map(line -> "note," + line).toList());
+        assertThat(run(sales(false)).toString()).contains("0 records gone, 0 new");
+        assertThat(input.rows("sales", "city, cents")).isEqualTo(expected);
+    }
+
+    @Test
+    void ordersThatGetEventTimesKeepTheirRows() throws Exception {
+        twoNightsOfSales();
+
+        run(sales(true));
+
+        assertThat(input.rows("sales", "city, cents")).containsExactly("Bergen,2", "Bodo,3", "Oslo,1", "Tromso,4");
+    }
+
+    private void twoNightsOfSales() throws Exception {
+        execute("CREATE TABLE shops (id TEXT PRIMARY KEY, city TEXT)", "INSERT INTO shops VALUES ('s1', 'Oslo'), ('s2', 'Bergen')");
+        input.add("export", "s1", 0, 1);
+        input.add("export", "s2", 1, 2);
+        run(sales(false));
+        execute("UPDATE shops SET city = 'Bodo' WHERE id = 's1'", "DELETE FROM shops WHERE id = 's2'", "INSERT INTO shops VALUES ('s3', 'Tromso')");
+        input.add("export", "s1", 24, 3);
+        input.add("export", "s3", 25, 4);
+        run(sales(false));
+    }
+
+    private PipelineBuilder sales(boolean hasEventTimes) {
+        return Pipeline.builder("sales")
+                .source("shops", JdbcTableSource.of(database(), "shops"))
+                .source("orders", DataFiles.mirror(input.directory.resolve("orders")).as(CsvLines.of("shop")))
+                .application("join", builder -> {
+                    Consumed<String, Shop.Order> orders = Consumed.of(Shop.Order.class);
+                    builder.withTypes(Shop.class).stream("orders", hasEventTimes ? orders.withEventTime(Shop.Order::placed) : orders)
+                            .join(builder.table("shops", Consumed.of(Shop.Branch.class)),
+                                    (order, shop) -> new Shop.Sale(order.id(), shop.city(), order.cents()))
+                            .to("sales");
+                })
+                .sink("sales", JdbcSink.into(database(), "sales").creatingTable(), Shop.Sale.class)
+                .recalculateOnChange();
     }
 
     @Test

@@ -43,10 +43,9 @@ final class Ledger implements AutoCloseable {
                 isProduced);
     }
 
-    /** A corrected order arrives in the night in which it is read. */
-    void correct(Line order, int night) throws SQLException {
-        long cents = Long.parseLong(order.cents());
-        update("UPDATE orders SET cents = ?, night = ? WHERE id = ? AND cents != ?", cents, night, order.id(), cents);
+    /** A corrected order keeps its night, and so the version of its shop. */
+    void correct(Line order) throws SQLException {
+        update("UPDATE orders SET cents = ? WHERE id = ?", Long.parseLong(order.cents()), order.id());
     }
 
     /** Forgets the other orders of files, and keeps those of producers. */

@@ -322,7 +322,7 @@ final class Origins {
     void onOrdersReread() throws SQLException {
         for (List<Line> lines : input.files.values()) {
             for (Line line : lines) {
-                ledger.correct(line, night);
+                ledger.correct(line);
             }
         }
     }

@@ -463,11 +463,15 @@ class RepeatedEffectsIT {
                                 .mapValues(Order::id)
                                 .to("mails"));
         run(mailing);
-        Files.writeString(orders, "id,shop,note\n" + "o1,s1,none\n".repeat(101));
+        Files.writeString(orders, "id,shop,note\n" + "o1,s1,none\n".repeat(101) + "o2,s1,none\n");
+        run(mailing);
+        assertThat(pager.requests()).isEqualTo(102);
+
+        Files.writeString(orders, "id,shop,note\n" + "O1,S1,none\n".repeat(101) + "o2,s1,none\n");
 
         assertThatThrownBy(() -> run(mailing))
-                .hasMessageContainingAll("101 of its 101 records have changed", ".allow(\"source.orders\")");
-        assertThat(pager.requests()).isEqualTo(101);
+                .hasMessageContainingAll("101 of its 102 records have changed", ".allow(\"source.orders\")");
+        assertThat(pager.requests()).isEqualTo(102);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.splashdam.connect.recalculate;
 
+import java.util.stream.Collectors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -56,7 +57,7 @@ final class Year implements AutoCloseable {
     private final HttpServer receiver = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
     private final List<String> alerts = new CopyOnWriteArrayList<>();
     private final List<String> expectedAlerts = new ArrayList<>();
-    private Set<String> processedOrders = Set.of();
+    private Set<String> processedIds = Set.of();
 
     private Shop shop = Shop.FIRST;
     private boolean hasNewCode;
@@ -273,10 +274,14 @@ final class Year implements AutoCloseable {
         }
         origins.onRead();
         ledger.sales().stream()
-                .filter(order -> hasAlerts && !processedOrders.contains(order))
+                .filter(order -> hasAlerts && !processedIds.contains(idOf(order)))
                 .forEach(expectedAlerts::add);
-        processedOrders = Set.copyOf(ledger.orders());
+        processedIds = ledger.orders().stream().map(Year::idOf).collect(Collectors.toSet());
         expectLedger();
+    }
+
+    private static String idOf(String order) {
+        return order.substring(0, order.indexOf(','));
     }
 
     /** Returns nothing if the run has said that its results are incomplete. */

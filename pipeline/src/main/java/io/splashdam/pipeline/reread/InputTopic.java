@@ -1,5 +1,8 @@
 package io.splashdam.pipeline.reread;
 
+import java.util.ArrayList;
+import java.util.function.Predicate;
+import io.splashdam.pipeline.task.TopicHistory;
 import io.splashdam.pipeline.SourceRecord;
 import io.splashdam.pipeline.provenance.ProvenanceLog;
 import io.splashdam.pipeline.reset.Cluster;
@@ -67,6 +70,13 @@ public record InputTopic(Cluster cluster, String pipelineId, String name) {
             case COPY_FIRST, COPY_REST -> read(progress.start(), progress.ends(), ofCopies);
             case SWITCH, DONE -> read(progress.start(), cluster.ends(name), receiver);
         }
+    }
+
+    /** Returns one of the oldest records that a test selects. */
+    Optional<SourceRecord> first(Predicate<SourceRecord> isSelected) {
+        List<SourceRecord> found = new ArrayList<>();
+        new TopicHistory(cluster.logClient(), name, "").read(0, record -> !(isSelected.test(record) && found.add(record)));
+        return found.stream().findFirst();
     }
 
     /** Returns the number of rows of a table that have been changed or deleted. Needs heap for each row. */

@@ -1,5 +1,8 @@
 package io.splashdam.pipeline.reread;
 
+import java.util.ArrayList;
+import org.jspecify.annotations.Nullable;
+import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.InputReview;
 import io.splashdam.pipeline.SourceRecord;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
@@ -24,7 +27,11 @@ public final class OriginComparison {
     /** It may also lose one in this many. */
     private static final int HARMLESS_SHARE = 10;
 
+    /** Corrections are found only for this many of the records that are gone, because these are held on the heap. */
+    private static final int MAX_GONE_RECORDS = 100_000;
+
     private final ConnectorDefinition source;
+    private final InputTopic topic;
     private final InputReview review;
     private final boolean isTable;
 
@@ -34,11 +41,18 @@ public final class OriginComparison {
     /** The keys of the rows that the table has from this source. Earlier versions and deleted rows do not count. */
     private final Set<Long> rows = new HashSet<>();
 
+    /** The first of the records that are gone. */
+    private final List<SourceRecord> goneRecords = new ArrayList<>();
+
+    /** Null until the first record of the origin has been read. */
+    private @Nullable SameRecords same;
+
     private long replaced;
     private long gone;
     private long others;
 
-    private OriginComparison(ConnectorDefinition source, InputReview review, boolean isTable) {
+    private OriginComparison(ConnectorDefinition source, InputReview review, InputTopic topic, boolean isTable) {
+        this.topic = topic;
         this.source = source;
         this.review = review;
         this.isTable = isTable;
@@ -50,14 +64,23 @@ public final class OriginComparison {
      */
     public static OriginComparison of(ConnectorDefinition source, InputReview review, InputTopic topic, boolean isTable)
             throws IOException {
-        var comparison = new OriginComparison(source, review, isTable);
+        var comparison = new OriginComparison(source, review, topic, isTable);
         DryReading.read(Objects.requireNonNull(source.source()), review.offsets(), comparison::onPresent);
         topic.readHistory((offset, record) -> comparison.onStored(record));
         return comparison;
     }
 
     private void onPresent(SourceRecord record) {
-        present.add(RecordBag.hash(record));
+        if (record.value() == null) {
+            // A source that keeps its keys repeats the deletions of rows.
+            return;
+        }
+        if (same == null) {
+            same = topic.first(stored -> stored.value() != null && review.isReplaced().test(stored))
+                    .map(stored -> SameRecords.inColumnsOf(stored, record))
+                    .orElse(SameRecords.EQUAL);
+        }
+        present.add(same.hash(record));
         if (review.kind() == InputReview.Kind.KEYED_FEED) {
             presentKeys.add(keyOf(record));
         }
@@ -70,11 +93,34 @@ public final class OriginComparison {
             rows.remove(keyOf(record));
         } else {
             replaced++;
-            gone += present.take(RecordBag.hash(record)) < 0 ? 1 : 0;
+            if (present.take(columns().hash(record)) < 0 && ++gone <= MAX_GONE_RECORDS) {
+                goneRecords.add(record);
+            }
             if (isTable) {
                 rows.add(keyOf(record));
             }
         }
+    }
+
+    private SameRecords columns() {
+        return same == null ? SameRecords.EQUAL : same;
+    }
+
+    /** Returns which records are the same event. Reads the origin once more if some may have been corrected. */
+    SameRecords sameRecords() {
+        if (isTable || gone == 0 || present.left() == 0) {
+            return columns();
+        }
+        var corrections = new Corrections(goneRecords, columns());
+        try {
+            DryReading.read(
+                    Objects.requireNonNull(source.source()),
+                    review.offsets(),
+                    record -> corrections.onPresent(record, present.isLeft(columns().hash(record))));
+        } catch (IOException e) {
+            throw new PipelineException(PipelineException.Reason.FAILED, source + ": " + e.getMessage(), e);
+        }
+        return columns().withCorrections(corrections.pairs());
     }
 
     private static long keyOf(SourceRecord record) {
@@ -123,7 +169,7 @@ public final class OriginComparison {
                 : Optional.empty();
     }
 
-    /** Says so if many events have another form now, for example because an export has got a further column. */
+    /** Says so if many events have another form now, for example because an export has another format of times. */
     public Optional<String> manyChanges() {
         long changed = Math.min(gone, present.left());
         return !isTable && isMany(changed, replaced)

@@ -65,6 +65,12 @@ final class RecordBag {
         return index;
     }
 
+    /** Returns true if {@link #take} would find a hash. */
+    boolean isLeft(long hash) {
+        int index = taken.nextClearBit(firstIndexOf(hash));
+        return index < size && hashes[index] == hash;
+    }
+
     /** Undoes all calls of {@link #take}. */
     void putBack() {
         taken.clear();

@@ -10,9 +10,10 @@ import java.util.Map;
  * @param start where the history begins
  * @param ends where the records end that the step copies, and where their copies begin
  * @param next the next record to copy
+ * @param same which records of the history the new reading has too
  * @param before what was true when the rewrite began
  */
-record RewriteProgress(Step step, List<Long> start, List<Long> ends, List<Long> next, Before before) {
+record RewriteProgress(Step step, List<Long> start, List<Long> ends, List<Long> next, Before before, SameRecords same) {
 
     /** Names the steps in their order. */
     enum Step {
@@ -39,24 +40,28 @@ record RewriteProgress(Step step, List<Long> start, List<Long> ends, List<Long> 
 
     /** Returns the progress of a rewrite that has yet to copy anything. */
     static RewriteProgress beginning(List<Long> start, Before before) {
-        return new RewriteProgress(Step.READ, start, start, start, before);
+        return new RewriteProgress(Step.READ, start, start, start, before, SameRecords.EQUAL);
     }
 
     /** Returns the progress at the beginning of a step that copies the history up to some offsets. */
     RewriteProgress copying(Step nextStep, List<Long> upTo) {
-        return new RewriteProgress(nextStep, start, upTo, start, before);
+        return new RewriteProgress(nextStep, start, upTo, start, before, same);
+    }
+
+    RewriteProgress comparing(SameRecords records) {
+        return new RewriteProgress(step, start, ends, next, before, records);
     }
 
     RewriteProgress withNext(List<Long> offsets) {
-        return new RewriteProgress(step, start, ends, List.copyOf(offsets), before);
+        return new RewriteProgress(step, start, ends, List.copyOf(offsets), before, same);
     }
 
     /** Returns the progress at the beginning of a step, after the copies have become the history. */
     RewriteProgress afterCopy(Step nextStep) {
-        return new RewriteProgress(nextStep, ends, ends, ends, before);
+        return new RewriteProgress(nextStep, ends, ends, ends, before, same);
     }
 
     RewriteProgress done() {
-        return new RewriteProgress(Step.DONE, start, start, start, new Before(List.of(), Map.of()));
+        return new RewriteProgress(Step.DONE, start, start, start, new Before(List.of(), Map.of()), SameRecords.EQUAL);
     }
 }

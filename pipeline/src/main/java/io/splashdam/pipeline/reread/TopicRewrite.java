@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.reread;
 
+import java.util.function.ToLongFunction;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.ConnectRunner;
 import io.splashdam.pipeline.ConnectorState;
@@ -46,7 +47,7 @@ import org.slf4j.LoggerFactory;
  * </pre>
  *
  * An event that the origin still has keeps its place and its timestamp, so that a replay joins it with the same rows, and does not
- * send its results again. New and corrected events follow all others. The present rows of a joined table precede all other rows.
+ * send its results again. So does a {@linkplain Corrections corrected} event. New events follow all others. The present rows of a joined table precede all other rows.
  */
 public final class TopicRewrite {
 
@@ -68,9 +69,9 @@ public final class TopicRewrite {
     /** Decides about a record of the history. It is called once for each, in the order of each partition. */
     private interface Selection {
 
-        /** Returns the headers of the record's copy, or null to leave it out. */
+        /** Returns the copy of a record, or null to leave it out. */
         @Nullable
-        List<Header> headersOf(long offset, SourceRecord record);
+        SourceRecord copyOf(long offset, SourceRecord record);
     }
 
     /** @param rowMarks the headers with which rows precede all events; absent unless events look up the records of the topic */
@@ -91,14 +92,18 @@ public final class TopicRewrite {
             transaction.open();
             RewriteProgress progress = topic.progress()
                     .map(stored -> completeCopies(stored, transaction))
-                    .orElseGet(() -> beginning(Collections.nCopies(ends().size(), 0L)));
-            progress = mark(store(progress.copying(Step.MARK, ends())), transaction);
+                    .orElseGet(() -> beginning(List.of()));
+            SameRecords same = sources.size() == 1 ? sources.get(0).sameRecords() : SameRecords.EQUAL;
+            progress = mark(store(progress.comparing(same).copying(Step.MARK, ends())), transaction);
             readSources(pause);
             switchOver(merge(store(progress.copying(Step.COPY_FIRST, ends())), transaction));
         }
     }
 
-    private RewriteProgress beginning(List<Long> start) {
+    /** Partitions may have been added since the history got its start. */
+    private RewriteProgress beginning(List<Long> known) {
+        List<Long> start = new ArrayList<>(known);
+        start.addAll(Collections.nCopies(ends().size() - known.size(), 0L));
         return RewriteProgress.beginning(start, new Before(ends(), bookmarks.read()));
     }
 
@@ -123,9 +128,9 @@ public final class TopicRewrite {
                     : CopyHeader.of(record.headers());
             if (header == null) {
                 // The record is from a producer, or from the reading of an interrupted attempt.
-                return isReplaced ? null : CopyHeader.remove(record.headers());
+                return isReplaced ? null : unchanged(record);
             }
-            return new CopyHeader(header.formerOffset(), header.isReplaced() || isReplaced).addTo(record.headers());
+            return marked(record, header.formerOffset(), header.isReplaced() || isReplaced);
         });
         return store(progress.afterCopy(Step.READ));
     }
@@ -181,30 +186,29 @@ public final class TopicRewrite {
     }
 
     /** Such a row precedes all bookmarks. */
-    private static List<Header> asFirstRow(SourceRecord row) {
-        return new CopyHeader(-1, false).addTo(row.headers());
+    private static SourceRecord asFirstRow(SourceRecord row) {
+        return marked(row, -1, false);
     }
 
-    /** A replaced event gets the headers of its new reading, by which its source knows it from now on. */
+    /** A replaced event gets the value of its new reading, and the headers by which its source knows it from now on. */
     private void copyOldEvents(RewriteProgress progress, OutputTransaction transaction) {
-        RecordBag read = bagOf(progress, record -> !isCopy(record));
+        SameRecords same = progress.same();
+        RecordBag read = bagOf(progress, record -> !isCopy(record), same::hash);
         long[] positions = new long[read.size()];
-        try (HeaderFile headers = new HeaderFile()) {
+        try (RecordFile file = new RecordFile()) {
             topic.read(progress.start(), progress.ends(), (offset, record) -> {
                 if (!isCopy(record)) {
-                    positions[read.take(RecordBag.hash(record))] = headers.write(record.headers());
+                    positions[read.take(same.hash(record))] = file.write(record);
                 }
             });
             read.putBack();
             copy(progress, transaction, (offset, record) -> {
                 CopyHeader header = CopyHeader.of(record.headers());
                 if (header == null || !header.isReplaced()) {
-                    return header == null ? null : record.headers();
+                    return header == null ? null : record;
                 }
-                int index = read.take(RecordBag.hash(record));
-                return index < 0
-                        ? null
-                        : new CopyHeader(header.formerOffset(), false).addTo(headers.read(positions[index]));
+                int index = read.take(same.hashOfStored(record));
+                return index < 0 ? null : marked(file.read(positions[index], record), header.formerOffset(), false);
             });
         } catch (IOException e) {
             throw new UncheckedIOException("a temporary file cannot be used: " + e.getMessage(), e);
@@ -212,19 +216,19 @@ public final class TopicRewrite {
     }
 
     private void copyNewEvents(RewriteProgress progress, OutputTransaction transaction) {
-        RecordBag replaced = bagOf(progress, TopicRewrite::isReplaced);
+        RecordBag replaced = bagOf(progress, TopicRewrite::isReplaced, progress.same()::hashOfStored);
         copy(
                 progress,
                 transaction,
                 (offset, record) ->
-                        isCopy(record) || replaced.take(RecordBag.hash(record)) >= 0 ? null : unchanged(record));
+                        isCopy(record) || replaced.take(progress.same().hash(record)) >= 0 ? null : unchanged(record));
     }
 
-    private RecordBag bagOf(RewriteProgress progress, Predicate<SourceRecord> isSelected) {
+    private RecordBag bagOf(RewriteProgress progress, Predicate<SourceRecord> isSelected, ToLongFunction<SourceRecord> hash) {
         RecordBag bag = new RecordBag();
         topic.read(progress.start(), progress.ends(), (offset, record) -> {
             if (isSelected.test(record)) {
-                bag.add(RecordBag.hash(record));
+                bag.add(hash.applyAsLong(record));
             }
         });
         return bag;
@@ -239,8 +243,16 @@ public final class TopicRewrite {
         return header != null && header.isReplaced();
     }
 
-    private static List<Header> unchanged(SourceRecord record) {
-        return isCopy(record) ? record.headers() : CopyHeader.remove(record.headers());
+    private static SourceRecord unchanged(SourceRecord record) {
+        return isCopy(record) ? record : withHeaders(record, CopyHeader.remove(record.headers()));
+    }
+
+    private static SourceRecord marked(SourceRecord record, long formerOffset, boolean isReplaced) {
+        return withHeaders(record, new CopyHeader(formerOffset, isReplaced).addTo(record.headers()));
+    }
+
+    private static SourceRecord withHeaders(SourceRecord record, List<Header> headers) {
+        return new SourceRecord(record.partition(), record.timestampMs(), record.key(), record.value(), headers);
     }
 
     /** Appends the selected records of the history, except those that an earlier attempt has appended. */
@@ -249,13 +261,13 @@ public final class TopicRewrite {
         List<Long> next = new ArrayList<>(progress.next());
         Row row = Row.reusable();
         topic.read(progress.start(), progress.ends(), (offset, record) -> {
-            List<Header> headers = selection.headersOf(offset, record);
-            if (headers != null && offset >= next.get(record.partition())) {
+            SourceRecord copy = selection.copyOf(offset, record);
+            if (copy != null && offset >= next.get(record.partition())) {
                 row.key().wrapBytes(record.key());
-                row.value().wrapBytes(record.value());
+                row.value().wrapBytes(copy.value());
                 transaction
                         .topic(topic.name())
-                        .append(record.partition(), row.reuse(record.timestampMs(), headers, null));
+                        .append(record.partition(), row.reuse(record.timestampMs(), copy.headers(), null));
                 next.set(record.partition(), offset + 1);
                 if (transaction.bufferedBytes() >= maxBytes) {
                     commit(progress.withNext(next), transaction);

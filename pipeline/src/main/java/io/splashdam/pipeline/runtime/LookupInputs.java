@@ -48,9 +48,7 @@ final class LookupInputs {
         rows.addAll(ofProducers);
         parts.readers().keySet().stream()
                 .filter(topic -> !rows.contains(topic) && looksUp(topic, rows))
-                .filter(topic -> hasEventTime(topic)
-                        || plan.copies.contains(topic)
-                        || !(plan.written.contains(topic) || isOutput(topic)))
+                .filter(topic -> hasEventTime(topic) || !isOutput(topic))
                 .forEach(events::add);
         needsEventTimes = events.stream().anyMatch(topic -> looksUp(topic, timedTables));
         isChained = Stream.concat(rows.stream(), events.stream())

@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.reread;
 
+import io.splashdam.pipeline.SourceRecord;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -18,29 +19,30 @@ import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
-/** Holds the headers of many records in a temporary file. All of them are written before the first are read. Used by one thread. */
-final class HeaderFile implements AutoCloseable {
+/** Holds the values and headers of many records in a temporary file. All of them are written before the first are read. Used by one thread. */
+final class RecordFile implements AutoCloseable {
 
     private final FileChannel file;
     private final DataOutputStream out;
     private final ByteArrayOutputStream entry = new ByteArrayOutputStream();
     private long size;
 
-    HeaderFile() throws IOException {
+    RecordFile() throws IOException {
         this.file = FileChannel.open(
-                Files.createTempFile("splashdam-headers", null),
+                Files.createTempFile("splashdam-records", null),
                 StandardOpenOption.READ,
                 StandardOpenOption.WRITE,
                 StandardOpenOption.DELETE_ON_CLOSE);
         this.out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(file)));
     }
 
-    /** Returns the position from which {@link #read} gets these headers. */
-    long write(List<Header> headers) {
+    /** Returns the position from which {@link #read} gets the value and the headers of a record. */
+    long write(SourceRecord record) {
         try {
             entry.reset();
             var fields = new DataOutputStream(entry);
-            for (Header header : headers) {
+            writeField(record.value(), fields);
+            for (Header header : record.headers()) {
                 writeField(header.key().getBytes(StandardCharsets.UTF_8), fields);
                 writeField(header.value(), fields);
             }
@@ -61,17 +63,19 @@ final class HeaderFile implements AutoCloseable {
         }
     }
 
-    List<Header> read(long position) {
+    /** Returns a record in the place of another, with the value and the headers that have been written. */
+    SourceRecord read(long position, SourceRecord place) {
         try {
             out.flush();
             ByteBuffer fields = bytesAt(
                     position + Integer.BYTES, bytesAt(position, Integer.BYTES).getInt());
+            byte[] value = readField(fields);
             List<Header> headers = new ArrayList<>();
             while (fields.hasRemaining()) {
                 String key = new String(Objects.requireNonNull(readField(fields)), StandardCharsets.UTF_8);
                 headers.add(new RecordHeader(key, readField(fields)));
             }
-            return headers;
+            return new SourceRecord(place.partition(), place.timestampMs(), place.key(), value, headers);
         } catch (IOException e) {
             throw new UncheckedIOException("a temporary file cannot be read: " + e.getMessage(), e);
         }
@@ -81,7 +85,7 @@ final class HeaderFile implements AutoCloseable {
         ByteBuffer bytes = ByteBuffer.allocate(length);
         while (bytes.hasRemaining()) {
             if (file.read(bytes, position + bytes.position()) < 0) {
-                throw new IllegalStateException("Expected headers at " + position + ", but the file has ended");
+                throw new IllegalStateException("Expected a record at " + position + ", but the file has ended");
             }
         }
         return bytes.flip();
