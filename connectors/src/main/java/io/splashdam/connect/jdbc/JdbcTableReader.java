@@ -1,5 +1,7 @@
 package io.splashdam.connect.jdbc;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.connect.table.TableComparison;
@@ -27,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class JdbcTableReader implements Source {
+    private static final Logger log = LoggerFactory.getLogger(JdbcTableReader.class);
+
     private static final int FETCH_ROWS = 1000;
 
     private final JdbcTableSource source;
@@ -41,6 +45,7 @@ final class JdbcTableReader implements Source {
     private long count;
     private boolean isDeleting;
     private boolean hasRead;
+    private boolean hasWarned;
     private long finishedMs;
 
     private JdbcTableReader(JdbcTableSource source, Connection connection, TableComparison comparison, WriterId writer)
@@ -95,7 +100,7 @@ final class JdbcTableReader implements Source {
                 beginScan();
             }
             long bytes = rows == null ? 0 : read(rows, output, maxBytes);
-            if (isDeleting && comparison.deleteMissing(output, maxBytes - bytes)) {
+            if (isDeleting && (keepsRows() || comparison.deleteMissing(output, maxBytes - bytes))) {
                 isDeleting = false;
                 if (comparison.hasChanges()) {
                     read(beginScan(), output, maxBytes);
@@ -108,6 +113,16 @@ final class JdbcTableReader implements Source {
         } catch (SQLException e) {
             throw SqlFailure.of(source.database(), sql, e);
         }
+    }
+
+    /** The events that arrive while a lookup table is empty would lose their rows for good. */
+    private boolean keepsRows() {
+        boolean isEmptied = source.isLookup() && count == 0 && comparison.hasRows();
+        if (isEmptied && !hasWarned) {
+            log.warn("{} has become empty. Its topic keeps the rows until the table has a row again", source.table());
+        }
+        hasWarned = isEmptied;
+        return isEmptied;
     }
 
     private ResultSet beginScan() throws SQLException, IOException {

@@ -27,6 +27,8 @@ import java.util.Optional;
  * @param refresh {@code refresh.ms}: the pause between two readings
  * @param maxRows {@code max.rows}: the source fails if the table is larger. It needs about 200 bytes of heap for each row
  * @param isOnce true ends the source after one reading
+ * @param isLookup whether the topic is only read as a table. It then keeps its rows while the table is empty, as between a TRUNCATE
+ *     and the next import. The pipeline sets this
  */
 public record JdbcTableSource(
         Database database,
@@ -35,6 +37,7 @@ public record JdbcTableSource(
         Duration refresh,
         int maxRows,
         boolean isOnce,
+        boolean isLookup,
         InstantSource clock)
         implements SourceConnector {
     /** The default of {@code refresh.ms}. */
@@ -57,22 +60,27 @@ public record JdbcTableSource(
     /** Returns a source that reads a table every five seconds, with its primary key as the key. */
     public static JdbcTableSource of(Database database, String table) {
         return new JdbcTableSource(
-                database, table, List.of(), Duration.ofMillis(REFRESH_MS), MAX_ROWS, false, InstantSource.system());
+                database, table, List.of(), Duration.ofMillis(REFRESH_MS), MAX_ROWS, false, false, InstantSource.system());
     }
 
     /** Returns a copy of this source with other {@link #keyColumns}. */
     public JdbcTableSource keyedBy(String... columns) {
-        return new JdbcTableSource(database, table, List.of(columns), refresh, maxRows, isOnce, clock);
+        return new JdbcTableSource(database, table, List.of(columns), refresh, maxRows, isOnce, isLookup, clock);
     }
 
     /** Returns a copy of this source with another pause between two readings. */
     public JdbcTableSource refreshing(Duration pause) {
-        return new JdbcTableSource(database, table, keyColumns, pause, maxRows, isOnce, clock);
+        return new JdbcTableSource(database, table, keyColumns, pause, maxRows, isOnce, isLookup, clock);
     }
 
     @Override
     public JdbcTableSource once() {
-        return new JdbcTableSource(database, table, keyColumns, refresh, maxRows, true, clock);
+        return new JdbcTableSource(database, table, keyColumns, refresh, maxRows, true, isLookup, clock);
+    }
+
+    @Override
+    public JdbcTableSource asTable() {
+        return new JdbcTableSource(database, table, keyColumns, refresh, maxRows, isOnce, true, clock);
     }
 
     @Override

@@ -97,6 +97,11 @@ public final class TableComparison {
         hasChanges = false;
     }
 
+    /** Returns true if the topic has a row, or one has been rejected. */
+    public boolean hasRows() {
+        return !rows.isEmpty();
+    }
+
     /** Returns true if the last scan has noticed new or changed rows, so that another one must follow at once. */
     public boolean hasChanges() {
         return hasChanges;

@@ -146,6 +146,7 @@ final class SourceTypes {
                     Duration.ofMillis(connectorProperties.number("refresh.ms", JdbcTableSource.REFRESH_MS)),
                     connectorProperties.number("max.rows", JdbcTableSource.MAX_ROWS),
                     connectorProperties.flag("once"),
+                    false,
                     InstantSource.system());
         }
         if (incrementing == null || incrementing.isEmpty()) {

@@ -339,6 +339,7 @@ abstract class JdbcContract {
                 Duration.ofSeconds(5),
                 2,
                 false,
+                false,
                 () -> Instant.ofEpochMilli(nowMs.get()));
         CollectingOutput read = new CollectingOutput();
         try (Source open = source.open(Map.of())) {

@@ -360,6 +360,17 @@ class HistoryIT extends ShopFixture {
     }
 
     @Test
+    void lookupTableThatIsEmptyForANightKeepsItsRows() throws Exception {
+        twoNightsOfSales();
+        execute("DELETE FROM shops");
+        input.add("export", "s1", 48, 5);
+
+        run(sales(false));
+
+        assertThat(input.rows("sales", "city, cents")).contains("Bodo,5");
+    }
+
+    @Test
     void ordersThatGetEventTimesKeepTheirRows() throws Exception {
         twoNightsOfSales();
 

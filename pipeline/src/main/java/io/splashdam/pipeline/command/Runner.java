@@ -177,6 +177,10 @@ public final class Runner {
                     throw e;
                 }
             }
+            if (!run.run().hasStarted()) {
+                // A signal has stopped the recalculation that precedes the start.
+                return false;
+            }
             // The last commit may have failed.
             run.run().awaitTermination();
             PipelineSummary summary = run.summary();

@@ -168,6 +168,10 @@ public final class PipelineRun implements AutoCloseable {
         return RunTotals.lateLosses(List.of(app));
     }
 
+    public boolean hasStarted() {
+        return isStarted;
+    }
+
     /** Returns true if the pipeline has been started, and has not been closed. */
     public boolean isRunning() {
         return isStarted && !isClosed;
