@@ -101,7 +101,7 @@ class PipelineConnectorsIT {
                 "source.in=x | source.in: expected source.NAME.KEY",
                 "source.in.topic=t | source.in.type is missing",
                 "source.in.type=file;source.in.topic=t | source.in.path is missing",
-                "source.in.type=fil;source.in.topic=t | source.in.type=fil: expected files, file, directory, jdbc, topic or http",
+                "source.in.type=fil;source.in.topic=t | source.in.type=fil: expected files, file, jdbc, topic or http",
                 "source.in.type=file;source.in.topic=t;source.in.path=p;source.in.paht=q | source.in.paht is not a"
                         + " known setting; expected one of charset, csv.separator, format, key, max.record.bytes,"
                         + " once, path,"

@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.reread;
 
+import io.splashdam.streams.engine.time.CopyHeader;
 import java.util.ArrayList;
 import org.jspecify.annotations.Nullable;
 import io.splashdam.pipeline.PipelineException;
@@ -76,7 +77,7 @@ public final class OriginComparison {
             return;
         }
         if (same == null) {
-            same = topic.first(stored -> stored.value() != null && review.isReplaced().test(stored))
+            same = topic.first(stored -> stored.value() != null && isSelected(stored))
                     .map(stored -> SameRecords.inColumnsOf(stored, record))
                     .orElse(SameRecords.EQUAL);
         }
@@ -129,8 +130,13 @@ public final class OriginComparison {
 
     /** Returns true if the new reading takes the place of a record of the topic. */
     boolean isReplaced(SourceRecord record) {
-        return review.isReplaced().test(record)
-                && (review.kind() != InputReview.Kind.KEYED_FEED || presentKeys.contains(keyOf(record)));
+        return isSelected(record) && (review.kind() != InputReview.Kind.KEYED_FEED || presentKeys.contains(keyOf(record)));
+    }
+
+    /** After an interrupted rewrite, only its marks show which old records the source had selected. */
+    private boolean isSelected(SourceRecord record) {
+        CopyHeader copy = CopyHeader.of(record.headers());
+        return (copy != null && copy.isReplaced()) || review.isReplaced().test(record);
     }
 
     ConnectorDefinition source() {

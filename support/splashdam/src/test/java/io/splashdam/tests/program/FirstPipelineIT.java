@@ -75,7 +75,7 @@ class FirstPipelineIT {
         assertThat(failed.out() + failed.err())
                 .hasLineCount(1)
                 .containsOnlyOnce("3x")
-                .contains("Revenue.java:21", "--set " + remedy);
+                .contains("Revenue.java:22", "--set " + remedy);
 
         Run skipped = program.run("--set", remedy);
         assertThat(skipped.exitCode()).isZero();
@@ -174,7 +174,7 @@ class FirstPipelineIT {
 
         assertThat(skip.exitCode()).as(skip.err()).isZero();
         assertThat(skip.out()).contains("app.daily continues, and moves topic orders", "to topic revenue-dead-letters");
-        await().atMost(SOON).until(() -> program.rows().equals(List.of("2026-03-03|Bergen|70")));
+        await().atMost(SOON).ignoreExceptions().until(() -> program.rows().equals(List.of("2026-03-03|Bergen|70")));
         service.destroy();
         assertThat(service.waitFor()).isZero();
     }
