@@ -1,7 +1,5 @@
 package io.splashdam.connect.jdbc;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.connect.table.TableComparison;
@@ -19,6 +17,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads a whole table in one transaction, which stays open across polls. Owned by the thread of the connector's task.

@@ -60,7 +60,14 @@ public record JdbcTableSource(
     /** Returns a source that reads a table every five seconds, with its primary key as the key. */
     public static JdbcTableSource of(Database database, String table) {
         return new JdbcTableSource(
-                database, table, List.of(), Duration.ofMillis(REFRESH_MS), MAX_ROWS, false, false, InstantSource.system());
+                database,
+                table,
+                List.of(),
+                Duration.ofMillis(REFRESH_MS),
+                MAX_ROWS,
+                false,
+                false,
+                InstantSource.system());
     }
 
     /** Returns a copy of this source with other {@link #keyColumns}. */

@@ -1,6 +1,5 @@
 package io.splashdam.connect.recalculate;
 
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -26,6 +25,7 @@ import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.kstream.Consumed;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -354,7 +354,9 @@ class HistoryIT extends ShopFixture {
         assertThat(input.rows("sales", "city, cents")).isEqualTo(expected);
 
         Path export = input.directory.resolve("orders/export.csv");
-        Files.write(export, Files.readAllLines(export).stream().map(line -> "note," + line).toList());
+        Files.write(
+                export,
+                Files.readAllLines(export).stream().map(line -> "note," + line).toList());
         assertThat(run(sales(false)).toString()).contains("0 records gone, 0 new");
         assertThat(input.rows("sales", "city, cents")).isEqualTo(expected);
     }
@@ -380,11 +382,16 @@ class HistoryIT extends ShopFixture {
     }
 
     private void twoNightsOfSales() throws Exception {
-        execute("CREATE TABLE shops (id TEXT PRIMARY KEY, city TEXT)", "INSERT INTO shops VALUES ('s1', 'Oslo'), ('s2', 'Bergen')");
+        execute(
+                "CREATE TABLE shops (id TEXT PRIMARY KEY, city TEXT)",
+                "INSERT INTO shops VALUES ('s1', 'Oslo'), ('s2', 'Bergen')");
         input.add("export", "s1", 0, 1);
         input.add("export", "s2", 1, 2);
         run(sales(false));
-        execute("UPDATE shops SET city = 'Bodo' WHERE id = 's1'", "DELETE FROM shops WHERE id = 's2'", "INSERT INTO shops VALUES ('s3', 'Tromso')");
+        execute(
+                "UPDATE shops SET city = 'Bodo' WHERE id = 's1'",
+                "DELETE FROM shops WHERE id = 's2'",
+                "INSERT INTO shops VALUES ('s3', 'Tromso')");
         input.add("export", "s1", 24, 3);
         input.add("export", "s3", 25, 4);
         run(sales(false));
@@ -393,11 +400,15 @@ class HistoryIT extends ShopFixture {
     private PipelineBuilder sales(boolean hasEventTimes) {
         return Pipeline.builder("sales")
                 .source("shops", JdbcTableSource.of(database(), "shops"))
-                .source("orders", DataFiles.mirror(input.directory.resolve("orders")).as(CsvLines.of("shop")))
+                .source(
+                        "orders",
+                        DataFiles.mirror(input.directory.resolve("orders")).as(CsvLines.of("shop")))
                 .application("join", builder -> {
                     Consumed<String, Shop.Order> orders = Consumed.of(Shop.Order.class);
-                    builder.withTypes(Shop.class).stream("orders", hasEventTimes ? orders.withEventTime(Shop.Order::placed) : orders)
-                            .join(builder.table("shops", Consumed.of(Shop.Branch.class)),
+                    builder.withTypes(Shop.class).stream(
+                                    "orders", hasEventTimes ? orders.withEventTime(Shop.Order::placed) : orders)
+                            .join(
+                                    builder.table("shops", Consumed.of(Shop.Branch.class)),
                                     (order, shop) -> new Shop.Sale(order.id(), shop.city(), order.cents()))
                             .to("sales");
                 })

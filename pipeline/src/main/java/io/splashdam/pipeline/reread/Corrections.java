@@ -1,11 +1,12 @@
 package io.splashdam.pipeline.reread;
 
+import io.splashdam.pipeline.SourceRecord;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import io.splashdam.pipeline.SourceRecord;
+
 /**
  * Finds the new records that correct a record which is gone. Both have the same key, fewer than half of their fields differ, and they
  * share a value that no other record of the origin has, such as an id or a time. Used by one thread.
@@ -33,8 +34,8 @@ final class Corrections {
 
     Corrections(List<SourceRecord> gone, SameRecords same) {
         this.same = same;
-        gone.forEach(record ->
-                same.fieldsOf(record).forEach((name, value) -> byValue.put(Map.entry(name, value), new Candidate(record))));
+        gone.forEach(record -> same.fieldsOf(record)
+                .forEach((name, value) -> byValue.put(Map.entry(name, value), new Candidate(record))));
     }
 
     /** Must be called with each record of the origin. */
@@ -53,7 +54,10 @@ final class Corrections {
         Map<Long, Long> pairs = new HashMap<>();
         for (Candidate candidate : byValue.values()) {
             SourceRecord present = candidate.present;
-            if (candidate.count == 1 && present != null && resembles(candidate.gone, present) && pairs.size() < MAX_PAIRS) {
+            if (candidate.count == 1
+                    && present != null
+                    && resembles(candidate.gone, present)
+                    && pairs.size() < MAX_PAIRS) {
                 pairs.put(same.hash(candidate.gone), same.hash(present));
             }
         }

@@ -1,11 +1,11 @@
 package io.splashdam.pipeline.reread;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.splashdam.pipeline.SourceRecord;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import io.splashdam.pipeline.SourceRecord;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 
 /** Splits the values of records into fields. */
 final class Fields {
@@ -21,7 +21,9 @@ final class Fields {
         try {
             JsonNode object = value == null ? null : JSON.readTree(value);
             if (object != null) {
-                object.properties().forEach(field -> fields.put(field.getKey(), field.getValue().toString()));
+                object.properties()
+                        .forEach(field ->
+                                fields.put(field.getKey(), field.getValue().toString()));
             }
             return fields;
         } catch (IOException notJson) {

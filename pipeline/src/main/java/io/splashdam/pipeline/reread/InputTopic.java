@@ -1,19 +1,19 @@
 package io.splashdam.pipeline.reread;
 
-import java.util.ArrayList;
-import java.util.function.Predicate;
-import io.splashdam.pipeline.task.TopicHistory;
 import io.splashdam.pipeline.SourceRecord;
 import io.splashdam.pipeline.provenance.ProvenanceLog;
 import io.splashdam.pipeline.reset.Cluster;
+import io.splashdam.pipeline.task.TopicHistory;
 import io.splashdam.pipeline.task.TopicScan;
 import io.splashdam.streams.engine.time.CopyHeader;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Reads a topic that sources write. Its history begins at offset 0, or where the last {@link TopicRewrite} has put it. It keeps no
@@ -75,7 +75,8 @@ public record InputTopic(Cluster cluster, String pipelineId, String name) {
     /** Returns one of the oldest records that a test selects. */
     Optional<SourceRecord> first(Predicate<SourceRecord> isSelected) {
         List<SourceRecord> found = new ArrayList<>();
-        new TopicHistory(cluster.logClient(), name, "").read(0, record -> !(isSelected.test(record) && found.add(record)));
+        new TopicHistory(cluster.logClient(), name, "")
+                .read(0, record -> !(isSelected.test(record) && found.add(record)));
         return found.stream().findFirst();
     }
 

@@ -1,13 +1,12 @@
 package io.splashdam.pipeline.reread;
 
-import io.splashdam.streams.engine.time.CopyHeader;
-import java.util.ArrayList;
-import org.jspecify.annotations.Nullable;
-import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.InputReview;
+import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.SourceRecord;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
+import io.splashdam.streams.engine.time.CopyHeader;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the records that a source has in its topic with those that its origin has now. It reads both once, and changes nothing.
@@ -117,7 +117,8 @@ public final class OriginComparison {
             DryReading.read(
                     Objects.requireNonNull(source.source()),
                     review.offsets(),
-                    record -> corrections.onPresent(record, present.isLeft(columns().hash(record))));
+                    record -> corrections.onPresent(
+                            record, present.isLeft(columns().hash(record))));
         } catch (IOException e) {
             throw new PipelineException(PipelineException.Reason.FAILED, source + ": " + e.getMessage(), e);
         }
@@ -130,7 +131,8 @@ public final class OriginComparison {
 
     /** Returns true if the new reading takes the place of a record of the topic. */
     boolean isReplaced(SourceRecord record) {
-        return isSelected(record) && (review.kind() != InputReview.Kind.KEYED_FEED || presentKeys.contains(keyOf(record)));
+        return isSelected(record)
+                && (review.kind() != InputReview.Kind.KEYED_FEED || presentKeys.contains(keyOf(record)));
     }
 
     /** After an interrupted rewrite, only its marks show which old records the source had selected. */

@@ -1,14 +1,15 @@
 package io.splashdam.pipeline.reread;
 
+import io.splashdam.pipeline.SourceRecord;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
-import java.util.stream.Collectors;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import io.splashdam.pipeline.SourceRecord;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /**
  * Says which records of a topic and of a new reading are the same event. It is stored as JSON, so the names are part of the format.
  * Immutable.

@@ -1,6 +1,5 @@
 package io.splashdam.pipeline.reread;
 
-import java.util.function.ToLongFunction;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.ConnectRunner;
 import io.splashdam.pipeline.ConnectorState;
@@ -29,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.header.Header;
@@ -224,7 +224,8 @@ public final class TopicRewrite {
                         isCopy(record) || replaced.take(progress.same().hash(record)) >= 0 ? null : unchanged(record));
     }
 
-    private RecordBag bagOf(RewriteProgress progress, Predicate<SourceRecord> isSelected, ToLongFunction<SourceRecord> hash) {
+    private RecordBag bagOf(
+            RewriteProgress progress, Predicate<SourceRecord> isSelected, ToLongFunction<SourceRecord> hash) {
         RecordBag bag = new RecordBag();
         topic.read(progress.start(), progress.ends(), (offset, record) -> {
             if (isSelected.test(record)) {

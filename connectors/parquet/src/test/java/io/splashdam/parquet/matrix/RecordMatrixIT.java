@@ -164,7 +164,10 @@ class RecordMatrixIT {
                         target.table(directory, "keys").replacingByRecordKey(keyColumns));
             }
         }
-        return pipeline;
+        List<String> refused = Arrays.stream(Target.values())
+                .map(target -> target.name("refused"))
+                .toList();
+        return pipeline.sink("refusals", refused, collected, ConnectSettings.defaults());
     }
 
     /** Writes all keys, and deletes those with an odd id. */
@@ -188,7 +191,6 @@ class RecordMatrixIT {
                 pipeline.topic(topic, 1).source(topic, target.source(directory, rows));
                 topics.add(topic);
             }
-            topics.add(target.name("refused"));
         }
         return pipeline.sink("collect", topics, collected, ConnectSettings.defaults());
     }
