@@ -61,10 +61,9 @@ class TutorialIT {
         tutorial.applyDiff(0);
         tutorial.writeReportsUpTo(Tutorial.LINES);
         String fix = find("(app\\.sums\\.state\\.changes\\.accept=\\w+)", tutorial.run(RUN, 5));
-        assertThat(Tutorial.warnings(tutorial.run(TO_THE_END + " --set " + fix, 0)))
-                .singleElement()
-                .asString()
-                .contains("app.sums is mixed");
+        String changed = tutorial.run(TO_THE_END + " --set " + fix, 0);
+        assertThat(Tutorial.warnings(changed)).isEmpty();
+        assertThat(changed).contains("app.sums: its code or settings have changed, and apply from this run on");
         tutorial.expectSums(Duration.ofHours(24));
 
         tutorial.applyDiff(1);

@@ -2,6 +2,7 @@ package io.splashdam.connect.recalculate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.process.Soak;
 import io.splashdam.connect.file.DataFiles;
@@ -36,6 +37,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -370,6 +372,36 @@ class HistoryIT extends ShopFixture {
         run(sales(false));
 
         assertThat(input.rows("sales", "city, cents")).contains("Bodo,5");
+    }
+
+    @Test
+    void backdatedOrderFindsItsNewShopWhileOnlyALaterApplicationReplays() throws Exception {
+        Shop split = SHOP.withSplit(true);
+        exportDays(0, 3);
+        run(fed(split).recalculateOnChange());
+
+        input.cities.put("s4", "Bodo");
+        input.writeShops();
+        input.add("export", "s4", 1, 900);
+        run(fed(split.withWindowHours(12)).recalculateOnChange());
+
+        expectFresh(split.withWindowHours(12));
+    }
+
+    @Test
+    void runOnAClusterLeavesNoClientBehind() throws Exception {
+        Supplier<List<String>> clients = () -> Thread.getAllStackTraces().keySet().stream()
+                .map(Thread::getName)
+                .filter(name -> name.startsWith("kafka-"))
+                .toList();
+        List<String> others = clients.get();
+        exportDays(0, 1);
+
+        try (Pipeline pipeline = program(SHOP).build(LogConnection.to(splashdam.listen(0), Map.of()))) {
+            pipeline.runToEnd();
+        }
+
+        await().untilAsserted(() -> assertThat(clients.get()).isSubsetOf(others));
     }
 
     @Test

@@ -9,7 +9,6 @@ import io.splashdam.pipeline.Recalculation.Obstacle;
 import io.splashdam.pipeline.definition.RecalculationKeys;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.ProvenanceLog;
-import io.splashdam.pipeline.reread.InputTopic;
 import io.splashdam.pipeline.runtime.PipelineRun;
 import io.splashdam.pipeline.runtime.StartSteps;
 import io.splashdam.pipeline.task.ConnectorHold;
@@ -151,7 +150,7 @@ public final class CheckedRun implements AutoCloseable {
         run.start(isEnding, new StartSteps() {
             private ProvenanceLog.@Nullable Entries changes;
             private List<Difference> warnings = List.of();
-            private List<InputTopic> mirroredTables = List.of();
+            private List<String> mirroredTables = List.of();
             private Optional<Replay> replay = Optional.empty();
 
             @Override
@@ -176,7 +175,7 @@ public final class CheckedRun implements AutoCloseable {
             @Override
             public void beforeRecords() {
                 provenanceLog().write(Objects.requireNonNull(changes));
-                unmatched = UnmatchedEvents.beforeRun(mirroredTables);
+                unmatched = UnmatchedEvents.beforeRun(mirroredTables, run);
                 warnings.stream()
                         .filter(each -> each.kind() != Difference.Kind.CHANGED)
                         .forEach(each -> log.warn("{}. {}", each, Refusals.answers(List.of(), List.of(), !isEnding)));

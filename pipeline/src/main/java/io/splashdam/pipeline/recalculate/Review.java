@@ -448,11 +448,11 @@ final class Review {
     }
 
     /** Returns the topics of the mirrors that events look up. */
-    List<InputTopic> mirroredTables() {
+    List<String> mirroredTables() {
         return parts.stream()
                 .filter(this::isMirror)
-                .map(this::topicOf)
-                .filter(topic -> loadPlan.hasRows(topic.name()))
+                .map(part -> topicOf(part).name())
+                .filter(loadPlan::hasRows)
                 .toList();
     }
 

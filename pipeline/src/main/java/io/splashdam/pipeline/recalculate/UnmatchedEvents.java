@@ -3,6 +3,8 @@ package io.splashdam.pipeline.recalculate;
 import io.splashdam.broker.console.StepReason;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.reread.InputTopic;
+import io.splashdam.pipeline.reset.Cluster;
+import io.splashdam.pipeline.runtime.PipelineRun;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,8 +23,10 @@ final class UnmatchedEvents {
     }
 
     /** Must be called after the topics have been created, and before any record flows. */
-    static UnmatchedEvents beforeRun(List<InputTopic> mirroredTables) {
+    static UnmatchedEvents beforeRun(List<String> mirroredTables, PipelineRun run) {
+        var cluster = new Cluster(run.instance().logClient());
         List<InputTopic> tables = mirroredTables.stream()
+                .map(name -> new InputTopic(cluster, run.definition().id(), name))
                 .filter(table -> endsAtFirst(table).isEmpty())
                 .toList();
         tables.forEach(UnmatchedEvents::recordEnds);

@@ -110,8 +110,9 @@ final class ReplayOrder {
             addBoundary(earlierMs, plan.events.isEmpty() && !hasNewEvents);
         }
         // Otherwise the start itself lets the applications process the rows first.
+        boolean readsRowsAlone = !hasNewEvents && (plan.events.isEmpty() || plan.canReadRowsAlone);
         isApplied = lookups.isChained
-                || (hasNewRows && hasNewEvents)
+                || (hasNewRows && !readsRowsAlone)
                 || inputs.stream().anyMatch(this::isReadAgain);
         warnOfLostOrder();
         publish();
