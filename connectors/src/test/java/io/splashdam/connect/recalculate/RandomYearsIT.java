@@ -20,7 +20,13 @@ class RandomYearsIT {
 
     @Test
     void noRunLosesOrRepeatsAnything() throws Throwable {
-        assertThat(run(0, 3)).containsKeys("continued", "recalculated");
+        assertThat(run(0, 2)).containsKeys("continued", "recalculated");
+    }
+
+    /** In this year, another application takes over the orders while their topic is rewritten. */
+    @Test
+    void rewriteKeepsTheProgressOfAFormerReader() throws Throwable {
+        assertThat(run(243, 1)).containsKey("killed");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.recalculate;
 
 import io.splashdam.pipeline.reread.Bookmarks;
+import io.splashdam.pipeline.reset.StageKind;
 import io.splashdam.pipeline.runtime.RunBoundaries;
 import io.splashdam.streams.engine.log.InputHistory;
 import io.splashdam.streams.engine.log.LogClient;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Collects the offsets of an input topic that a replay needs: how far each application had processed it, the {@link Boundary} of
@@ -23,11 +25,13 @@ record TopicBookmarks(Review review, String topic) implements Bookmarks {
         Boundary.read(review.provenanceLog)
                 .flatMap(boundary -> boundary.of(topic))
                 .ifPresent(offsets -> all.put(BOUNDARY, offsets));
-        for (Part reader : readers()) {
-            InputHistory history = InputHistory.read(log(), reader.stage().id());
-            all.put(
-                    reader.key(),
-                    Chain.partitions(log(), topic).map(history::processed).toList());
+        for (String key : applications()) {
+            InputHistory history = InputHistory.read(log(), Part.idOf(key));
+            List<Long> processed =
+                    Chain.partitions(log(), topic).map(history::processed).toList();
+            if (processed.stream().anyMatch(offset -> offset > 0)) {
+                all.put(key, processed);
+            }
         }
         return all;
     }
@@ -39,18 +43,18 @@ record TopicBookmarks(Review review, String topic) implements Bookmarks {
                 .filter(any -> moved.containsKey(BOUNDARY))
                 .ifPresent(boundary -> boundary.with(topic, Objects.requireNonNull(moved.get(BOUNDARY)))
                         .write(review.provenanceLog));
-        for (Part reader : readers()) {
-            List<Long> offsets = moved.get(reader.key());
+        for (String key : applications()) {
+            List<Long> offsets = moved.get(key);
             if (offsets != null) {
-                review.request.cluster().setProcessed(reader.stage().id(), topic, offsets);
+                review.request.cluster().setProcessed(Part.idOf(key), topic, offsets);
             }
         }
     }
 
-    private List<Part> readers() {
-        return review.parts.stream()
-                .filter(part ->
-                        part.application() != null && part.stage().reads().contains(topic))
+    /** Returns the keys of all applications. One that has been removed, or reads another topic now, may have processed this one. */
+    private List<String> applications() {
+        return Stream.concat(review.parts.stream().map(Part::key), review.removed().keySet().stream())
+                .filter(key -> Part.kindOf(key) == StageKind.APPLICATION)
                 .toList();
     }
 
