@@ -306,7 +306,7 @@ public final class TaskInput {
             return null;
         }
         Row row = format.hasChanges() ? ChangeCodec.decode(raw, format.value()) : raw;
-        row = isEager || policy.maySkip(source.name(), raw) ? deserialize(row) : row;
+        row = isEager ? deserialize(row) : row;
         if (rewritesKeys) {
             // A field that has been read is serialized again instead of copied.
             row.key().get();
@@ -430,6 +430,7 @@ public final class TaskInput {
         Row row;
         try {
             row = prepare();
+            deserializeIfSkippable(row);
         } catch (Exception e) {
             // A handler that continues has already seen the record, and must not write a second dead letter.
             boolean isHandled = policy.isDeserializingEagerly() || policy.maySkip(source.name(), raw);
@@ -467,9 +468,26 @@ public final class TaskInput {
         }
     }
 
+    /**
+     * Deserializes a record that a user has allowed to be skipped, so that no operator sees it if it is unreadable. This
+     * cannot be decided when the record is read: a paused task has read it before the user decides.
+     */
+    private void deserializeIfSkippable(@Nullable Row row) {
+        if (row != null && !isEager && policy.maySkip(source.name(), raw)) {
+            deserialize(row);
+        }
+    }
+
     /** Returns false if the record has been dropped. */
     private boolean forward() {
         Row row = next;
+        if (failure == null) {
+            try {
+                deserializeIfSkippable(row);
+            } catch (UnreadableRecord e) {
+                failure = e;
+            }
+        }
         if (row == null) {
             drops.add(format.hasChanges() ? Cause.NULL_VALUE : Cause.INVALID_TIMESTAMP, raw);
         } else if (failure != null) {
