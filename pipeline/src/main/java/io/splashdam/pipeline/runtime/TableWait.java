@@ -28,8 +28,8 @@ final class TableWait {
     private static final Logger log = LoggerFactory.getLogger(TableWait.class);
     private static final long END_OFFSETS_TIMEOUT_MS = 1_000;
 
-    /** The start no longer waits for an application that is not paused, and has made no progress for this time. */
-    private static final long MAX_STALL_MS = 300_000;
+    /** The time without progress after which the start logs what it waits for. It ends no wait. */
+    private static final long STALL_WARNING_MS = 300_000;
 
     private final List<PipelineApplication> applications;
     private final List<KafkaStreams> running;
@@ -126,7 +126,7 @@ final class TableWait {
         return records;
     }
 
-    /** Waits while the remainder or the lag of the application falls, while tasks scan their backlog, or while a part is paused. */
+    /** Waits without a limit until nothing remains, because joins would otherwise miss rows. */
     private void await(PipelineApplication app, Remainder remainder) throws InterruptedException {
         long lowest = Long.MAX_VALUE;
         long lastScanned = 0;
@@ -141,13 +141,13 @@ final class TableWait {
                 lowest = Math.min(lowest, work);
                 lastScanned = scanned;
                 progressNs = System.nanoTime();
-            } else if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - progressNs) >= MAX_STALL_MS) {
+            } else if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - progressNs) >= STALL_WARNING_MS) {
                 log.warn(
-                        "The start no longer waits for the tables of {}, which has made no progress for {} s. Joins can"
-                                + " miss their rows",
+                        "The start still waits for the tables of {}, which has made no progress for {} s. Check that all"
+                                + " its instances run, and that none of its functions blocks",
                         app,
-                        MAX_STALL_MS / 1_000);
-                return;
+                        STALL_WARNING_MS / 1_000);
+                progressNs = System.nanoTime();
             }
             run.pauseInLoad();
         }
