@@ -88,6 +88,7 @@
       io/splashdam/streams/processor/internals/DefaultKafkaClientSupplier.*,
       io/splashdam/schemas/serde/*,
       io/splashdam/pipeline/*,
+      io/splashdam/pipeline/connector/*,
       io/splashdam/connect/file/DataFiles.*,
       io/splashdam/connect/file/FileSink.*,
       io/splashdam/connect/file/FileTail.*,

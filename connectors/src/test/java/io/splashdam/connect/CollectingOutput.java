@@ -1,8 +1,8 @@
 package io.splashdam.connect;
 
-import io.splashdam.pipeline.SourceHistory;
-import io.splashdam.pipeline.SourceOutput;
-import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.pipeline.connector.SourceHistory;
+import io.splashdam.pipeline.connector.SourceOutput;
+import io.splashdam.pipeline.connector.SourceRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -16,7 +16,7 @@ public enum ConnectorState {
     /** A temporary failure has occurred. The connector is opened again after a delay. */
     RETRYING,
 
-    /** A failure has stopped the connector. {@link ConnectRunner#restart} starts it again. */
+    /** A failure has stopped the connector. */
     FAILED,
 
     /** The source has ended, and all its records are committed. */

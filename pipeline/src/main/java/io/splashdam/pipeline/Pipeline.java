@@ -16,6 +16,7 @@ import io.splashdam.pipeline.runtime.PipelineRun;
 import io.splashdam.pipeline.savepoint.RescaleOperation;
 import io.splashdam.pipeline.savepoint.RollbackOperation;
 import io.splashdam.pipeline.savepoint.SavepointOperation;
+import io.splashdam.pipeline.task.ConnectRunner;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.StreamsConfig;

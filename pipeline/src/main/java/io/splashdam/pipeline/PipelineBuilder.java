@@ -2,6 +2,8 @@ package io.splashdam.pipeline;
 
 import io.splashdam.pipeline.command.Program;
 import io.splashdam.pipeline.command.ProgramCommands;
+import io.splashdam.pipeline.connector.SinkConnector;
+import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.PipelineParts;

@@ -22,10 +22,10 @@ class ArchitectureTest {
             .that()
             .resideInAPackage("io.splashdam.pipeline")
             .and()
-            .doNotBelongToAnyOf(Pipeline.class, PipelineBuilder.class, ConnectRunner.class)
+            .doNotBelongToAnyOf(Pipeline.class, PipelineBuilder.class)
             .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("io.splashdam.pipeline.*..", "io.splashdam.streams.engine..");
+            .dependOnClassesThat(resideInAnyPackage("io.splashdam.pipeline.*..", "io.splashdam.streams.engine..")
+                    .and(not(resideInAnyPackage("..connector"))));
 
     @ArchTest
     static final ArchRule theImplementationDoesNotCallTheEntryClasses = noClasses()

@@ -30,7 +30,7 @@ record Example(
             java.nio.file.* java.time.* java.util.* java.util.concurrent.* org.apache.kafka.common.serialization.*
             ~broker.Splashdam ~streams.* ~streams.embedded.* ~streams.errors.* ~streams.kstream.* ~streams.serde.*
             ~streams.state.* ~streams.processor.StateStore ~streams.processor.PunctuationType ~streams.processor.api.*
-            ~streams.processor.api.Record ~schemas.serde.* ~pipeline.* ~connect.file.* ~connect.format.*
+            ~streams.processor.api.Record ~schemas.serde.* ~pipeline.* ~pipeline.connector.* ~connect.file.* ~connect.format.*
             ~connect.http.* ~connect.jdbc.*
             """.replace("~", "io.splashdam.").replaceAll("\\S+", "import $0;");
 

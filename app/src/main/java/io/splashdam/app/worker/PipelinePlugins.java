@@ -2,12 +2,12 @@ package io.splashdam.app.worker;
 
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
-import io.splashdam.pipeline.ConnectRunner;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.plugin.PluginWorker;
 import io.splashdam.pipeline.runtime.PluginRunner;
+import io.splashdam.pipeline.task.ConnectRunner;
 import io.splashdam.pipeline.task.ConnectorSites;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.streams.engine.kafka.KafkaCluster;

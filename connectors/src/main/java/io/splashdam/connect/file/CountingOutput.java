@@ -1,7 +1,7 @@
 package io.splashdam.connect.file;
 
-import io.splashdam.pipeline.SourceOutput;
-import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.pipeline.connector.SourceOutput;
+import io.splashdam.pipeline.connector.SourceRecord;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

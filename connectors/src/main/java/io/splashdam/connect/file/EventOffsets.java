@@ -3,7 +3,7 @@ package io.splashdam.connect.file;
 import io.splashdam.connect.file.FilePosition.Content;
 import io.splashdam.connect.file.FilePosition.State;
 import io.splashdam.connect.table.WriterId;
-import io.splashdam.pipeline.SourceOutput;
+import io.splashdam.pipeline.connector.SourceOutput;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,8 +2,8 @@ package io.splashdam.connect.file;
 
 import io.splashdam.connect.file.FilePosition.State;
 import io.splashdam.connect.table.WriterId;
-import io.splashdam.pipeline.InputReview;
-import io.splashdam.pipeline.InputReview.Kind;
+import io.splashdam.pipeline.connector.InputReview;
+import io.splashdam.pipeline.connector.InputReview.Kind;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

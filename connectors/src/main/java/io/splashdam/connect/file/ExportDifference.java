@@ -2,7 +2,7 @@ package io.splashdam.connect.file;
 
 import static io.splashdam.connect.file.KnownRecords.NONE;
 
-import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.pipeline.connector.SourceRecord;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -2,7 +2,7 @@ package io.splashdam.connect.file;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.row.BadRowException;
 import io.splashdam.pipeline.row.JsonRow;
 import java.util.Arrays;

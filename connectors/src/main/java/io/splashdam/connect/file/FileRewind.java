@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.toMap;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.file.SinkFiles.Finished;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
-import io.splashdam.pipeline.OffsetRanges;
+import io.splashdam.pipeline.connector.OffsetRanges;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.splashdam.connect.file;
 
-import io.splashdam.pipeline.FieldType;
-import io.splashdam.pipeline.Replacement;
-import io.splashdam.pipeline.ScratchTarget;
-import io.splashdam.pipeline.Sink;
-import io.splashdam.pipeline.SinkConnector;
+import io.splashdam.pipeline.connector.FieldType;
+import io.splashdam.pipeline.connector.Replacement;
+import io.splashdam.pipeline.connector.ScratchTarget;
+import io.splashdam.pipeline.connector.Sink;
+import io.splashdam.pipeline.connector.SinkConnector;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

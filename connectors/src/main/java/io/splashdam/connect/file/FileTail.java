@@ -2,8 +2,8 @@ package io.splashdam.connect.file;
 
 import io.splashdam.connect.format.RecordFormat;
 import io.splashdam.connect.format.TextLines;
-import io.splashdam.pipeline.Source;
-import io.splashdam.pipeline.SourceConnector;
+import io.splashdam.pipeline.connector.Source;
+import io.splashdam.pipeline.connector.SourceConnector;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;

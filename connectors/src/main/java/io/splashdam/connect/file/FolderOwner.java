@@ -2,7 +2,7 @@ package io.splashdam.connect.file;
 
 import io.splashdam.connect.file.FileSinkLock.Stored;
 import io.splashdam.connect.file.SinkFiles.Finished;
-import io.splashdam.pipeline.RetriableFailure;
+import io.splashdam.pipeline.connector.RetriableFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -1,8 +1,8 @@
 package io.splashdam.connect.file;
 
 import io.splashdam.connect.table.WriterId;
-import io.splashdam.pipeline.SourceHistory;
-import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.pipeline.connector.SourceHistory;
+import io.splashdam.pipeline.connector.SourceRecord;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;

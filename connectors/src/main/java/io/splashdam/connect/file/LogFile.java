@@ -1,6 +1,6 @@
 package io.splashdam.connect.file;
 
-import io.splashdam.pipeline.RetriableFailure;
+import io.splashdam.pipeline.connector.RetriableFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -1,6 +1,6 @@
 package io.splashdam.connect.file;
 
-import io.splashdam.pipeline.SourceOutput;
+import io.splashdam.pipeline.connector.SourceOutput;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.splashdam.connect.file;
 
 import io.splashdam.connect.file.TailPosition.State;
 import io.splashdam.connect.file.TailPosition.Version;
-import io.splashdam.pipeline.RetriableFailure;
+import io.splashdam.pipeline.connector.RetriableFailure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.splashdam.connect.file;
 import io.splashdam.connect.file.FilePosition.Content;
 import io.splashdam.connect.format.ParquetRows;
 import io.splashdam.connect.format.RowInput.Damaged;
-import io.splashdam.pipeline.SourceOutput;
+import io.splashdam.pipeline.connector.SourceOutput;
 import java.io.IOException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -5,7 +5,7 @@ import io.splashdam.connect.file.FileSink.Format;
 import io.splashdam.connect.format.Columns;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
-import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.state.remedy.Remedy;
 import java.io.ByteArrayOutputStream;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.splashdam.connect.file;
 
-import io.splashdam.pipeline.RetriableFailure;
+import io.splashdam.pipeline.connector.RetriableFailure;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

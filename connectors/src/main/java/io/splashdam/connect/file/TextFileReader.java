@@ -4,7 +4,7 @@ import io.splashdam.connect.file.FilePosition.Content;
 import io.splashdam.connect.file.RecordReader.BadHeader;
 import io.splashdam.connect.format.RecordFormat;
 import io.splashdam.connect.format.TextEncoding;
-import io.splashdam.pipeline.SourceOutput;
+import io.splashdam.pipeline.connector.SourceOutput;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.function.Supplier;

@@ -3,9 +3,9 @@ package io.splashdam.connect.file;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.connect.file.FilePosition.Content;
-import io.splashdam.pipeline.RetriableFailure;
-import io.splashdam.pipeline.SourceOutput;
-import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.pipeline.connector.RetriableFailure;
+import io.splashdam.pipeline.connector.SourceOutput;
+import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.streams.engine.time.LineHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -5,8 +5,8 @@ import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.core.JsonToken;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
-import io.splashdam.pipeline.FieldType;
-import io.splashdam.pipeline.FieldType.Kind;
+import io.splashdam.pipeline.connector.FieldType;
+import io.splashdam.pipeline.connector.FieldType.Kind;
 import io.splashdam.state.remedy.Remedy;
 import java.util.ArrayList;
 import java.util.Arrays;

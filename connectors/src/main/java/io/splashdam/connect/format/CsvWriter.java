@@ -2,7 +2,7 @@ package io.splashdam.connect.format;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.splashdam.pipeline.FieldType;
+import io.splashdam.pipeline.connector.FieldType;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.splashdam.connect.format;
 
-import io.splashdam.pipeline.FieldType;
+import io.splashdam.pipeline.connector.FieldType;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;

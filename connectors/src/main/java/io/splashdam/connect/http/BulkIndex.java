@@ -2,7 +2,7 @@ package io.splashdam.connect.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.connect.format.JsonText;
-import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.pipeline.connector.SinkRecord;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package io.splashdam.connect.http;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.Sink;
-import io.splashdam.pipeline.SinkConnector;
+import io.splashdam.pipeline.connector.Sink;
+import io.splashdam.pipeline.connector.SinkConnector;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 package io.splashdam.connect.http;
 
 import io.splashdam.connect.format.JsonValues;
-import io.splashdam.pipeline.Source;
-import io.splashdam.pipeline.SourceConnector;
+import io.splashdam.pipeline.connector.Source;
+import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.task.Receiver;
 import java.io.IOException;
 import java.util.Map;

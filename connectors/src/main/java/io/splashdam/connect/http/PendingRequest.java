@@ -1,7 +1,7 @@
 package io.splashdam.connect.http;
 
 import io.splashdam.broker.console.Page;
-import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.pipeline.connector.SourceRecord;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;

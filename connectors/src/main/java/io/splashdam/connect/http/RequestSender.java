@@ -1,7 +1,7 @@
 package io.splashdam.connect.http;
 
 import io.splashdam.http.HttpSender;
-import io.splashdam.pipeline.RetriableFailure;
+import io.splashdam.pipeline.connector.RetriableFailure;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.splashdam.connect.http;
 
 import io.splashdam.broker.console.Page;
-import io.splashdam.pipeline.Source;
-import io.splashdam.pipeline.SourceOutput;
-import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.pipeline.connector.Source;
+import io.splashdam.pipeline.connector.SourceOutput;
+import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.task.Receiver;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

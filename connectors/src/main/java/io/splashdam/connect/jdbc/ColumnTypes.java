@@ -1,7 +1,7 @@
 package io.splashdam.connect.jdbc;
 
-import io.splashdam.pipeline.FieldType;
-import io.splashdam.pipeline.FieldType.Kind;
+import io.splashdam.pipeline.connector.FieldType;
+import io.splashdam.pipeline.connector.FieldType.Kind;
 import io.splashdam.pipeline.row.JsonRow.Literal;
 import io.splashdam.pipeline.row.JsonRow.Nested;
 import java.util.regex.Pattern;

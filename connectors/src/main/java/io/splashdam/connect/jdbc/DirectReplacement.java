@@ -1,10 +1,10 @@
 package io.splashdam.connect.jdbc;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.RejectedRecords;
-import io.splashdam.pipeline.RetriableFailure;
-import io.splashdam.pipeline.Sink;
-import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.pipeline.connector.RejectedRecords;
+import io.splashdam.pipeline.connector.RetriableFailure;
+import io.splashdam.pipeline.connector.Sink;
+import io.splashdam.pipeline.connector.SinkRecord;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.sql.Savepoint;

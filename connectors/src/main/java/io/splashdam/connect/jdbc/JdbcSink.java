@@ -1,9 +1,9 @@
 package io.splashdam.connect.jdbc;
 
-import io.splashdam.pipeline.Replacement;
-import io.splashdam.pipeline.ScratchTarget;
-import io.splashdam.pipeline.Sink;
-import io.splashdam.pipeline.SinkConnector;
+import io.splashdam.pipeline.connector.Replacement;
+import io.splashdam.pipeline.connector.ScratchTarget;
+import io.splashdam.pipeline.connector.Sink;
+import io.splashdam.pipeline.connector.SinkConnector;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;

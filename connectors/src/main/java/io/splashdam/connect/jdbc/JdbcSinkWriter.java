@@ -1,10 +1,10 @@
 package io.splashdam.connect.jdbc;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.RejectedRecords;
-import io.splashdam.pipeline.Sink;
-import io.splashdam.pipeline.SinkConnector;
-import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.pipeline.connector.RejectedRecords;
+import io.splashdam.pipeline.connector.Sink;
+import io.splashdam.pipeline.connector.SinkConnector;
+import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.state.remedy.Remedy;
 import java.io.IOException;
 import java.sql.SQLException;

@@ -2,9 +2,9 @@ package io.splashdam.connect.jdbc;
 
 import io.splashdam.connect.table.TableComparison;
 import io.splashdam.connect.table.WriterId;
-import io.splashdam.pipeline.InputReview;
-import io.splashdam.pipeline.Source;
-import io.splashdam.pipeline.SourceConnector;
+import io.splashdam.pipeline.connector.InputReview;
+import io.splashdam.pipeline.connector.Source;
+import io.splashdam.pipeline.connector.SourceConnector;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.ZoneId;

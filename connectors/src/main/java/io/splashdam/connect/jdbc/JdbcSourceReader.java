@@ -1,9 +1,9 @@
 package io.splashdam.connect.jdbc;
 
 import io.splashdam.connect.table.WriterId;
-import io.splashdam.pipeline.Source;
-import io.splashdam.pipeline.SourceOutput;
-import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.pipeline.connector.Source;
+import io.splashdam.pipeline.connector.SourceOutput;
+import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.row.BadRowException;
 import io.splashdam.state.remedy.Remedy;
 import java.io.IOException;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.connect.table.TableComparison;
 import io.splashdam.connect.table.WriterId;
-import io.splashdam.pipeline.Source;
-import io.splashdam.pipeline.SourceOutput;
+import io.splashdam.pipeline.connector.Source;
+import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.row.BadRowException;
 import java.io.IOException;
 import java.sql.Connection;

@@ -3,7 +3,7 @@ package io.splashdam.connect.jdbc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import io.splashdam.pipeline.FieldType.Kind;
+import io.splashdam.pipeline.connector.FieldType.Kind;
 import io.splashdam.pipeline.row.BadRowException;
 import io.splashdam.pipeline.row.JsonRow;
 import io.splashdam.pipeline.row.JsonRow.Literal;

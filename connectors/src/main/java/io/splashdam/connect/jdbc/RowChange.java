@@ -1,6 +1,6 @@
 package io.splashdam.connect.jdbc;
 
-import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.pipeline.row.JsonRow;
 import org.jspecify.annotations.Nullable;
 

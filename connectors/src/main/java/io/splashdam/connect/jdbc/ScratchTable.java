@@ -1,6 +1,6 @@
 package io.splashdam.connect.jdbc;
 
-import io.splashdam.pipeline.ScratchTarget;
+import io.splashdam.pipeline.connector.ScratchTarget;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;

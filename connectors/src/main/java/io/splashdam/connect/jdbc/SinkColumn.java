@@ -1,6 +1,6 @@
 package io.splashdam.connect.jdbc;
 
-import io.splashdam.pipeline.FieldType;
+import io.splashdam.pipeline.connector.FieldType;
 import io.splashdam.pipeline.row.BadRowException;
 import io.splashdam.pipeline.row.JsonRow;
 import java.io.IOException;

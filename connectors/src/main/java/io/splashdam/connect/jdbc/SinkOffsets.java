@@ -1,7 +1,7 @@
 package io.splashdam.connect.jdbc;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.RetriableFailure;
+import io.splashdam.pipeline.connector.RetriableFailure;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package io.splashdam.connect.jdbc;
 
-import io.splashdam.pipeline.FieldType;
-import io.splashdam.pipeline.RejectedRecords;
-import io.splashdam.pipeline.Sink;
-import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.pipeline.connector.FieldType;
+import io.splashdam.pipeline.connector.RejectedRecords;
+import io.splashdam.pipeline.connector.Sink;
+import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.pipeline.row.BadRowException;
 import io.splashdam.pipeline.row.JsonRow;
 import io.splashdam.pipeline.row.RecordKey;

@@ -1,6 +1,6 @@
 package io.splashdam.connect.jdbc;
 
-import io.splashdam.pipeline.RetriableFailure;
+import io.splashdam.pipeline.connector.RetriableFailure;
 import java.io.IOException;
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;

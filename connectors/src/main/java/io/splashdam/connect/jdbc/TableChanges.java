@@ -1,6 +1,6 @@
 package io.splashdam.connect.jdbc;
 
-import io.splashdam.pipeline.FieldType;
+import io.splashdam.pipeline.connector.FieldType;
 import io.splashdam.pipeline.row.JsonRow;
 import java.sql.Connection;
 import java.sql.ResultSet;

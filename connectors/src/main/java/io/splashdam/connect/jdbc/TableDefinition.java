@@ -2,11 +2,11 @@ package io.splashdam.connect.jdbc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.splashdam.pipeline.FieldType;
-import io.splashdam.pipeline.FieldType.Kind;
-import io.splashdam.pipeline.RejectedRecords;
-import io.splashdam.pipeline.RetriableFailure;
-import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.pipeline.connector.FieldType;
+import io.splashdam.pipeline.connector.FieldType.Kind;
+import io.splashdam.pipeline.connector.RejectedRecords;
+import io.splashdam.pipeline.connector.RetriableFailure;
+import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.pipeline.row.BadRowException;
 import io.splashdam.pipeline.row.JsonRow;
 import io.splashdam.pipeline.row.RecordKey;

@@ -1,9 +1,9 @@
 package io.splashdam.connect.jdbc;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.Replacement;
-import io.splashdam.pipeline.Sink;
-import io.splashdam.pipeline.SinkConnector;
+import io.splashdam.pipeline.connector.Replacement;
+import io.splashdam.pipeline.connector.Sink;
+import io.splashdam.pipeline.connector.SinkConnector;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;

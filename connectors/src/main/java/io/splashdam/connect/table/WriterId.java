@@ -1,7 +1,7 @@
 package io.splashdam.connect.table;
 
-import io.splashdam.pipeline.SourceOutput;
-import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.pipeline.connector.SourceOutput;
+import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.streams.engine.time.LineHeader;
 import java.security.SecureRandom;
 import java.util.Base64;

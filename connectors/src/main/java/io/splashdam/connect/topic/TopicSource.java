@@ -1,8 +1,8 @@
 package io.splashdam.connect.topic;
 
-import io.splashdam.pipeline.RetriableFailure;
-import io.splashdam.pipeline.Source;
-import io.splashdam.pipeline.SourceConnector;
+import io.splashdam.pipeline.connector.RetriableFailure;
+import io.splashdam.pipeline.connector.Source;
+import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;

@@ -1,10 +1,10 @@
 package io.splashdam.connect.topic;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.RetriableFailure;
-import io.splashdam.pipeline.Source;
-import io.splashdam.pipeline.SourceOutput;
-import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.pipeline.connector.RetriableFailure;
+import io.splashdam.pipeline.connector.Source;
+import io.splashdam.pipeline.connector.SourceOutput;
+import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutOfRangePolicy;

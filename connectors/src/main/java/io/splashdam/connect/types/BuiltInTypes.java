@@ -3,8 +3,8 @@ package io.splashdam.connect.types;
 import static io.splashdam.pipeline.definition.PipelineSettings.take;
 import static io.splashdam.pipeline.definition.PipelineSettings.usage;
 
-import io.splashdam.pipeline.SinkConnector;
-import io.splashdam.pipeline.SourceConnector;
+import io.splashdam.pipeline.connector.SinkConnector;
+import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.definition.ConnectorProperties;
 import io.splashdam.pipeline.definition.ConnectorTypes;
 import java.nio.file.Path;

@@ -10,7 +10,7 @@ import io.splashdam.connect.format.WholeFiles;
 import io.splashdam.connect.http.HttpSource;
 import io.splashdam.connect.jdbc.JdbcSource;
 import io.splashdam.connect.jdbc.JdbcTableSource;
-import io.splashdam.pipeline.SourceConnector;
+import io.splashdam.pipeline.connector.SourceConnector;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;

@@ -15,7 +15,7 @@ import io.splashdam.connect.jdbc.Database;
 import io.splashdam.connect.jdbc.JdbcSource;
 import io.splashdam.connect.jdbc.JdbcTableSource;
 import io.splashdam.connect.topic.TopicSource;
-import io.splashdam.pipeline.SourceConnector;
+import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.definition.ConnectorProperties;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.connect.format.RecordFormat;
-import io.splashdam.pipeline.Source;
+import io.splashdam.pipeline.connector.Source;
 import io.splashdam.streams.serde.JsonSerde;
 import java.io.IOException;
 import java.math.BigDecimal;

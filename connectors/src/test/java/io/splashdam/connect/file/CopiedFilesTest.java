@@ -3,8 +3,8 @@ package io.splashdam.connect.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.connect.CollectingOutput;
-import io.splashdam.pipeline.Source;
-import io.splashdam.pipeline.SourceConnector;
+import io.splashdam.pipeline.connector.Source;
+import io.splashdam.pipeline.connector.SourceConnector;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

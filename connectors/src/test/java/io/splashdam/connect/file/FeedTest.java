@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.connect.format.CsvLines;
-import io.splashdam.pipeline.Source;
+import io.splashdam.pipeline.connector.Source;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

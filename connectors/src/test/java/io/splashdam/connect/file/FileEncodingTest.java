@@ -9,7 +9,7 @@ import io.splashdam.connect.format.JsonLines;
 import io.splashdam.connect.format.RecordFormat;
 import io.splashdam.connect.format.TextEncoding;
 import io.splashdam.connect.format.TextLines;
-import io.splashdam.pipeline.Source;
+import io.splashdam.pipeline.connector.Source;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.RetriableFailure;
-import io.splashdam.pipeline.Sink;
-import io.splashdam.pipeline.SinkConnector.Context;
-import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.pipeline.connector.RetriableFailure;
+import io.splashdam.pipeline.connector.Sink;
+import io.splashdam.pipeline.connector.SinkConnector.Context;
+import io.splashdam.pipeline.connector.SinkRecord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -7,7 +7,7 @@ import io.splashdam.connect.CollectingOutput;
 import io.splashdam.connect.InterceptedFileSystem;
 import io.splashdam.connect.InterceptedFileSystem.Call;
 import io.splashdam.connect.format.CsvLines;
-import io.splashdam.pipeline.Source;
+import io.splashdam.pipeline.connector.Source;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;

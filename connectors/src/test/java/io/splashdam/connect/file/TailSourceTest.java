@@ -9,7 +9,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.splashdam.connect.CollectingOutput;
 import io.splashdam.connect.format.CsvLines;
-import io.splashdam.pipeline.Source;
+import io.splashdam.pipeline.connector.Source;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

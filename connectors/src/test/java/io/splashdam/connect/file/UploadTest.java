@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.splashdam.connect.CollectingOutput;
 import io.splashdam.connect.format.TextLines;
 import io.splashdam.connect.format.WholeFiles;
-import io.splashdam.pipeline.Source;
+import io.splashdam.pipeline.connector.Source;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

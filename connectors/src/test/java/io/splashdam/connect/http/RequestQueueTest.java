@@ -3,7 +3,7 @@ package io.splashdam.connect.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.console.Page;
-import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.pipeline.connector.SourceRecord;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;

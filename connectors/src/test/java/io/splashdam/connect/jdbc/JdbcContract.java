@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.CollectingOutput;
-import io.splashdam.pipeline.RejectedRecords;
-import io.splashdam.pipeline.RetriableFailure;
-import io.splashdam.pipeline.Sink;
-import io.splashdam.pipeline.SinkConnector;
-import io.splashdam.pipeline.SinkRecord;
-import io.splashdam.pipeline.Source;
+import io.splashdam.pipeline.connector.RejectedRecords;
+import io.splashdam.pipeline.connector.RetriableFailure;
+import io.splashdam.pipeline.connector.Sink;
+import io.splashdam.pipeline.connector.SinkConnector;
+import io.splashdam.pipeline.connector.SinkRecord;
+import io.splashdam.pipeline.connector.Source;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;

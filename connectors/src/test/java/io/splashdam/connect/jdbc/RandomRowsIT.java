@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.Soak;
-import io.splashdam.pipeline.ConnectRunner;
 import io.splashdam.pipeline.ConnectSettings;
+import io.splashdam.pipeline.task.ConnectRunner;
 import io.splashdam.streams.embedded.Embedded;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -3,12 +3,12 @@ package io.splashdam.connect.jdbc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.FieldType;
-import io.splashdam.pipeline.RejectedRecords;
-import io.splashdam.pipeline.Replacement;
-import io.splashdam.pipeline.Sink;
-import io.splashdam.pipeline.SinkConnector.Context;
-import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.pipeline.connector.FieldType;
+import io.splashdam.pipeline.connector.RejectedRecords;
+import io.splashdam.pipeline.connector.Replacement;
+import io.splashdam.pipeline.connector.Sink;
+import io.splashdam.pipeline.connector.SinkConnector.Context;
+import io.splashdam.pipeline.connector.SinkRecord;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

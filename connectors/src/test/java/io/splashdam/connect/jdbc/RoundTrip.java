@@ -3,7 +3,7 @@ package io.splashdam.connect.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.connect.CollectingOutput;
-import io.splashdam.pipeline.Source;
+import io.splashdam.pipeline.connector.Source;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -3,9 +3,9 @@ package io.splashdam.connect.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.splashdam.pipeline.RejectedRecords;
-import io.splashdam.pipeline.Replacement;
-import io.splashdam.pipeline.ScratchTarget;
+import io.splashdam.pipeline.connector.RejectedRecords;
+import io.splashdam.pipeline.connector.Replacement;
+import io.splashdam.pipeline.connector.ScratchTarget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.splashdam.pipeline.RejectedRecords;
-import io.splashdam.pipeline.Replacement;
-import io.splashdam.pipeline.Replacement.Kind;
-import io.splashdam.pipeline.RetriableFailure;
-import io.splashdam.pipeline.Sink;
-import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.pipeline.connector.RejectedRecords;
+import io.splashdam.pipeline.connector.Replacement;
+import io.splashdam.pipeline.connector.Replacement.Kind;
+import io.splashdam.pipeline.connector.RetriableFailure;
+import io.splashdam.pipeline.connector.Sink;
+import io.splashdam.pipeline.connector.SinkRecord;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -6,7 +6,7 @@ import io.splashdam.broker.process.Soak;
 import io.splashdam.connect.CollectingOutput;
 import io.splashdam.connect.InterceptedFileSystem;
 import io.splashdam.connect.file.FileTail;
-import io.splashdam.pipeline.Source;
+import io.splashdam.pipeline.connector.Source;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

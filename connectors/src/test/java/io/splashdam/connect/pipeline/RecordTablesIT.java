@@ -19,7 +19,7 @@ import io.splashdam.connect.jdbc.Postgres;
 import io.splashdam.connect.jdbc.Tables;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
-import io.splashdam.pipeline.Source;
+import io.splashdam.pipeline.connector.Source;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Consumed;

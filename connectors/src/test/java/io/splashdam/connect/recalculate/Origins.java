@@ -7,7 +7,7 @@ import io.splashdam.connect.jdbc.Database;
 import io.splashdam.connect.jdbc.JdbcTableSource;
 import io.splashdam.connect.recalculate.ShopFiles.Line;
 import io.splashdam.pipeline.PipelineBuilder;
-import io.splashdam.pipeline.SourceConnector;
+import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.streams.embedded.TopicWriter;
 import java.io.IOException;
 import java.nio.file.Path;

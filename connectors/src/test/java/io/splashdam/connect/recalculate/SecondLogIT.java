@@ -14,7 +14,7 @@ import io.splashdam.connect.jdbc.Postgres;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.PipelineException;
-import io.splashdam.pipeline.SinkConnector;
+import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.provenance.ProvenanceLog;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.log.LogClient;

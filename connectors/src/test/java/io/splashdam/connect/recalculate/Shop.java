@@ -7,7 +7,7 @@ import io.splashdam.connect.jdbc.Database;
 import io.splashdam.connect.jdbc.JdbcSink;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
-import io.splashdam.pipeline.SourceConnector;
+import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.KStream;

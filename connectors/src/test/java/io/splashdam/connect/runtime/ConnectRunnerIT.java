@@ -9,13 +9,13 @@ import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.format.JsonLines;
-import io.splashdam.pipeline.ConnectRunner;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.ConnectorState;
-import io.splashdam.pipeline.RetriableFailure;
-import io.splashdam.pipeline.Source;
-import io.splashdam.pipeline.SourceConnector;
-import io.splashdam.pipeline.SourceOutput;
+import io.splashdam.pipeline.connector.RetriableFailure;
+import io.splashdam.pipeline.connector.Source;
+import io.splashdam.pipeline.connector.SourceConnector;
+import io.splashdam.pipeline.connector.SourceOutput;
+import io.splashdam.pipeline.task.ConnectRunner;
 import io.splashdam.pipeline.task.ConnectorFailures;
 import io.splashdam.pipeline.task.SourceTask;
 import io.splashdam.streams.embedded.Embedded;
@@ -303,19 +303,19 @@ class ConnectRunnerIT {
         append("one\n");
         LogClient logClient = Embedded.on(splashdam).unwrap(LogClient.class);
         Path output = temp.resolve("output");
-        SourceConnector twoLines = committed -> new io.splashdam.pipeline.Source() {
+        SourceConnector twoLines = committed -> new io.splashdam.pipeline.connector.Source() {
             private boolean isOver = !committed.isEmpty();
 
             @Override
-            public void poll(io.splashdam.pipeline.SourceOutput to, long maxBytes) {
+            public void poll(io.splashdam.pipeline.connector.SourceOutput to, long maxBytes) {
                 if (!isOver) {
                     to.add(
                             "p",
-                            io.splashdam.pipeline.SourceRecord.of(
+                            io.splashdam.pipeline.connector.SourceRecord.of(
                                     null, "a\nb".getBytes(java.nio.charset.StandardCharsets.UTF_8)));
                     to.add(
                             "p",
-                            io.splashdam.pipeline.SourceRecord.of(
+                            io.splashdam.pipeline.connector.SourceRecord.of(
                                     null, "good".getBytes(java.nio.charset.StandardCharsets.UTF_8)));
                     to.setOffset("p", "over");
                     isOver = true;

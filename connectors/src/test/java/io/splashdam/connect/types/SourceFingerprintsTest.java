@@ -7,7 +7,7 @@ import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.jdbc.Database;
 import io.splashdam.connect.jdbc.JdbcSource;
 import io.splashdam.connect.jdbc.JdbcTableSource;
-import io.splashdam.pipeline.InputReview;
+import io.splashdam.pipeline.connector.InputReview;
 import io.splashdam.pipeline.definition.ConnectorProperties;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.splashdam.pipeline.definition;
 
 import io.splashdam.pipeline.ConnectSettings;
-import io.splashdam.pipeline.SinkConnector;
-import io.splashdam.pipeline.SourceConnector;
+import io.splashdam.pipeline.connector.SinkConnector;
+import io.splashdam.pipeline.connector.SourceConnector;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.splashdam.pipeline.definition;
 
 import io.splashdam.pipeline.PipelineException;
-import io.splashdam.pipeline.SinkConnector;
-import io.splashdam.pipeline.SourceConnector;
+import io.splashdam.pipeline.connector.SinkConnector;
+import io.splashdam.pipeline.connector.SourceConnector;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package io.splashdam.pipeline.pause;
 
 import io.splashdam.broker.console.PauseControl;
 import io.splashdam.broker.console.PauseReport;
-import io.splashdam.pipeline.ConnectRunner;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PipelineApplication;
+import io.splashdam.pipeline.task.ConnectRunner;
 import io.splashdam.pipeline.task.ConnectorSupervisor;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.Supervision;

@@ -1,6 +1,6 @@
 package io.splashdam.pipeline.pause;
 
-import io.splashdam.pipeline.ConnectRunner;
+import io.splashdam.pipeline.task.ConnectRunner;
 import io.splashdam.streams.engine.app.Supervision;
 import io.splashdam.streams.engine.operator.FailedRecord;
 

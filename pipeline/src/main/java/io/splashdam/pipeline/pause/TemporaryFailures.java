@@ -1,6 +1,6 @@
 package io.splashdam.pipeline.pause;
 
-import io.splashdam.pipeline.RetriableFailure;
+import io.splashdam.pipeline.connector.RetriableFailure;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;

@@ -1,9 +1,9 @@
 package io.splashdam.pipeline.perf;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.Sink;
-import io.splashdam.pipeline.SinkConnector;
-import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.pipeline.connector.Sink;
+import io.splashdam.pipeline.connector.SinkConnector;
+import io.splashdam.pipeline.connector.SinkRecord;
 import java.util.List;
 import java.util.Map;
 

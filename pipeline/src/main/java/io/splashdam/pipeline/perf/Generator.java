@@ -1,9 +1,9 @@
 package io.splashdam.pipeline.perf;
 
-import io.splashdam.pipeline.Source;
-import io.splashdam.pipeline.SourceConnector;
-import io.splashdam.pipeline.SourceOutput;
-import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.pipeline.connector.Source;
+import io.splashdam.pipeline.connector.SourceConnector;
+import io.splashdam.pipeline.connector.SourceOutput;
+import io.splashdam.pipeline.connector.SourceRecord;
 import java.util.Map;
 
 /**

@@ -1,7 +1,7 @@
 package io.splashdam.pipeline.perf;
 
 import io.splashdam.pipeline.ConnectSettings;
-import io.splashdam.pipeline.SourceConnector;
+import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.ConnectorTypes;
 import io.splashdam.pipeline.definition.PipelineParts;

@@ -1,8 +1,8 @@
 package io.splashdam.pipeline.perf;
 
 import io.splashdam.pipeline.PipelineException;
-import io.splashdam.pipeline.ScratchTarget;
-import io.splashdam.pipeline.SinkConnector;
+import io.splashdam.pipeline.connector.ScratchTarget;
+import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import java.io.IOException;

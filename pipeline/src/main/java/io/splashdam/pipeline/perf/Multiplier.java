@@ -2,7 +2,7 @@ package io.splashdam.pipeline.perf;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.pipeline.connector.SourceRecord;
 import java.io.ByteArrayOutputStream;
 import java.time.DateTimeException;
 import java.util.ArrayList;

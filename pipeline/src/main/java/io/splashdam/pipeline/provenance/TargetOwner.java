@@ -1,7 +1,7 @@
 package io.splashdam.pipeline.provenance;
 
 import io.splashdam.pipeline.PipelineException;
-import io.splashdam.pipeline.SinkConnector;
+import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.state.remedy.Remedy;
 import java.io.IOException;
 import java.util.Map;

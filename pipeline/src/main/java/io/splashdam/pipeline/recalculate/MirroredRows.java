@@ -1,6 +1,6 @@
 package io.splashdam.pipeline.recalculate;
 
-import io.splashdam.pipeline.InputReview;
+import io.splashdam.pipeline.connector.InputReview;
 import io.splashdam.pipeline.reread.DryReading;
 import io.splashdam.pipeline.reread.InputTopic;
 import io.splashdam.pipeline.reread.RowChanges;

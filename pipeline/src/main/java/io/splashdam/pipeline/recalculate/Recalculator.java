@@ -1,6 +1,6 @@
 package io.splashdam.pipeline.recalculate;
 
-import io.splashdam.pipeline.InputReview;
+import io.splashdam.pipeline.connector.InputReview;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.Provenance;
 import io.splashdam.pipeline.provenance.ProvenanceLog;

@@ -1,8 +1,8 @@
 package io.splashdam.pipeline.recalculate;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.Replacement;
-import io.splashdam.pipeline.SinkConnector;
+import io.splashdam.pipeline.connector.Replacement;
+import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.reset.StageKind;
 import io.splashdam.pipeline.task.OmittedOffsets;
 import io.splashdam.streams.engine.log.LogClient;

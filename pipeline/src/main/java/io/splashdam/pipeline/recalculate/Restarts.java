@@ -1,7 +1,7 @@
 package io.splashdam.pipeline.recalculate;
 
-import io.splashdam.pipeline.Replacement;
-import io.splashdam.pipeline.SinkConnector;
+import io.splashdam.pipeline.connector.Replacement;
+import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.StageApplication;

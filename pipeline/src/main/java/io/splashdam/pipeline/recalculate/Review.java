@@ -1,11 +1,11 @@
 package io.splashdam.pipeline.recalculate;
 
 import io.splashdam.pipeline.Difference;
-import io.splashdam.pipeline.FieldType;
-import io.splashdam.pipeline.InputReview;
-import io.splashdam.pipeline.Replacement;
-import io.splashdam.pipeline.SinkConnector;
-import io.splashdam.pipeline.SourceConnector;
+import io.splashdam.pipeline.connector.FieldType;
+import io.splashdam.pipeline.connector.InputReview;
+import io.splashdam.pipeline.connector.Replacement;
+import io.splashdam.pipeline.connector.SinkConnector;
+import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.TopicDefinition;

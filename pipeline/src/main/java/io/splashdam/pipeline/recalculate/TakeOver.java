@@ -2,7 +2,7 @@ package io.splashdam.pipeline.recalculate;
 
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
-import io.splashdam.pipeline.SinkConnector;
+import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.provenance.TargetOwner;
 import io.splashdam.pipeline.runtime.PipelineRun;
 import java.io.IOException;

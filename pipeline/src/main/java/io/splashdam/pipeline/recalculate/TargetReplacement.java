@@ -1,6 +1,6 @@
 package io.splashdam.pipeline.recalculate;
 
-import io.splashdam.pipeline.Replacement;
+import io.splashdam.pipeline.connector.Replacement;
 import io.splashdam.pipeline.provenance.ProvenanceLog;
 import io.splashdam.pipeline.task.PendingReplacement;
 import java.util.Map;

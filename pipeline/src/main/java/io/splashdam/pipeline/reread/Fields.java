@@ -2,7 +2,7 @@ package io.splashdam.pipeline.reread;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.pipeline.connector.SourceRecord;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.splashdam.pipeline.reread;
 
-import io.splashdam.pipeline.InputReview;
 import io.splashdam.pipeline.PipelineException;
-import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.pipeline.connector.InputReview;
+import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.streams.engine.time.CopyHeader;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.splashdam.pipeline.reread;
 
-import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.pipeline.connector.SourceRecord;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.zip.CRC32;

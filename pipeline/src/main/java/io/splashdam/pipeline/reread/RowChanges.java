@@ -1,8 +1,8 @@
 package io.splashdam.pipeline.reread;
 
-import io.splashdam.pipeline.InputReview;
-import io.splashdam.pipeline.SourceConnector;
-import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.pipeline.connector.InputReview;
+import io.splashdam.pipeline.connector.SourceConnector;
+import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.serde.Codec;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.splashdam.pipeline.reread;
 
-import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.pipeline.connector.SourceRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;

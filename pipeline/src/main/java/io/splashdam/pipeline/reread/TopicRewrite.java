@@ -1,15 +1,15 @@
 package io.splashdam.pipeline.reread;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.ConnectRunner;
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.ConnectorStatus;
 import io.splashdam.pipeline.PipelineException;
-import io.splashdam.pipeline.SourceConnector;
-import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.pipeline.connector.SourceConnector;
+import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.reread.RewriteProgress.Before;
 import io.splashdam.pipeline.reread.RewriteProgress.Step;
+import io.splashdam.pipeline.task.ConnectRunner;
 import io.splashdam.pipeline.task.ConnectorFailures;
 import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.pipeline.task.SourceOffsets;

@@ -1,6 +1,6 @@
 package io.splashdam.pipeline.reset;
 
-import io.splashdam.pipeline.SinkConnector;
+import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.definition.TopicDefinition;

@@ -3,9 +3,9 @@ package io.splashdam.pipeline.row;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.splashdam.pipeline.FieldType;
-import io.splashdam.pipeline.FieldType.Kind;
-import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.pipeline.connector.FieldType;
+import io.splashdam.pipeline.connector.FieldType.Kind;
+import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.pipeline.row.RowTypes.Typed;
 import io.splashdam.streams.engine.dsl.TaggedCodec;
 import io.splashdam.streams.engine.serde.Codec;

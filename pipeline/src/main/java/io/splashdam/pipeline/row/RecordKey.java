@@ -2,8 +2,8 @@ package io.splashdam.pipeline.row;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.splashdam.pipeline.FieldType;
-import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.pipeline.connector.FieldType;
+import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.state.remedy.Remedy;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import io.splashdam.pipeline.FieldType;
-import io.splashdam.pipeline.FieldType.Kind;
+import io.splashdam.pipeline.connector.FieldType;
+import io.splashdam.pipeline.connector.FieldType.Kind;
 import io.splashdam.pipeline.row.JsonRow.Literal;
 import io.splashdam.pipeline.row.JsonRow.Nested;
 import io.splashdam.pipeline.row.RowClass.Field;

@@ -1,8 +1,8 @@
 package io.splashdam.pipeline.runtime;
 
-import io.splashdam.pipeline.ConnectRunner;
 import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.definition.PipelineParts;
+import io.splashdam.pipeline.task.ConnectRunner;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.CatchUp;

@@ -1,6 +1,5 @@
 package io.splashdam.pipeline.runtime;
 
-import io.splashdam.pipeline.ConnectRunner;
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.ConnectorStatus;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
@@ -9,6 +8,7 @@ import io.splashdam.pipeline.definition.TopicDefinition;
 import io.splashdam.pipeline.pause.PausedParts;
 import io.splashdam.pipeline.provenance.ProvenanceLog;
 import io.splashdam.pipeline.provenance.TargetOwner;
+import io.splashdam.pipeline.task.ConnectRunner;
 import io.splashdam.pipeline.task.ConnectorFailures;
 import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.pipeline.task.ConnectorSites;

@@ -1,9 +1,9 @@
 package io.splashdam.pipeline.runtime;
 
-import io.splashdam.pipeline.ConnectRunner;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.plugin.PluginWorker;
+import io.splashdam.pipeline.task.ConnectRunner;
 import io.splashdam.streams.engine.log.LogClient;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;

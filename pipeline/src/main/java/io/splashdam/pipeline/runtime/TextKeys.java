@@ -1,6 +1,6 @@
 package io.splashdam.pipeline.runtime;
 
-import io.splashdam.pipeline.SourceConnector;
+import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.definition.PipelineParts;

@@ -3,7 +3,6 @@ package io.splashdam.pipeline.task;
 import io.splashdam.broker.console.PauseControl;
 import io.splashdam.broker.console.PushedReports;
 import io.splashdam.broker.console.Site;
-import io.splashdam.pipeline.ConnectRunner;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.http.ConsoleHost;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.splashdam.pipeline.task;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.ConnectSettings;
-import io.splashdam.pipeline.SinkRecord;
-import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.pipeline.connector.SinkRecord;
+import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.operator.FailedRecord;
 import io.splashdam.streams.engine.operator.Row;

@@ -1,6 +1,6 @@
 package io.splashdam.pipeline.task;
 
-import io.splashdam.pipeline.Replacement;
+import io.splashdam.pipeline.connector.Replacement;
 
 /**
  * Stands for a sink that has to replace its target when the results of a recalculation are complete. Thread-safe.

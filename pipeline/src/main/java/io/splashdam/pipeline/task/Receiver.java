@@ -3,9 +3,9 @@ package io.splashdam.pipeline.task;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.console.SourceEndpoint;
 import io.splashdam.pipeline.ConnectorState;
-import io.splashdam.pipeline.Source;
-import io.splashdam.pipeline.SourceConnector;
-import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.pipeline.connector.Source;
+import io.splashdam.pipeline.connector.SourceConnector;
+import io.splashdam.pipeline.connector.SourceRecord;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

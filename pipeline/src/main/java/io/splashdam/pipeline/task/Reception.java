@@ -3,7 +3,7 @@ package io.splashdam.pipeline.task;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.console.Site;
 import io.splashdam.pipeline.ConnectorState;
-import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;

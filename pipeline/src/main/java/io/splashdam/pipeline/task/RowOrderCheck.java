@@ -1,7 +1,7 @@
 package io.splashdam.pipeline.task;
 
-import io.splashdam.pipeline.Sink;
-import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.pipeline.connector.Sink;
+import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.pipeline.task.RecentRows.Conflict;
 import io.splashdam.pipeline.task.RecentRows.Write;
 import io.splashdam.state.remedy.Remedy;

@@ -1,8 +1,8 @@
 package io.splashdam.pipeline.task;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.RejectedRecords;
-import io.splashdam.pipeline.Sink;
+import io.splashdam.pipeline.connector.RejectedRecords;
+import io.splashdam.pipeline.connector.Sink;
 import io.splashdam.streams.engine.commit.OffsetRenewal;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;

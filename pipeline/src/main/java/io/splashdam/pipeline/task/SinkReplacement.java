@@ -1,7 +1,7 @@
 package io.splashdam.pipeline.task;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.Sink;
+import io.splashdam.pipeline.connector.Sink;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.splashdam.pipeline.task;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.OffsetRanges;
-import io.splashdam.pipeline.RewindableSink;
+import io.splashdam.pipeline.connector.OffsetRanges;
+import io.splashdam.pipeline.connector.RewindableSink;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import java.io.IOException;

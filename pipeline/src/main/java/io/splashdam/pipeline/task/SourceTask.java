@@ -1,11 +1,11 @@
 package io.splashdam.pipeline.task;
 
 import io.splashdam.pipeline.ConnectSettings;
-import io.splashdam.pipeline.RetriableFailure;
-import io.splashdam.pipeline.Source;
-import io.splashdam.pipeline.SourceConnector;
-import io.splashdam.pipeline.SourceOutput;
-import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.pipeline.connector.RetriableFailure;
+import io.splashdam.pipeline.connector.Source;
+import io.splashdam.pipeline.connector.SourceConnector;
+import io.splashdam.pipeline.connector.SourceOutput;
+import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.LoadState;

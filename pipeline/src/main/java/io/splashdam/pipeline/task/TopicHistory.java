@@ -1,8 +1,8 @@
 package io.splashdam.pipeline.task;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.SourceHistory;
-import io.splashdam.pipeline.SourceRecord;
+import io.splashdam.pipeline.connector.SourceHistory;
+import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.operator.Row;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.splashdam.pipeline.task;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.OffsetRanges;
-import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.pipeline.connector.OffsetRanges;
+import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.ResetMarker;
 import java.util.Arrays;

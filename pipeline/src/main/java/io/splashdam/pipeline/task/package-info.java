@@ -7,7 +7,7 @@
  *        temporary failure: close all, wait (Backoff), open again │ other failure: FAILED, until restart
  * </pre>
  *
- * {@link io.splashdam.pipeline.ConnectRunner} is the public API and is thread-safe. The package accesses the log
+ * {@link io.splashdam.pipeline.task.ConnectRunner} is the public API and is thread-safe. The package accesses the log
  * only through the interfaces of {@code streams-api}, so connectors run the same way on an embedded log and on a Kafka
  * cluster.
  */

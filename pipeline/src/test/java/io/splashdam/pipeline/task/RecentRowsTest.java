@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.Sink;
-import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.pipeline.connector.Sink;
+import io.splashdam.pipeline.connector.SinkRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

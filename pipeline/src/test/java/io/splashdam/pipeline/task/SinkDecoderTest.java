@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.ConnectSettings;
-import io.splashdam.pipeline.Sink;
-import io.splashdam.pipeline.SinkConnector;
-import io.splashdam.pipeline.SinkConnector.Decoding;
-import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.pipeline.connector.Sink;
+import io.splashdam.pipeline.connector.SinkConnector;
+import io.splashdam.pipeline.connector.SinkConnector.Decoding;
+import io.splashdam.pipeline.connector.SinkRecord;
 import java.io.File;
 import java.net.URL;
 import java.net.URLClassLoader;

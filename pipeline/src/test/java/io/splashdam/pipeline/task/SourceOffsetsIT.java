@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
-import io.splashdam.pipeline.RetriableFailure;
+import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;

@@ -2,7 +2,7 @@ package io.splashdam.parquet.matrix;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.splashdam.pipeline.SinkRecord;
+import io.splashdam.pipeline.connector.SinkRecord;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;

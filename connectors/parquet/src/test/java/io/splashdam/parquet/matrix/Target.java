@@ -11,8 +11,8 @@ import io.splashdam.connect.jdbc.Database;
 import io.splashdam.connect.jdbc.JdbcSink;
 import io.splashdam.connect.jdbc.JdbcTableSource;
 import io.splashdam.connect.jdbc.Postgres;
-import io.splashdam.pipeline.SinkConnector;
-import io.splashdam.pipeline.SourceConnector;
+import io.splashdam.pipeline.connector.SinkConnector;
+import io.splashdam.pipeline.connector.SourceConnector;
 import java.nio.file.Path;
 import java.util.Locale;
 

@@ -198,9 +198,9 @@ class FirstPipelineIT {
     void runThatASignalStopsDoesNotEndWell() throws Exception {
         // This source never reaches its end.
         program.compile(source -> source.replace(".main(", """
-                .source("slow", new io.splashdam.pipeline.SourceConnector() {
-                    public io.splashdam.pipeline.SourceConnector once() { return this; }
-                    public io.splashdam.pipeline.Source open(java.util.Map<String, String> offsets) throws java.io.IOException {
+                .source("slow", new io.splashdam.pipeline.connector.SourceConnector() {
+                    public io.splashdam.pipeline.connector.SourceConnector once() { return this; }
+                    public io.splashdam.pipeline.connector.Source open(java.util.Map<String, String> offsets) throws java.io.IOException {
                         return DataFiles.feed("shops.csv").open(offsets);
                     }
                 }).main("""));

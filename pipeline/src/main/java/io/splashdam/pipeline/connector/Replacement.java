@@ -1,4 +1,4 @@
-package io.splashdam.pipeline;
+package io.splashdam.pipeline.connector;
 
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.splashdam.pipeline;
+package io.splashdam.pipeline.connector;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import java.io.IOException;

@@ -1,14 +1,10 @@
-package io.splashdam.pipeline;
+package io.splashdam.pipeline.task;
 
-import io.splashdam.pipeline.task.ConnectorFailures;
-import io.splashdam.pipeline.task.ConnectorHold;
-import io.splashdam.pipeline.task.ConnectorSites;
-import io.splashdam.pipeline.task.ConnectorTask;
-import io.splashdam.pipeline.task.ShownConnector;
-import io.splashdam.pipeline.task.SinkClasses;
-import io.splashdam.pipeline.task.SinkDecoder;
-import io.splashdam.pipeline.task.SinkTask;
-import io.splashdam.pipeline.task.SourceTask;
+import io.splashdam.pipeline.ConnectSettings;
+import io.splashdam.pipeline.ConnectorState;
+import io.splashdam.pipeline.ConnectorStatus;
+import io.splashdam.pipeline.connector.SinkConnector;
+import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.schemas.client.RegistryClient;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.engine.log.HostBroker;

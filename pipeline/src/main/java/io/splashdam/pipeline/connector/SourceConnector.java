@@ -1,4 +1,4 @@
-package io.splashdam.pipeline;
+package io.splashdam.pipeline.connector;
 
 import io.splashdam.state.remedy.Remedy;
 import java.io.IOException;
