@@ -41,12 +41,12 @@ import org.slf4j.LoggerFactory;
  *         .application("daily", Daily.topology())
  *         .sink("daily", FileSink.into(Path.of("out")))
  *         .build(Embedded.on(splashdam))) {
- *     System.out.print(pipeline.runToEnd());
+ *     System.out.print(pipeline.run());
  *     System.out.println(pipeline.app("daily").store("counts").get("Alaska"));
  * }
  * }</pre>
  *
- * A batch job calls {@link #runToEnd}. A service calls {@link #start}, and {@link #awaitTermination} if its thread has
+ * A batch job calls {@link #run()}. A service calls {@link #serve}, and {@link #awaitTermination} if its thread has
  * nothing else to do. A pipeline starts only once.
  *
  * <p>Several processes can run the same pipeline on a cluster. They share the tasks of the applications. Each connector,
@@ -107,26 +107,23 @@ public final class Pipeline implements AutoCloseable {
     }
 
     /**
-     * Starts the pipeline, processes all existing data, and closes the last windows, as {@code --exit-at-end} does. The
-     * stores can be queried until {@link #close}. Only a pipeline without sources may have been started before.
-     *
-     * <p>If several instances call this method, one of them takes over all tasks to close the windows. The others close
-     * their pipelines, and return when that instance has finished.
+     * Processes all new input, and returns a summary. The last windows stay open, so that the next run continues them. The
+     * stores can be queried until {@link #close}. Only a pipeline without sources may have been {@linkplain #serve served} before.
      *
      * @throws PipelineException if a check or a part fails, which closes the pipeline, or if this or an earlier
      *     run has had {@linkplain PipelineSummary#losses losses}
      */
-    public PipelineSummary runToEnd() throws InterruptedException {
-        return run.runToEnd(true);
+    public PipelineSummary run() throws InterruptedException {
+        return run(new RunOptions());
     }
 
-    /** Runs like {@link #runToEnd}, but keeps the last windows open, so that the next run continues them. */
-    public PipelineSummary runToEndKeepingWindows() throws InterruptedException {
-        return run.runToEnd(false);
+    /** Like {@link #run()}, with options. */
+    public PipelineSummary run(RunOptions options) throws InterruptedException {
+        return run.runToEnd(options.closesWindows);
     }
 
     /**
-     * Runs all checks, creates the missing topics, and starts all parts. Returns when the stores have been restored,
+     * Starts all parts, which then follow their input until {@link #close}. Returns when the stores have been restored,
      * and the sources of joined tables have filled them. It never recalculates by itself. After {@link #recalculate()}, it
      * also waits for the results of the existing input, while producers and HTTP sources can write.
      *
@@ -135,7 +132,7 @@ public final class Pipeline implements AutoCloseable {
      *
      * @throws PipelineException if a check fails or a part cannot be opened, which closes the pipeline
      */
-    public void start() {
+    public void serve() {
         try {
             run.start();
         } catch (InterruptedException e) {
@@ -164,7 +161,7 @@ public final class Pipeline implements AutoCloseable {
         run.run().awaitTermination();
     }
 
-    /** Returns the parts in this process that a bad record or an exception has paused since {@link #start}. */
+    /** Returns the parts in this process that a bad record or an exception has paused since {@link #serve}. */
     public List<PausedPart> paused() {
         return pausedParts().pauses().stream()
                 .map(each -> new PausedPart(

@@ -11,6 +11,7 @@ import io.splashdam.broker.backup.remote.Brokers;
 import io.splashdam.broker.backup.remote.RemoteBackup;
 import io.splashdam.connect.file.FileTail;
 import io.splashdam.pipeline.Pipeline;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.TimeoutOption;
 import io.splashdam.streams.KafkaStreams;
@@ -214,7 +215,7 @@ class RemoteBackupIT {
         Path file = Files.writeString(at("lines.txt"), added, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         try (var pipeline =
                 Pipeline.builder("copy").source("lines", FileTail.of(file)).build(Embedded.on(source))) {
-            pipeline.runToEnd();
+            pipeline.run(new RunOptions().closeWindows());
         }
     }
 

@@ -8,6 +8,7 @@ import io.splashdam.app.CommandRun;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.pipeline.Pipeline;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
 import io.splashdam.streams.embedded.TopicWriter;
@@ -134,7 +135,7 @@ class RestoredTopicIT {
                         builder ->
                                 builder.stream("in", Consumed.with(TEXT, TEXT)).to("copy", Produced.with(TEXT, TEXT)))
                 .build(Embedded.on(broker))) {
-            pipeline.runToEnd();
+            pipeline.run(new RunOptions().closeWindows());
         }
     }
 
@@ -147,7 +148,7 @@ class RestoredTopicIT {
                     in.groupByKey().reduce(String::concat).toStream().to("all", Produced.with(TEXT, TEXT));
                 })
                 .build(Embedded.on(broker))) {
-            pipeline.runToEnd();
+            pipeline.run(new RunOptions().closeWindows());
         }
         return TopicReader.latest(broker, "all", TEXT, TEXT).get("key");
     }

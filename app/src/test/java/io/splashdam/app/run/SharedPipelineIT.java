@@ -41,10 +41,10 @@ class SharedPipelineIT {
             Supplier<Pipeline> instance = () -> Pipeline.load(file).build(LogConnection.to(bootstrap, Map.of()));
             try (Pipeline second = instance.get()) {
                 try (Pipeline first = instance.get()) {
-                    first.start();
+                    first.serve();
                     await().atMost(TIMEOUT)
                             .until(() -> first.connectors().status("out").records() == 20);
-                    second.start();
+                    second.serve();
                     await().atMost(TIMEOUT)
                             .until(() -> second.connectors().status().stream()
                                     .allMatch(status -> status.state() == ConnectorState.STANDBY));

@@ -13,6 +13,7 @@ import io.splashdam.connect.format.JsonLines;
 import io.splashdam.connect.format.ParquetRows;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.pipeline.connector.Source;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Consumed;
@@ -219,7 +220,7 @@ class RecordFilesIT {
 
     private static void run(PipelineBuilder pipeline, Splashdam splashdam) throws InterruptedException {
         try (Pipeline run = pipeline.build(Embedded.on(splashdam))) {
-            run.runToEnd();
+            run.run(new RunOptions().closeWindows());
         }
     }
 }

@@ -12,6 +12,7 @@ import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.streams.LogCapture;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
@@ -241,7 +242,7 @@ class FailedLinesIT {
 
     private static void runToEnd(PipelineBuilder definition) throws InterruptedException {
         try (Pipeline pipeline = definition.build(Embedded.on(splashdam))) {
-            pipeline.runToEnd();
+            pipeline.run(new RunOptions().closeWindows());
         }
     }
 

@@ -39,7 +39,7 @@ class HttpSourceAccessIT {
     void withoutATokenOnlyLocalProgramsMayWrite() throws Exception {
         try (var log = Splashdam.inMemory();
                 var pipeline = orders(HttpSource.of("id")).build(Embedded.on(log))) {
-            pipeline.start();
+            pipeline.serve();
 
             for (String origin : List.of("https://evil.example", "null", "http://127.0.0.1:1")) {
                 assertThat(hook.post(ORDER, "Origin", origin))
@@ -64,7 +64,7 @@ class HttpSourceAccessIT {
     void aTokenIsRequiredOfEveryoneAndAdmitsOtherMachines() {
         try (var log = Splashdam.inMemory();
                 var pipeline = orders(HttpSource.of("id").withToken("secret")).build(Embedded.on(log))) {
-            pipeline.start();
+            pipeline.serve();
 
             assertThat(hook.post(ORDER)).startsWith("401 ").contains("Authorization: Bearer TOKEN");
             for (String wrong : List.of("Bearer secre", "Bearer secrets", "Bearer", basic("secret", "x"))) {
@@ -102,7 +102,7 @@ class HttpSourceAccessIT {
                     ? LogConnection.to(bootstrap, SecurityFixtures.clientSettings(bootstrap, "root"))
                     : Embedded.on(log);
             try (var pipeline = orders(HttpSource.of("id")).build(connection)) {
-                pipeline.start();
+                pipeline.serve();
 
                 assertThat(hook.post(ORDER)).startsWith("401 ");
                 assertThat(hook.post(ORDER, "Authorization", basic("writer", "wrong")))

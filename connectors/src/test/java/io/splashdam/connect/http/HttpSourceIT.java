@@ -14,6 +14,7 @@ import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.RecalculateOptions;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.connector.SourceOutput;
@@ -98,7 +99,7 @@ class HttpSourceIT {
         try (var log = Splashdam.inMemory(Map.of("console.listener", hook.address()));
                 var pipeline = Pipeline.load(file).build(Embedded.on(log))) {
             assertThat(hook.post("{\"id\":0}")).startsWith("503 ").contains("when its pipeline has started");
-            pipeline.start();
+            pipeline.serve();
 
             assertThat(curl("-d", "{\"id\": \"a\", \"cents\": 1.50}")).isEqualTo("{\"records\":1}");
             assertThat(curl("-d", "[{\"id\":2},{\"id\":3}]")).isEqualTo("{\"records\":2}");
@@ -135,7 +136,7 @@ class HttpSourceIT {
         try (var log = Splashdam.inMemory();
                 var pipeline =
                         definition.build(isOverTcp ? LogConnection.to(log.listen(0), Map.of()) : Embedded.on(log))) {
-            pipeline.start();
+            pipeline.serve();
 
             assertThat(hook.post("{\"id\":1}\n{\"id\":"))
                     .startsWith("400 {\"error\":\"Nothing was written: not JSON, line 2");
@@ -165,7 +166,7 @@ class HttpSourceIT {
         try (var log = Splashdam.inMemory();
                 var pipeline = revenue(gated(shops(), isOpen), HttpSource.of("shop"), 1)
                         .build(Embedded.on(log))) {
-            var start = CompletableFuture.runAsync(pipeline::start);
+            var start = CompletableFuture.runAsync(pipeline::serve);
             await().atMost(PATIENCE).until(() -> pipeline.status().size() == 2);
 
             List<CompletableFuture<String>> responses = IntStream.rangeClosed(0, RequestQueue.MAX_REQUESTS)
@@ -194,7 +195,7 @@ class HttpSourceIT {
         Files.writeString(directory.resolve("shops.csv"), "id,city\ns0,Bergen,Norway\ns1,Oslo\n");
         try (var log = Splashdam.inMemory();
                 var pipeline = revenue(shops, HttpSource.of("shop"), 1).build(Embedded.on(log))) {
-            var start = CompletableFuture.runAsync(pipeline::start);
+            var start = CompletableFuture.runAsync(pipeline::serve);
             await().atMost(PATIENCE).until(() -> !pipeline.paused().isEmpty());
 
             assertThat(hook.post("{\"shop\":\"s1\",\"cents\":7}")).startsWith("200 ");
@@ -236,7 +237,7 @@ class HttpSourceIT {
         List<Socket> stalled = new ArrayList<>();
         try (var log = Splashdam.inMemory();
                 var pipeline = orders().build(Embedded.on(log))) {
-            pipeline.start();
+            pipeline.serve();
             byte[] half = "POST /sources/orders HTTP/1.1\r\nContent-Length: 99\r\n\r\n{\"id\":\"half\"}\n"
                     .getBytes(StandardCharsets.UTF_8);
             for (int i = 0; i < 300; i++) {
@@ -258,7 +259,7 @@ class HttpSourceIT {
     void aPausedSourceRefusesRequestsUntilItIsResumed() {
         try (var log = Splashdam.inMemory();
                 var pipeline = orders().build(Embedded.on(log))) {
-            pipeline.start();
+            pipeline.serve();
             pipeline.connectors().pause("orders");
             await().atMost(PATIENCE).until(() -> pipeline.status().get(0).state() == ConnectorState.PAUSED);
             assertThat(hook.post("{\"id\":1}")).startsWith("503 ").contains("PAUSED");
@@ -275,7 +276,7 @@ class HttpSourceIT {
     void aFailedCommitIsReportedAndTheSourceRecovers() {
         try (var log = Splashdam.inMemory();
                 var pipeline = orders().build(Embedded.on(log))) {
-            pipeline.start();
+            pipeline.serve();
             log.client().deleteTopic("orders");
             log.client().createTopic("orders", 1, Map.of());
 
@@ -290,13 +291,13 @@ class HttpSourceIT {
         DataFiles shops = shops();
         try (var log = Splashdam.inMemory()) {
             try (var pipeline = revenue(shops, HttpSource.of("shop"), 1).build(Embedded.on(log))) {
-                pipeline.start();
+                pipeline.serve();
                 assertThat(hook.post("{\"shop\":\"s1\",\"cents\":7}")).startsWith("200 ");
                 assertThat(pipeline.awaitCaughtUp(PATIENCE)).isTrue();
             }
             try (var pipeline = revenue(shops, HttpSource.of("shop"), 10).build(Embedded.on(log))) {
                 pipeline.recalculate();
-                pipeline.runToEnd();
+                pipeline.run(new RunOptions().closeWindows());
 
                 assertThat(pipeline.app().store("sums").get("s1")).isEqualTo(70L);
                 assertThat(hook.post("{\"shop\":\"s1\",\"cents\":7}"))
@@ -318,7 +319,7 @@ class HttpSourceIT {
                 var pipeline = Pipeline.builder("shop")
                         .source("orders", HttpSource.withoutKey())
                         .build(Embedded.on(log))) {
-            assertThatThrownBy(pipeline::start)
+            assertThatThrownBy(pipeline::serve)
                     .isInstanceOf(PipelineException.class)
                     .hasMessageContaining("orders: this source needs an HTTP server");
         }

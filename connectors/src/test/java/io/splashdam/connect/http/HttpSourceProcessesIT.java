@@ -61,7 +61,7 @@ class HttpSourceProcessesIT {
             for (int round = 0; round < 3; round++) {
                 List<CompletableFuture<Void>> clients;
                 try (var pipeline = Shop.definition().set("http", hook.port()).build(Embedded.on(log))) {
-                    pipeline.start();
+                    pipeline.serve();
                     clients = sendUntilClosed(hook);
                     awaitMore();
                 }
@@ -101,8 +101,8 @@ class HttpSourceProcessesIT {
             try (var first = Shop.definition().set("http", one.port()).build(LogConnection.to(bootstrap, Map.of()));
                     var second =
                             Shop.definition().set("http", two.port()).build(LogConnection.to(bootstrap, Map.of()))) {
-                first.start();
-                second.start();
+                first.serve();
+                second.serve();
 
                 for (Hook hook : List.of(one, two, one, two)) {
                     assertThat(hook.post("{\"id\":" + numbers.incrementAndGet() + "}"))
@@ -126,7 +126,7 @@ class HttpSourceProcessesIT {
             List<CompletableFuture<Void>> clients = new ArrayList<>();
             try (var pipeline =
                     Shop.definition().set("http", staying.port()).build(LogConnection.to(bootstrap, Map.of()))) {
-                pipeline.start();
+                pipeline.serve();
                 clients.addAll(sendUntilClosed(killed));
                 awaitMore();
                 clients.addAll(sendUntilClosed(staying));

@@ -8,6 +8,7 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.broker.process.Soak;
 import io.splashdam.pipeline.Pipeline;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
 import io.splashdam.streams.embedded.TopicWriter;
@@ -67,7 +68,7 @@ class KilledCopyIT {
     public static void main(String[] args) throws InterruptedException {
         try (Splashdam splashdam = Splashdam.open(Path.of(args[0]));
                 Pipeline pipeline = pipeline(splashdam, args[1])) {
-            pipeline.start();
+            pipeline.serve();
             pipeline.awaitTermination();
         }
     }
@@ -179,7 +180,7 @@ class KilledCopyIT {
         Set<String> letters = new HashSet<>();
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"));
                 Pipeline pipeline = pipeline(splashdam, postgres.url())) {
-            pipeline.runToEnd();
+            pipeline.run(new RunOptions().closeWindows());
             // A kill can repeat a dead letter.
             TopicReader.forEach(splashdam, "letters", Serdes.String(), Serdes.String(), (id, row) -> letters.add(row));
         }

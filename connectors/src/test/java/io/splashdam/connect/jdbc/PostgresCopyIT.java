@@ -168,7 +168,7 @@ class PostgresCopyIT {
         try (var splashdam = Splashdam.inMemory();
                 var pipeline = definition.build(Embedded.on(splashdam))) {
             writeTopic(splashdam);
-            pipeline.start();
+            pipeline.serve();
             PausedPart part = await().atMost(LIMIT)
                     .until(pipeline::paused, parts -> !parts.isEmpty())
                     .get(0);

@@ -6,6 +6,7 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.oracle.Input.Row;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.streams.DroppedRecords;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
@@ -124,7 +125,7 @@ final class Checks {
         var dice = new Dice(~seed);
         int pauseAt = dice.below(rows.size());
         try (Pipeline pipeline = scenario.pipeline(directory).build(Embedded.on(log))) {
-            pipeline.start();
+            pipeline.serve();
             int from = 0;
             while (from < rows.size()) {
                 int to = Math.min(rows.size(), from + 1 + dice.below(2 * rows.size() / PORTIONS));
@@ -171,7 +172,7 @@ final class Checks {
     private List<DroppedRecords> runToEnd(Scenario scenario, Splashdam log) throws InterruptedException {
         try (Pipeline pipeline = scenario.pipeline(directory).build(Embedded.on(log))) {
             try {
-                pipeline.runToEnd();
+                pipeline.run(new RunOptions().closeWindows());
             } catch (PipelineException e) {
                 if (e.reason() != PipelineException.Reason.INCOMPLETE) {
                     throw e;

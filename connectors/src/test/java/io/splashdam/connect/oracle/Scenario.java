@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.streams.DroppedRecords;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.StreamsBuilder;
@@ -83,7 +84,7 @@ record Scenario(Input orders, List<Step> steps, Output output, Split split) {
     /** Runs the pipeline to its end, and requires that it reports no record. */
     void runWithoutReports(PipelineBuilder definition, LogConnection connection) throws InterruptedException {
         try (Pipeline pipeline = definition.build(connection)) {
-            pipeline.runToEnd();
+            pipeline.run(new RunOptions().closeWindows());
             assertThat(reports(pipeline)).isEmpty();
         }
     }

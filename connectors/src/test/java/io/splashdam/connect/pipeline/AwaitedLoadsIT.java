@@ -57,12 +57,12 @@ class AwaitedLoadsIT {
             if (isFoundAsBacklog) {
                 try (var copy =
                         Pipeline.builder("shop").source("orders", files()).build(Embedded.on(log))) {
-                    copy.start();
+                    copy.serve();
                     assertThat(copy.awaitCaughtUp(LIMIT)).isTrue();
                 }
             }
             try (var pipeline = definition.build(Embedded.on(log))) {
-                pipeline.start();
+                pipeline.serve();
                 assertThat(pipeline.awaitCaughtUp(LIMIT)).isTrue();
                 assertThat(counted(log)).isEqualTo(300);
 
@@ -78,7 +78,7 @@ class AwaitedLoadsIT {
         dropShuffledWithBadLine();
         try (var log = Splashdam.inMemory();
                 var pipeline = withSource().build(Embedded.on(log))) {
-            pipeline.start();
+            pipeline.serve();
             await().atMost(LIMIT).until(() -> !pipeline.paused().isEmpty());
 
             await().atMost(LIMIT)
@@ -98,13 +98,13 @@ class AwaitedLoadsIT {
         try (var log = Splashdam.inMemory()) {
             long copied;
             try (var pipeline = withSource().build(Embedded.on(log))) {
-                pipeline.start();
+                pipeline.serve();
                 await().atMost(LIMIT).until(() -> !pipeline.paused().isEmpty());
                 copied = pipeline.connectors().status("orders").records();
             }
 
             try (var pipeline = counts().build(Embedded.on(log))) {
-                pipeline.start();
+                pipeline.serve();
 
                 assertThat(copied).isPositive();
                 awaitCounted(copied, log, pipeline);

@@ -16,6 +16,7 @@ import io.splashdam.connect.file.FileSink;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.pipeline.connector.Replacement;
 import io.splashdam.pipeline.connector.Sink;
 import io.splashdam.pipeline.connector.SinkRecord;
@@ -91,7 +92,7 @@ class CorrectedFilesIT extends SavedStateFixture {
     private void run(PipelineBuilder definition, int newRecords) throws InterruptedException {
         append(newRecords);
         try (Pipeline pipeline = definition.build(Embedded.on(broker))) {
-            pipeline.runToEnd();
+            pipeline.run(new RunOptions().closeWindows());
         }
     }
 
@@ -155,7 +156,7 @@ class CorrectedFilesIT extends SavedStateFixture {
         log().deleteBefore(Map.of(OUT, log().endOffset(OUT)));
 
         try (Pipeline pipeline = version("").build(Embedded.on(broker))) {
-            pipeline.start();
+            pipeline.serve();
             await().atMost(TIMEOUT).until(() -> isWritten("p-a", "in") && isWritten("p-files", "out"));
         }
 
@@ -221,7 +222,7 @@ class CorrectedFilesIT extends SavedStateFixture {
         append(5);
         Runnable restore;
         try (Pipeline pipeline = version("").build(Embedded.on(broker))) {
-            pipeline.start();
+            pipeline.serve();
             await().atMost(TIMEOUT).until(() -> isWritten("p-a", "in") && isWritten("p-files", "out"));
             var backup = offsets.committedWithMetadata("p-files").join();
             restore = () -> offsets.commitWithMetadata("p-files", backup).join();

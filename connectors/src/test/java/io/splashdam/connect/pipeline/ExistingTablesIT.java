@@ -13,6 +13,7 @@ import io.splashdam.connect.jdbc.Postgres;
 import io.splashdam.connect.jdbc.Tables;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Consumed;
 import java.io.IOException;
@@ -63,7 +64,7 @@ class ExistingTablesIT {
     private static void run(PipelineBuilder pipeline) throws InterruptedException {
         try (Splashdam splashdam = Splashdam.inMemory();
                 Pipeline run = pipeline.build(Embedded.on(splashdam))) {
-            run.runToEnd();
+            run.run(new RunOptions().closeWindows());
         }
     }
 

@@ -14,6 +14,7 @@ import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.PipelinePlan;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.RecalculateOptions;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.LogConnection;
@@ -144,7 +145,7 @@ class JavaPipelineIT {
                     .allMatch(state -> state.outcome().equals("new"));
             assertThat(splashdam.client().partitionCount("orders")).isNegative();
 
-            assertThat(pipeline.runToEnd().toString()).startsWith("""
+            assertThat(pipeline.run(new RunOptions().closeWindows()).toString()).startsWith("""
                     source.orders: 120 read, 0 rejected
                     source.shops: 2 read, 0 rejected
                     app.locate: 120 read, 120 written, 0 saved, 0 dropped
@@ -164,7 +165,10 @@ class JavaPipelineIT {
             assertThat(pipeline.recalculate(new RecalculateOptions().all()).parts())
                     .contains("app.locate", "app.hours", "sink.hours-sink");
 
-            assertThat(pipeline.runToEnd().application("hours").read()).isEqualTo(120);
+            assertThat(pipeline.run(new RunOptions().closeWindows())
+                            .application("hours")
+                            .read())
+                    .isEqualTo(120);
             assertThat(written()).containsExactlyInAnyOrderElementsOf(HOURS);
             assertThat(pipeline.app("hours").store("totals").get("Bern")).isEqualTo(60L);
         }
@@ -194,7 +198,7 @@ class JavaPipelineIT {
         for (int run = 0; run < 2; run++) {
             try (Pipeline pipeline = sales.build(Embedded.on(splashdam))) {
                 pipeline.recalculate(new RecalculateOptions().all());
-                pipeline.runToEnd();
+                pipeline.run(new RunOptions().closeWindows());
             }
             List<String> cities = new ArrayList<>();
             TopicReader.forEach(splashdam, "cities", TEXT, TEXT, (shop, city) -> cities.add(city));
@@ -213,12 +217,12 @@ class JavaPipelineIT {
                     Pipeline two =
                             sales.set("state.dir", temp.resolve("2")).build(LogConnection.to(bootstrap, Map.of()))) {
                 FutureTask<List<String>> other = new FutureTask<>(() -> {
-                    two.runToEnd();
+                    two.run(new RunOptions().closeWindows());
                     return written();
                 });
                 new Thread(other).start();
 
-                one.runToEnd();
+                one.run(new RunOptions().closeWindows());
 
                 assertThat(written()).containsExactlyInAnyOrderElementsOf(HOURS);
                 assertThat(other.get()).containsExactlyInAnyOrderElementsOf(HOURS);
@@ -231,15 +235,15 @@ class JavaPipelineIT {
     @Test
     void recordsThatFollowAnEndNameItsRemedyFirst() throws Exception {
         try (Pipeline pipeline = sales().build(Embedded.on(splashdam))) {
-            pipeline.runToEnd();
+            pipeline.run(new RunOptions().closeWindows());
         }
         appendOrders(90, 120);
 
         try (Pipeline pipeline = sales().build(Embedded.on(splashdam))) {
-            assertThatThrownBy(pipeline::runToEnd)
+            assertThatThrownBy(() -> pipeline.run(new RunOptions().closeWindows()))
                     .hasMessageContaining("). Their windows were already closed at the start. To count them, use")
                     .hasMessageContaining("If a run to the end has closed");
-            assertThat(pipeline.app("hours").droppedRecords().toString()).contains("runToEndKeepingWindows");
+            assertThat(pipeline.app("hours").droppedRecords().toString()).contains("without RunOptions.closeWindows()");
         }
     }
 
@@ -249,7 +253,8 @@ class JavaPipelineIT {
         assertThatThrownBy(() -> sales().sink("hours", copy)).hasMessageContaining("sink(NAME, \"hours\", …)");
 
         try (Pipeline pipeline = sales().sink("copy", "hours", copy).build(Embedded.on(splashdam))) {
-            assertThat(pipeline.runToEnd().toString()).contains("sink.hours-sink: 4 written", "sink.copy: 4 written");
+            assertThat(pipeline.run(new RunOptions().closeWindows()).toString())
+                    .contains("sink.hours-sink: 4 written", "sink.copy: 4 written");
         }
     }
 
@@ -262,7 +267,8 @@ class JavaPipelineIT {
         assertThatThrownBy(() -> sales().source("shops", north)).hasMessageContaining("source(NAME, \"shops\", …)");
 
         try (Pipeline pipeline = sales().source("north", "shops", north).build(Embedded.on(splashdam))) {
-            assertThat(pipeline.runToEnd().toString()).contains("source.shops: 1 read", "source.north: 1 read");
+            assertThat(pipeline.run(new RunOptions().closeWindows()).toString())
+                    .contains("source.shops: 1 read", "source.north: 1 read");
         }
 
         assertThat(written()).containsExactlyInAnyOrderElementsOf(HOURS);
@@ -273,7 +279,7 @@ class JavaPipelineIT {
         Pipeline pipeline = sales().build(Embedded.on(splashdam));
         PipelineSummary summary;
         try (pipeline) {
-            summary = pipeline.runToEndKeepingWindows();
+            summary = pipeline.run();
         }
 
         assertThat(summary.waiting()).singleElement().satisfies(waiting -> {
@@ -290,7 +296,7 @@ class JavaPipelineIT {
     @Test
     void aFileContinuesTheWindowsThatAProgramHasKept() throws Exception {
         try (Pipeline pipeline = sales().build(Embedded.on(splashdam))) {
-            pipeline.runToEndKeepingWindows();
+            pipeline.run();
         }
         appendOrders(90, 120);
         Path file = Files.write(
@@ -305,7 +311,10 @@ class JavaPipelineIT {
         PipelineBuilder loaded = Pipeline.load(file).set("source.orders.path", temp.resolve("orders.csv"));
 
         try (Pipeline pipeline = complete(loaded).build(Embedded.on(splashdam))) {
-            assertThat(pipeline.runToEnd().application("locate").read()).isEqualTo(30);
+            assertThat(pipeline.run(new RunOptions().closeWindows())
+                            .application("locate")
+                            .read())
+                    .isEqualTo(30);
         }
 
         assertThat(written()).containsExactlyInAnyOrderElementsOf(HOURS);
@@ -314,7 +323,7 @@ class JavaPipelineIT {
     @Test
     void aServiceCatchesUpAndThenPausesOnlyTheFailedPart() throws Exception {
         try (Pipeline pipeline = sales().build(Embedded.on(splashdam))) {
-            pipeline.start();
+            pipeline.serve();
             appendOrders(90, 120);
             assertThat(pipeline.awaitCaughtUp(TIMEOUT)).isTrue();
             assertThat(pipeline.app("hours").store("totals").get("Oslo")).isEqualTo(60L);
@@ -329,7 +338,7 @@ class JavaPipelineIT {
     @Test
     void aChangedTopologyIsRefusedUntilItIsRecalculated() throws Exception {
         try (Pipeline pipeline = sales().build(Embedded.on(splashdam))) {
-            pipeline.runToEnd();
+            pipeline.run(new RunOptions().closeWindows());
         }
         Consumer<StreamsBuilder> latest = builder -> builder.stream("by-city", Consumed.with(TEXT, TEXT))
                 .groupByKey()
@@ -338,7 +347,7 @@ class JavaPipelineIT {
                 Pipeline.builder("sales").application("hours", latest).build(Embedded.on(splashdam))) {
             assertThat(pipeline.plan().refusal()).hasMessageContaining("does not match its state");
             pipeline.recalculate();
-            pipeline.runToEnd();
+            pipeline.run(new RunOptions().closeWindows());
             assertThat(pipeline.app().store("totals").get("Bern")).isEqualTo("Bern".repeat(45));
         }
     }
@@ -348,12 +357,15 @@ class JavaPipelineIT {
         appendOrders(0, 60);
         Pipeline failed = sales().set("late.records.wait.ms", 0).build(Embedded.on(splashdam));
         try (failed) {
-            assertFails(failed::runToEnd, Reason.INCOMPLETE, "sales-hours");
+            assertFails(() -> failed.run(new RunOptions().closeWindows()), Reason.INCOMPLETE, "sales-hours");
         }
         assertThat(failed.summary().application("hours").dropped()).isPositive();
         try (Pipeline pipeline = sales().build(Embedded.on(splashdam))) {
             pipeline.recalculate();
-            assertThat(pipeline.runToEnd().application("hours").dropped()).isZero();
+            assertThat(pipeline.run(new RunOptions().closeWindows())
+                            .application("hours")
+                            .dropped())
+                    .isZero();
         }
     }
 
@@ -361,7 +373,7 @@ class JavaPipelineIT {
     void aChainIsTestedInMemory() throws Exception {
         try (Splashdam memory = Splashdam.inMemory();
                 Pipeline pipeline = sales().withoutConnectors().build(Embedded.on(memory))) {
-            pipeline.start();
+            pipeline.serve();
             try (var shops = TopicWriter.of(memory, "shops", TEXT, JsonSerde.of(Shop.class))) {
                 shops.write("7", new Shop("7", "Riga"), 0);
             }
@@ -370,7 +382,7 @@ class JavaPipelineIT {
                 orders.write("7", new Order("7", 61), 0);
             }
 
-            pipeline.runToEnd();
+            pipeline.run(new RunOptions().closeWindows());
 
             assertThat(TopicReader.latest(memory, "hours", TEXT, TEXT)).containsValue("Riga 1 1");
         }
@@ -385,12 +397,12 @@ class JavaPipelineIT {
         try (Pipeline writer = first.build(Embedded.on(splashdam));
                 Pipeline reader =
                         complete(Pipeline.builder("sales")).withoutConnectors().build(Embedded.on(splashdam))) {
-            writer.start();
-            reader.start();
+            writer.serve();
+            reader.serve();
             try (var early = TopicWriter.of(splashdam, "early", TEXT, TEXT)) {
                 early.write("Riga", "Riga").join();
             }
-            reader.runToEnd();
+            reader.run(new RunOptions().closeWindows());
         }
         assertThat(TopicReader.latest(splashdam, "hours", TEXT, TEXT)).hasSize(1);
     }
@@ -404,7 +416,7 @@ class JavaPipelineIT {
         Files.delete(temp.resolve("shops.csv"));
         try (Pipeline pipeline = sales().build(log)) {
             assertFails(() -> pipeline.app("huors"), Reason.NOT_FOUND, "sales-hours");
-            assertFails(pipeline::runToEnd, Reason.FAILED, "shops.csv");
+            assertFails(() -> pipeline.run(new RunOptions().closeWindows()), Reason.FAILED, "shops.csv");
             assertThat(pipeline.connectors().status("orders").records()).isZero();
         }
     }

@@ -190,7 +190,7 @@ class KeptInputIT {
                 PipelinePlan.Size size = remote.plan().storage().replayed();
                 assertThat(size.records()).isEqualTo(1);
                 assertThat(size.bytes()).isPositive();
-                remote.runToEndKeepingWindows();
+                remote.run();
             }
 
             assertThat(settings(splashdam, "orders")).isEqualTo(Map.of("retention.ms", MONTH_MS));
@@ -228,7 +228,7 @@ class KeptInputIT {
 
     private static void run(PipelineBuilder program, Splashdam splashdam) throws InterruptedException {
         try (Pipeline pipeline = program.build(Embedded.on(splashdam))) {
-            pipeline.runToEndKeepingWindows();
+            pipeline.run();
         }
     }
 

@@ -68,7 +68,7 @@ class LateMessagesIT extends SavedStateFixture {
 
     private void runKeepingWindows(PipelineBuilder definition) throws InterruptedException {
         try (Pipeline pipeline = definition.build(Embedded.on(broker))) {
-            pipeline.runToEndKeepingWindows();
+            pipeline.run();
         }
     }
 }

@@ -9,6 +9,7 @@ import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
@@ -85,7 +86,7 @@ class LateResultsIT {
         append("a@12:00");
         try (var log = openLog();
                 var pipeline = pipeline("sessions").build(Embedded.on(log))) {
-            pipeline.runToEnd();
+            pipeline.run(new RunOptions().closeWindows());
         }
 
         assertThat(run(pipeline("sessions"), second)).isEqualTo("a@12:00");
@@ -133,7 +134,7 @@ class LateResultsIT {
         append(input);
         try (var log = openLog();
                 var pipeline = definition.build(Embedded.on(log))) {
-            pipeline.runToEndKeepingWindows();
+            pipeline.run();
             assertThat(pipeline.app().droppedRecords()).isEmpty();
             List<String> results = new ArrayList<>();
             TopicReader.forEach(log, "results", Serdes.String(), Serdes.String(), (key, value) -> results.add(value));

@@ -7,6 +7,7 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.RecalculateOptions;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.connector.SourceOutput;
@@ -61,9 +62,9 @@ abstract class LoadFixture {
         try (var log = Splashdam.open(directory.resolve("data"));
                 var pipeline = definition.build(Embedded.on(log))) {
             if (isEnding) {
-                pipeline.runToEnd();
+                pipeline.run(new RunOptions().closeWindows());
             } else {
-                pipeline.start();
+                pipeline.serve();
                 assertThat(pipeline.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
             }
 

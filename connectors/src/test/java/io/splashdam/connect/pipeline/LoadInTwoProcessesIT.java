@@ -214,9 +214,9 @@ class LoadInTwoProcessesIT extends LoadFixture {
     private static Future<Object> launch(Pipeline pipeline, boolean isEnding) {
         var run = new FutureTask<Object>(() -> {
             if (isEnding) {
-                return pipeline.runToEndKeepingWindows();
+                return pipeline.run();
             }
-            pipeline.start();
+            pipeline.serve();
             return assertThat(pipeline.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
         });
         new Thread(run).start();

@@ -14,6 +14,7 @@ import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.RecalculateOptions;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.pipeline.connector.RejectedRecords;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.Sink;
@@ -112,7 +113,7 @@ class PausedPartsIT {
 
     private Pipeline started(PipelineBuilder builder) {
         Pipeline pipeline = builder.build(Embedded.on(splashdam));
-        pipeline.start();
+        pipeline.serve();
         return pipeline;
     }
 
@@ -159,8 +160,8 @@ class PausedPartsIT {
         String bootstrap = splashdam.listen(0);
         try (Pipeline first = shop("a").set("exchange", exchange).build(KafkaCluster.at(bootstrap, Map.of()));
                 Pipeline second = shop("b").set("exchange", exchange).build(KafkaCluster.at(bootstrap, Map.of()))) {
-            first.start();
-            second.start();
+            first.serve();
+            second.serve();
             write(
                     "orders",
                     "s1",
@@ -264,7 +265,7 @@ class PausedPartsIT {
         table.clear();
         try (Pipeline pipeline = shop("a").build(Embedded.on(splashdam))) {
             pipeline.recalculate(new RecalculateOptions().all().resend("table"));
-            pipeline.runToEnd();
+            pipeline.run(new RunOptions().closeWindows());
         }
         return table.get("all");
     }
@@ -273,12 +274,12 @@ class PausedPartsIT {
     void aRunToTheEndFailsAtOnce() throws Exception {
         try (Pipeline pipeline = started(shop("a"))) {
             write("orders", "s1", "hello");
-            assertThatThrownBy(pipeline::runToEnd)
+            assertThatThrownBy(() -> pipeline.run(new RunOptions().closeWindows()))
                     .isInstanceOf(PipelineException.class)
                     .hasMessageContaining("offset 0");
         }
         try (Pipeline pipeline = shop("a").build(Embedded.on(splashdam))) {
-            assertThatThrownBy(pipeline::runToEnd)
+            assertThatThrownBy(() -> pipeline.run(new RunOptions().closeWindows()))
                     .isInstanceOf(PipelineException.class)
                     .hasMessageContaining("offset 0");
         }
@@ -392,7 +393,7 @@ class PausedPartsIT {
                 .sink("table", "priced", context -> new TableSink())
                 .set("state.dir", temp.resolve("state"));
         try (Pipeline pipeline = lookups.build(Embedded.on(splashdam))) {
-            CompletableFuture<Void> start = CompletableFuture.runAsync(pipeline::start);
+            CompletableFuture<Void> start = CompletableFuture.runAsync(pipeline::serve);
             PausedPart part = awaitPaused(pipeline);
             assertThat(part.record()).contains("prices.csv line 3");
             assertThat(start).isNotDone();

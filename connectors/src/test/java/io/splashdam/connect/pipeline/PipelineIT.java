@@ -62,7 +62,7 @@ class PipelineIT {
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
             for (int round = 0; round < 2; round++) {
                 try (Pipeline pipeline = errors().build(Embedded.on(splashdam))) {
-                    pipeline.start();
+                    pipeline.serve();
                     await().atMost(Duration.ofSeconds(20)).until(() -> lines().size() == 2);
                     assertThat(pipeline.status()).hasSize(2).allMatch(status -> status.error() == null);
                 }

@@ -50,9 +50,9 @@ class PipelineLoadIT extends LoadFixture {
             try (var log = Splashdam.open(directory.resolve("data"));
                     var pipeline = definition.build(Embedded.on(log))) {
                 if (isEnding) {
-                    pipeline.runToEndKeepingWindows();
+                    pipeline.run();
                 } else {
-                    pipeline.start();
+                    pipeline.serve();
                     assertThat(pipeline.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
                 }
                 assertThat(pipeline.app().droppedRecords()).isEmpty();
@@ -147,7 +147,7 @@ class PipelineLoadIT extends LoadFixture {
         try (var log = Splashdam.open(directory.resolve("data"));
                 var pipeline = definition.build(Embedded.on(log))) {
             write(log, "refunds", 100);
-            CompletableFuture<Void> start = CompletableFuture.runAsync(pipeline::start);
+            CompletableFuture<Void> start = CompletableFuture.runAsync(pipeline::serve);
             Awaitility.await()
                     .atMost(Duration.ofMinutes(1))
                     .until(() -> pipeline.paused().toString().contains("shops.csv"));
@@ -183,7 +183,7 @@ class PipelineLoadIT extends LoadFixture {
                                 .to(own)));
         try (var log = Splashdam.open(directory.resolve("data"));
                 var pipeline = definition.build(Embedded.on(log))) {
-            pipeline.start();
+            pipeline.serve();
 
             assertThat(pipeline.summary().application("left").written()).isPositive();
         }
@@ -268,7 +268,7 @@ class PipelineLoadIT extends LoadFixture {
                                 .to("matches"));
         try (var log = Splashdam.open(directory.resolve("data"));
                 var pipeline = definition.build(Embedded.on(log))) {
-            pipeline.start();
+            pipeline.serve();
             awaitCopied(pipeline, "orders");
         }
         append(shops, ORDERS, 100);
@@ -323,7 +323,7 @@ class PipelineLoadIT extends LoadFixture {
                         .source("refunds", FileTail.of(refunds).as(CsvLines.of("id")))
                         .application("match", topology)
                         .build(Embedded.on(log))) {
-            pipeline.start();
+            pipeline.serve();
             Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> Files.notExists(inbox.resolve("orders.csv")));
             assertThat(pipeline.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
             assertThat(pipeline.summary().application("match").written()).isEqualTo(ORDERS / 100);

@@ -93,7 +93,7 @@ class PipelineMonitoringIT {
                 .set("state.dir", temp.resolve("state"))
                 .set("default.key.serde", Serdes.String());
         try (Pipeline pipeline = words.build(Embedded.on(splashdam))) {
-            pipeline.start();
+            pipeline.serve();
             assertThat(pipeline.awaitCaughtUp(SOON)).isTrue();
 
             String page = get(console, "/metrics").body();

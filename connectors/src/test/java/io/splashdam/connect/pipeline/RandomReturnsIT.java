@@ -12,6 +12,7 @@ import io.splashdam.connect.jdbc.Database;
 import io.splashdam.connect.jdbc.JdbcSink;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.pipeline.reset.Kill;
 import io.splashdam.pipeline.reset.SavedStateFixture;
 import io.splashdam.streams.KeyValue;
@@ -83,7 +84,7 @@ class RandomReturnsIT extends SavedStateFixture {
             interrupt(false);
         }
         try (Pipeline pipeline = version(false, Interruption.never()).build(Embedded.on(broker))) {
-            pipeline.runToEnd();
+            pipeline.run(new RunOptions().closeWindows());
         }
 
         compareWithAPlainLoop("seed " + seed);
@@ -154,7 +155,7 @@ class RandomReturnsIT extends SavedStateFixture {
         append();
         Interruption interruption = new Interruption(random.nextInt(200), random.nextBoolean());
         try (Pipeline pipeline = version(isWrong, interruption).build(interruption.watch(Embedded.on(broker)))) {
-            pipeline.start();
+            pipeline.serve();
             append();
             await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(2)).until(() -> interruption.isDue() || isDone());
         } catch (RuntimeException e) {

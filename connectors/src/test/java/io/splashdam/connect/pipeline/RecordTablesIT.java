@@ -19,6 +19,7 @@ import io.splashdam.connect.jdbc.Postgres;
 import io.splashdam.connect.jdbc.Tables;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.pipeline.connector.Source;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.embedded.Embedded;
@@ -65,7 +66,7 @@ class RecordTablesIT {
     private static void run(PipelineBuilder pipeline) throws InterruptedException {
         try (Splashdam splashdam = Splashdam.inMemory();
                 Pipeline run = pipeline.build(Embedded.on(splashdam))) {
-            run.runToEnd();
+            run.run(new RunOptions().closeWindows());
         }
     }
 

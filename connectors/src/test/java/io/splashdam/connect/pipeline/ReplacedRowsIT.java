@@ -9,6 +9,7 @@ import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineSummary;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.pipeline.reset.SavedStateFixture;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.embedded.Embedded;
@@ -211,7 +212,7 @@ class ReplacedRowsIT extends SavedStateFixture {
         // The first round of each run deletes players whose ranks the previous run has written.
         for (List<Integer> percentsDeleted : List.of(List.of(0, 50, 0), List.of(85, 10), List.of(100, 30))) {
             try (Pipeline pipeline = ranking.build(Embedded.on(broker))) {
-                pipeline.start();
+                pipeline.serve();
                 for (int percentDeleted : percentsDeleted) {
                     changePlayers(random, percentDeleted);
                     assertThat(pipeline.awaitCaughtUp(TIMEOUT)).isTrue();
@@ -305,7 +306,7 @@ class ReplacedRowsIT extends SavedStateFixture {
 
     private PipelineSummary runToEnd(PipelineBuilder definition) throws InterruptedException {
         try (Pipeline pipeline = definition.build(Embedded.on(broker))) {
-            return pipeline.runToEnd();
+            return pipeline.run(new RunOptions().closeWindows());
         }
     }
 

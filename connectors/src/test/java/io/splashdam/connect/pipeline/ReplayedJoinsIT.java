@@ -240,7 +240,7 @@ class ReplayedJoinsIT {
         PipelineBuilder definition = prices("direct");
         shops("a a1");
         try (var pipeline = definition.build(Embedded.on(log))) {
-            pipeline.start();
+            pipeline.serve();
             awaitCaughtUp(pipeline);
             orders("1 a 3", "2 a 4", "3 a 4");
             awaitCaughtUp(pipeline);
@@ -441,7 +441,7 @@ class ReplayedJoinsIT {
 
     private List<DroppedRecords> run(PipelineBuilder definition) throws InterruptedException {
         try (var pipeline = definition.build(Embedded.on(log))) {
-            pipeline.runToEndKeepingWindows();
+            pipeline.run();
             return pipeline.app("match").droppedRecords();
         }
     }

@@ -276,7 +276,7 @@ class RowTimesIT extends LoadFixture {
                                 .to("matches"));
         try (var log = Splashdam.open(directory.resolve("data"));
                 var pipeline = definition.build(Embedded.on(log))) {
-            pipeline.start();
+            pipeline.serve();
             for (int day = 1; day <= 2; day++) {
                 for (Path file : List.of(shops, orders)) {
                     appendDay(file, day);
@@ -318,7 +318,7 @@ class RowTimesIT extends LoadFixture {
         appendDay(shops, 1);
         try (var log = Splashdam.open(directory.resolve("data"));
                 var pipeline = definition.build(Embedded.on(log))) {
-            pipeline.start();
+            pipeline.serve();
             appendDay(owners, 2);
             assertThat(pipeline.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
         }

@@ -66,7 +66,7 @@ class RowsBeforeWindowsIT extends LoadFixture {
                 });
         try (var log = Splashdam.open(directory.resolve("data"));
                 var pipeline = definition.build(Embedded.on(log))) {
-            pipeline.start();
+            pipeline.serve();
             assertThat(pipeline.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
             Files.writeString(shops, "7,2020-01-01T00:00:00Z,x\n", StandardOpenOption.APPEND);
             assertThat(pipeline.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();

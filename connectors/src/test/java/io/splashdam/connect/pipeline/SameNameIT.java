@@ -26,7 +26,7 @@ class SameNameIT extends SavedStateFixture {
         run(withSink("a"), "b", 2);
 
         assertThatThrownBy(() -> call(alone(), pipeline -> {
-                    pipeline.start();
+                    pipeline.serve();
                     return null;
                 }))
                 .hasMessageContaining("app.a.application.id=p-a.app");

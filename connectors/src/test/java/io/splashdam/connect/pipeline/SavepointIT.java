@@ -11,6 +11,7 @@ import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.ResetReport;
 import io.splashdam.pipeline.RollbackOptions;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.pipeline.reset.Kill;
 import io.splashdam.pipeline.reset.SavedStateFixture;
 import io.splashdam.streams.KeyValue;
@@ -106,7 +107,7 @@ class SavepointIT extends SavedStateFixture {
         try (Pipeline remote = definition.build(KafkaCluster.at(broker.listen(0), Map.of()))) {
             restore(remote);
             expect("out", "a");
-            remote.start();
+            remote.serve();
             assertThat(remote.awaitCaughtUp(TIMEOUT)).isTrue();
         }
 
@@ -177,7 +178,7 @@ class SavepointIT extends SavedStateFixture {
             try (Pipeline pipeline = definition.build(Embedded.on(broker))) {
                 restore(pipeline);
                 pipeline.rescale(round);
-                pipeline.start();
+                pipeline.serve();
                 await().atMost(TIMEOUT).until(() -> values("called").size() == expected);
                 assertThatThrownBy(() -> pipeline.savepoint(temp.resolve("other")))
                         .hasMessageContaining("is running");
@@ -288,7 +289,7 @@ class SavepointIT extends SavedStateFixture {
     private long runToEnd(PipelineBuilder definition) throws InterruptedException {
         write("a", 1);
         try (Pipeline pipeline = definition.build(Embedded.on(broker))) {
-            pipeline.runToEnd();
+            pipeline.run(new RunOptions().closeWindows());
             return pipeline.status().get(0).records();
         }
     }

@@ -7,6 +7,7 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.jdbc.Tables;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.log.LogClient;
@@ -51,7 +52,7 @@ class TableCopyIT {
                 Tables.execute(shop, change);
                 try (Splashdam splashdam = Splashdam.open(temp.resolve("data"));
                         Pipeline run = pipeline.build(Embedded.on(splashdam))) {
-                    run.runToEnd();
+                    run.run(new RunOptions().closeWindows());
                     assertThat(Embedded.on(splashdam).unwrap(LogClient.class).topicSettings("products"))
                             .containsEntry("cleanup.policy", "compact,delete");
                     if (change.startsWith("UPDATE")) {
@@ -72,7 +73,7 @@ class TableCopyIT {
                 .to("names");
         try (Splashdam splashdam = Splashdam.inMemory();
                 Pipeline run = pipeline.application("join", builder.build()).build(Embedded.on(splashdam))) {
-            assertThatThrownBy(run::start)
+            assertThatThrownBy(run::serve)
                     .hasMessageContainingAll("source.products writes them as text", "String.valueOf(id)");
         }
     }

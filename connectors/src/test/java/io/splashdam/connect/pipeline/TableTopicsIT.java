@@ -10,6 +10,7 @@ import io.splashdam.connect.file.FileTail;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Consumed;
@@ -111,7 +112,7 @@ class TableTopicsIT {
     private static Map<String, String> settings(PipelineBuilder builder) throws InterruptedException {
         try (Splashdam splashdam = Splashdam.inMemory();
                 Pipeline pipeline = builder.build(Embedded.on(splashdam))) {
-            pipeline.runToEnd();
+            pipeline.run(new RunOptions().closeWindows());
             var settings =
                     new HashMap<>(Broker.of(splashdam).image().topic("shops").configs());
             settings.remove("message.timestamp.after.max.ms");

@@ -11,6 +11,7 @@ import io.splashdam.connect.jdbc.JdbcSink;
 import io.splashdam.connect.jdbc.Tables;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
@@ -83,7 +84,7 @@ class TypedKeysIT {
     private void run() throws Exception {
         try (Splashdam splashdam = Splashdam.inMemory();
                 Pipeline run = pipeline.build(Embedded.on(splashdam))) {
-            run.runToEnd();
+            run.run(new RunOptions().closeWindows());
         }
     }
 

@@ -10,6 +10,7 @@ import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.connector.SourceOutput;
@@ -141,7 +142,7 @@ class UnsortedFilesIT {
         var definition = revenue(directory, 4, results).source("orders", "orders", inbox(directory), SMALL_COMMITS);
         try (var log = Splashdam.open(directory.resolve("data"));
                 var pipeline = definition.build(Embedded.on(log))) {
-            pipeline.start();
+            pipeline.serve();
             drop(layout, ORDERS);
 
             awaitAll(log, pipeline);
@@ -173,11 +174,14 @@ class UnsortedFilesIT {
                                 .count());
         try (var log = Splashdam.open(directory.resolve("data"))) {
             try (var first = version.apply(false).build(Embedded.on(log))) {
-                first.start();
+                first.serve();
                 Awaitility.await().atMost(LIMIT).untilTrue(hasBegun);
             }
             try (var second = version.apply(true).build(Embedded.on(log))) {
-                assertThat(second.runToEnd().application("days").read()).isBetween(ORDERS / 2L, ORDERS - 1L);
+                assertThat(second.run(new RunOptions().closeWindows())
+                                .application("days")
+                                .read())
+                        .isBetween(ORDERS / 2L, ORDERS - 1L);
                 assertThat(second.app().droppedRecords()).isEmpty();
             }
         }
@@ -188,7 +192,7 @@ class UnsortedFilesIT {
         var definition = revenue(directory, 4, Results.UPDATES).source("orders", inbox(directory));
         try (var log = Splashdam.open(directory.resolve("data"));
                 var pipeline = definition.build(Embedded.on(log))) {
-            pipeline.start();
+            pipeline.serve();
             assertThat(pipeline.awaitCaughtUp(LIMIT)).isTrue();
 
             for (String name : List.of("first", "second")) {
@@ -209,7 +213,7 @@ class UnsortedFilesIT {
                 .source("orders", FileTail.of(file).as(CsvLines.of("shop")));
         try (var log = Splashdam.open(directory.resolve("data"));
                 var pipeline = definition.build(Embedded.on(log))) {
-            pipeline.start();
+            pipeline.serve();
             assertThat(pipeline.awaitCaughtUp(LIMIT)).isTrue();
             // Unlike Files.writeString, this stream appends all lines with one call.
             try (var out = new FileOutputStream(file.toFile(), true)) {
@@ -228,7 +232,7 @@ class UnsortedFilesIT {
                 .source("orders", DataFiles.feed(file).as(CsvLines.of("shop")));
         try (var log = Splashdam.open(directory.resolve("data"));
                 var pipeline = definition.build(Embedded.on(log))) {
-            pipeline.start();
+            pipeline.serve();
             String text = text(lines(Layout.REVERSED, ORDERS));
             for (int from = 0; from < text.length(); from += BUFFER_BYTES) {
                 int to = Math.min(text.length(), from + BUFFER_BYTES);
@@ -265,7 +269,7 @@ class UnsortedFilesIT {
                                 .count());
         try (var log = Splashdam.open(directory.resolve("data"));
                 var pipeline = definition.build(Embedded.on(log))) {
-            pipeline.start();
+            pipeline.serve();
             try {
                 assertThat(pipeline.awaitCaughtUp(LIMIT)).isTrue();
                 Files.writeString(file, addition, StandardOpenOption.APPEND);
@@ -301,8 +305,8 @@ class UnsortedFilesIT {
             String bootstrap = log.listen(0);
             try (var two = inProcess("2", inbox(directory), bootstrap)) {
                 try (var one = inProcess("1", stalling, bootstrap)) {
-                    one.start();
-                    two.start();
+                    one.serve();
+                    two.serve();
                     Awaitility.await()
                             .atMost(LIMIT)
                             .until(() -> two.app().metadataForLocalThreads().stream()
@@ -353,7 +357,7 @@ class UnsortedFilesIT {
             var pipeline = revenue(directory, 4, Results.FINAL)
                     .source("orders", "orders", halting, SMALL_COMMITS)
                     .build(Embedded.on(Splashdam.open(directory.resolve("data"))));
-            pipeline.start();
+            pipeline.serve();
             pipeline.awaitTermination();
         }
     }
@@ -493,7 +497,7 @@ class UnsortedFilesIT {
     private void expectAllAtEnd(PipelineBuilder definition) throws Exception {
         try (var log = Splashdam.open(directory.resolve("data"));
                 var pipeline = definition.build(Embedded.on(log))) {
-            pipeline.runToEnd();
+            pipeline.run(new RunOptions().closeWindows());
 
             assertThat(pipeline.app("daily").droppedRecords()).isEmpty();
             assertThat(sums(log)).isEqualTo(expected);

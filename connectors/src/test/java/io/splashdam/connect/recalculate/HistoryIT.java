@@ -17,6 +17,7 @@ import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.RecalculateOptions;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.pipeline.task.SourceOffsets;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.embedded.Embedded;
@@ -125,7 +126,7 @@ class HistoryIT extends ShopFixture {
         assertThat(summary.toString())
                 .contains("source.shops: its new and changed rows apply from now on", "reread(\"shops\")");
         try (Pipeline service = build(withDatabaseOfShops(SHOP))) {
-            service.start();
+            service.serve();
             assertThat(service.summary().recalculation().parts()).isEmpty();
         }
         run(withDatabaseOfShops(SHOP.withFactor(2)));
@@ -260,7 +261,7 @@ class HistoryIT extends ShopFixture {
         }
 
         try (Pipeline pipeline = program(SHOP).build(LogConnection.to(bootstrap, Map.of()))) {
-            pipeline.runToEndKeepingWindows();
+            pipeline.run();
         }
         expectFresh(SHOP);
     }
@@ -398,7 +399,7 @@ class HistoryIT extends ShopFixture {
         exportDays(0, 1);
 
         try (Pipeline pipeline = program(SHOP).build(LogConnection.to(splashdam.listen(0), Map.of()))) {
-            pipeline.runToEnd();
+            pipeline.run(new RunOptions().closeWindows());
         }
 
         await().untilAsserted(() -> assertThat(clients.get()).isSubsetOf(others));

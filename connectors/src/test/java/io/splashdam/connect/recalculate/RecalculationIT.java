@@ -12,6 +12,7 @@ import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.RecalculateOptions;
 import io.splashdam.pipeline.Recalculation;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.streams.LogCapture;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.embedded.Embedded;
@@ -176,7 +177,7 @@ class RecalculationIT extends ShopFixture {
     @Test
     void runToTheEndCountsLateRecordsAlsoAfterWindowsWereClosed() throws Exception {
         try (Pipeline pipeline = build(program(SPLIT))) {
-            pipeline.runToEnd();
+            pipeline.run(new RunOptions().closeWindows());
         }
         input.add("april", "s1", 800, 900);
 
@@ -194,7 +195,7 @@ class RecalculationIT extends ShopFixture {
         input.writeShops();
 
         try (Pipeline service = build(program(SPLIT).recalculateOnChange())) {
-            service.start();
+            service.serve();
             assertThat(service.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
         }
         assertThat(input.found(SPLIT)).isEqualTo(before);
@@ -271,7 +272,7 @@ class RecalculationIT extends ShopFixture {
 
         assertThat(failure(counting.apply(2))).hasMessageContaining("topic.clicks: its records have expired");
         try (Pipeline service = build(counting.apply(2))) {
-            service.start();
+            service.serve();
 
             assertThat(service.summary().differences())
                     .extracting(Difference::kind)
@@ -315,7 +316,7 @@ class RecalculationIT extends ShopFixture {
         String bootstrap = splashdam.listen(0);
         Shop doubled = SPLIT.withFactor(2);
         try (Pipeline first = program(SPLIT).build(LogConnection.to(bootstrap, Map.of()))) {
-            first.runToEndKeepingWindows();
+            first.run();
         }
         IntFunction<Pipeline> instance = number -> program(doubled)
                 .set("state.dir", input.directory.resolve("state" + number).toString())
@@ -325,10 +326,10 @@ class RecalculationIT extends ShopFixture {
                 Pipeline two = instance.apply(2)) {
             CompletableFuture<Void> other = CompletableFuture.runAsync(() -> {
                 two.recalculate();
-                two.start();
+                two.serve();
             });
             one.recalculate();
-            one.start();
+            one.serve();
             other.join();
 
             await().atMost(Duration.ofMinutes(1)).ignoreExceptions().untilAsserted(() -> expectFresh(doubled));

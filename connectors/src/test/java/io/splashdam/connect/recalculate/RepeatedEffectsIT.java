@@ -18,6 +18,7 @@ import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.PipelineSummary.Unsent;
 import io.splashdam.pipeline.RecalculateOptions;
 import io.splashdam.pipeline.Recalculation;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.embedded.Embedded;
@@ -85,7 +86,7 @@ class RepeatedEffectsIT {
         click(1, 2);
         for (Visits version : List.of(FIRST, LONGER_GAP, BOTH_CHANGED)) {
             try (Pipeline pipeline = build(program(version).recalculateOnChange())) {
-                pipeline.runToEnd();
+                pipeline.run(new RunOptions().closeWindows());
             }
             assertThat(pager.received()).isEqualTo(alerts(1, 2));
         }
@@ -96,14 +97,14 @@ class RepeatedEffectsIT {
         click(1, 3);
         run(program(FIRST));
         try (Pipeline service = build(program(new Visits(1, 5)).recalculateOnChange())) {
-            service.start();
+            service.serve();
             assertThat(service.summary().recalculation()).isEqualTo(Recalculation.NONE);
         }
         click(4, 4);
 
         try (Pipeline service = build(program(BOTH_CHANGED))) {
             service.recalculate();
-            service.start();
+            service.serve();
             click(5, 5);
             assertThat(service.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
             await().untilAsserted(() -> assertThat(pager.received()).isEqualTo(alerts(1, 4)));
@@ -116,7 +117,7 @@ class RepeatedEffectsIT {
         run(hourly(1, null));
 
         try (Pipeline service = build(hourly(2, null).recalculateOnChange())) {
-            assertThatThrownBy(service::start).hasMessageContaining("`pipeline.recalculate()` before `start()`");
+            assertThatThrownBy(service::serve).hasMessageContaining("`pipeline.recalculate()` before `serve()`");
         }
     }
 
@@ -126,7 +127,7 @@ class RepeatedEffectsIT {
         for (Visits next : List.of(new Visits(1, 5), BOTH_CHANGED)) {
             Visits present = hour == 0 ? FIRST : new Visits(1, 5);
             try (Pipeline service = build(program(present).set("late.records.wait.ms", 600_000))) {
-                service.start();
+                service.serve();
                 for (int read : List.of(16, 32, 48)) {
                     hour++;
                     click(hour, hour);
@@ -144,7 +145,7 @@ class RepeatedEffectsIT {
     @Test
     void resultsThatAServiceHasReleasedAreNotSentAgain() throws Exception {
         try (Pipeline service = build(program(FIRST))) {
-            service.start();
+            service.serve();
             for (int hour = 1; hour <= 3; hour++) {
                 click(hour, hour);
                 int read = 16 * hour;
@@ -163,7 +164,7 @@ class RepeatedEffectsIT {
         click(1, 2);
         run(program(FIRST));
         try (Pipeline service = build(program(FIRST))) {
-            service.start();
+            service.serve();
             service.app("visits").close();
             click(3, 4);
             assertThat(service.app("clean").awaitCaughtUp(Duration.ofMinutes(1)))
@@ -300,7 +301,7 @@ class RepeatedEffectsIT {
             click(hour, hour);
             try (Pipeline pipeline =
                     program(version).recalculateOnChange().build(DyingLog.after(changes, Embedded.on(splashdam)))) {
-                pipeline.runToEndKeepingWindows();
+                pipeline.run();
                 isKilled = false;
                 assertThat(changes).isGreaterThan(10);
             } catch (DyingLog.Killed e) {
@@ -331,14 +332,14 @@ class RepeatedEffectsIT {
         log.createTopicIfAbsent("clicks", 3, Map.of());
         write(List.of("ann"), 1, 3);
         try (Pipeline service = build(hourly(1, idle))) {
-            service.start();
+            service.serve();
             await().until(() -> pager.received().size() == 2);
         }
         write(List.of("ann"), 4, 4);
 
         try (Pipeline service = build(hourly(1, idle))) {
             service.recalculate(new RecalculateOptions().all());
-            service.start();
+            service.serve();
             await().until(() -> pager.received().contains("3: 2"));
         }
 
@@ -368,7 +369,7 @@ class RepeatedEffectsIT {
         String bootstrap = splashdam.listen(0);
         click(1, 3);
         try (Pipeline first = program(FIRST).build(LogConnection.to(bootstrap, Map.of()))) {
-            first.runToEndKeepingWindows();
+            first.run();
         }
         click(4, 5);
         IntFunction<Pipeline> instance = number -> BOTH_CHANGED
@@ -378,8 +379,8 @@ class RepeatedEffectsIT {
         try (Pipeline one = instance.apply(1);
                 Pipeline two = instance.apply(2)) {
             one.recalculate();
-            CompletableFuture<Void> other = CompletableFuture.runAsync(two::start);
-            one.start();
+            CompletableFuture<Void> other = CompletableFuture.runAsync(two::serve);
+            one.serve();
             other.join();
 
             await().atMost(Duration.ofMinutes(1)).until(() -> pager.received().containsAll(alerts(4, 4)));
@@ -392,7 +393,7 @@ class RepeatedEffectsIT {
         click(1, 3);
         try (LogConnection cluster = LogConnection.to(splashdam.listen(0), Map.of())) {
             try (Pipeline first = FIRST.withoutSink(directory).build(cluster)) {
-                first.runToEndKeepingWindows();
+                first.run();
             }
             var one = new TopicPartition("alerts", 0);
             var two = new TopicPartition("alerts", 1);
@@ -402,7 +403,7 @@ class RepeatedEffectsIT {
 
             try (Pipeline second =
                     LONGER_GAP.withoutSink(directory).recalculateOnChange().build(cluster)) {
-                assertThat(second.runToEndKeepingWindows().unsent()).containsExactly(new Unsent("group.workers", 16));
+                assertThat(second.run().unsent()).containsExactly(new Unsent("group.workers", 16));
             }
         }
     }
@@ -551,7 +552,7 @@ class RepeatedEffectsIT {
 
     private PipelineSummary run(PipelineBuilder program) throws InterruptedException {
         try (Pipeline pipeline = build(program)) {
-            return pipeline.runToEndKeepingWindows();
+            return pipeline.run();
         }
     }
 
@@ -559,7 +560,7 @@ class RepeatedEffectsIT {
             throws InterruptedException {
         try (Pipeline pipeline = build(program)) {
             pipeline.recalculate(options);
-            return pipeline.runToEndKeepingWindows();
+            return pipeline.run();
         }
     }
 }

@@ -140,7 +140,7 @@ class SecondLogIT {
         orders("laptop", "a,1");
         try (Splashdam log = Splashdam.inMemory();
                 Pipeline service = program("server", 1).build(Embedded.on(log))) {
-            service.start();
+            service.serve();
             assertThat(service.awaitCaughtUp(Duration.ofSeconds(60))).isTrue();
 
             assertThat(execute("laptop", 1, "recalculate --take-over sink.out"))

@@ -47,14 +47,14 @@ abstract class ShopFixture {
 
     PipelineSummary run(PipelineBuilder program) throws InterruptedException {
         try (Pipeline pipeline = build(program)) {
-            return pipeline.runToEndKeepingWindows();
+            return pipeline.run();
         }
     }
 
     PipelineSummary recalculate(PipelineBuilder program, RecalculateOptions options) throws InterruptedException {
         try (Pipeline pipeline = build(program)) {
             pipeline.recalculate(options);
-            return pipeline.runToEndKeepingWindows();
+            return pipeline.run();
         }
     }
 

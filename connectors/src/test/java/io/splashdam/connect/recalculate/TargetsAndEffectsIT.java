@@ -196,7 +196,7 @@ class TargetsAndEffectsIT {
 
     private PipelineSummary run(PipelineBuilder program) throws InterruptedException {
         try (Pipeline pipeline = program.build(Embedded.on(splashdam))) {
-            return pipeline.runToEndKeepingWindows();
+            return pipeline.run();
         }
     }
 

@@ -153,10 +153,9 @@ final class Year implements AutoCloseable {
         diary.add("empty export");
         try (Pipeline pipeline = program().build(Embedded.on(splashdam))) {
             if (origins.isMirror) {
-                assertThat(assertThrows(PipelineException.class, pipeline::runToEndKeepingWindows))
-                        .hasMessageContaining("would be lost");
+                assertThat(assertThrows(PipelineException.class, pipeline::run)).hasMessageContaining("would be lost");
             } else {
-                pipeline.runToEndKeepingWindows();
+                pipeline.run();
             }
         }
         expectLedger();
@@ -169,8 +168,7 @@ final class Year implements AutoCloseable {
                 Pipeline pipeline = program()
                         .set("state.dir", input.directory.resolve("laptop").toString())
                         .build(Embedded.on(other))) {
-            assertThat(assertThrows(PipelineException.class, pipeline::runToEndKeepingWindows)
-                            .reason())
+            assertThat(assertThrows(PipelineException.class, pipeline::run).reason())
                     .isEqualTo(Reason.CONFLICT);
         }
         expectLedger();
@@ -191,7 +189,7 @@ final class Year implements AutoCloseable {
         }
         origins.hasCorrection = false;
         try (Pipeline pipeline = program().build(Embedded.on(splashdam))) {
-            assertThat(assertThrows(PipelineException.class, pipeline::runToEndKeepingWindows))
+            assertThat(assertThrows(PipelineException.class, pipeline::run))
                     .hasMessageContainingAll(".reread(\"orders\")", "accept()");
         }
         if (random.nextBoolean()) {
@@ -238,7 +236,7 @@ final class Year implements AutoCloseable {
             Executor later = CompletableFuture.delayedExecutor(steps, TimeUnit.MILLISECONDS);
             CompletableFuture<Void> stop = CompletableFuture.runAsync(isKilled ? () -> {} : pipeline::close, later);
             try {
-                pipeline.runToEndKeepingWindows();
+                pipeline.run();
             } finally {
                 stop.join();
             }
@@ -288,7 +286,7 @@ final class Year implements AutoCloseable {
     private Optional<PipelineSummary> runOrReportLateOrders() throws InterruptedException {
         diary.add("run");
         try (Pipeline pipeline = program().build(Embedded.on(splashdam))) {
-            PipelineSummary summary = pipeline.runToEndKeepingWindows();
+            PipelineSummary summary = pipeline.run();
             diary.add(summary.toString().indent(2).stripTrailing());
             return Optional.of(summary)
                     .filter(any ->

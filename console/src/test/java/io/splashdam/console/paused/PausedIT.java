@@ -50,7 +50,7 @@ class PausedIT {
                                 .to("doubled", Produced.with(Serdes.String(), Serdes.String())))
                 .set("state.dir", directory)
                 .build(Embedded.on(splashdam));
-        pipeline.start();
+        pipeline.serve();
         try (var writer = TopicWriter.of(splashdam, "numbers", Serdes.String(), Serdes.String())) {
             writer.write("a", "twelve", System.currentTimeMillis());
             writer.write("b", "21", System.currentTimeMillis());

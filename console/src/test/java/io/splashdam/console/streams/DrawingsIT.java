@@ -35,7 +35,7 @@ class DrawingsIT {
 
     private static Pipeline start(PipelineBuilder definition, Splashdam splashdam) {
         Pipeline pipeline = definition.build(Embedded.on(splashdam));
-        pipeline.start();
+        pipeline.serve();
         return pipeline;
     }
 

@@ -69,7 +69,7 @@ class LiveTopologyIT {
                 .set("default.key.serde", Serdes.String())
                 .set("default.value.serde", Serdes.String())
                 .build(Embedded.on(splashdam));
-        pipeline.start();
+        pipeline.serve();
         return pipeline;
     }
 

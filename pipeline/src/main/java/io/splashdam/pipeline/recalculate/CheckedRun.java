@@ -261,7 +261,7 @@ public final class CheckedRun implements AutoCloseable {
         if (!run.isRunning()) {
             start(true);
         } else if (!run.instance().connectors().isExhausted()) {
-            throw new IllegalStateException("Sources do not end after start(); call runToEnd() without start()");
+            throw new IllegalStateException("Sources do not end after serve(); call run() without serve()");
         }
         boolean hasEndedHere = awaitEnd(closesWindows);
         if (reviewEnd() && hasEndedHere) {

@@ -498,7 +498,7 @@ public final class PipelineRun implements AutoCloseable {
 
     private void expectStarted() {
         if (!isStarted) {
-            throw new IllegalStateException("Pipeline " + parts.id() + " has not started; call start() first");
+            throw new IllegalStateException("Pipeline " + parts.id() + " has not started; call serve() first");
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.embedded.Embedded;
@@ -82,11 +83,11 @@ class UnchangedProgramIT {
                 Pipeline.builder("pages").topic("visits", 1).topic("owners", 1).application("all", topology);
         try (Splashdam log = Splashdam.inMemory();
                 Pipeline pipeline = definition.build(Embedded.on(log))) {
-            pipeline.start();
+            pipeline.serve();
             try (var visits = TopicWriter.of(log, "visits", Serdes.String(), JsonSerde.of(Visit.class))) {
                 visits.write("a", new Visit("home", 1), 1);
             }
-            pipeline.runToEnd();
+            pipeline.run(new RunOptions().closeWindows());
         }
 
         assertThat(results).containsExactly("homenull");

@@ -82,7 +82,7 @@ public abstract class SavedStateFixture {
     protected void run(PipelineBuilder definition, String value, long timeMs) throws InterruptedException {
         write(value, timeMs);
         try (Pipeline pipeline = definition.build(Embedded.on(broker))) {
-            pipeline.start();
+            pipeline.serve();
             assertThat(pipeline.awaitCaughtUp(TIMEOUT)).isTrue();
         }
     }

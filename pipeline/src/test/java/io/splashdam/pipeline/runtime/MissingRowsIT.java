@@ -197,7 +197,7 @@ class MissingRowsIT {
                 .count();
 
         try (Pipeline pipeline = pipeline(topology)) {
-            pipeline.start();
+            pipeline.serve();
             Set<String> skipped = new HashSet<>();
             await().until(() -> {
                 pipeline.paused().stream().filter(pipeline::skip).forEach(part -> skipped.add(part.record()));
@@ -254,7 +254,7 @@ class MissingRowsIT {
 
     private PipelineSummary run(Consumer<StreamsBuilder> topology) throws InterruptedException {
         try (Pipeline pipeline = pipeline(topology)) {
-            return pipeline.runToEndKeepingWindows();
+            return pipeline.run();
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineSummary.Step;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicWriter;
@@ -82,7 +83,7 @@ class RandomTotalsIT {
                     .set("processing.exception.handler", Skipping.class)
                     .set("state.dir", temp)
                     .build(Embedded.on(splashdam))) {
-                steps = pipeline.runToEnd().steps();
+                steps = pipeline.run(new RunOptions().closeWindows()).steps();
             }
 
             Map<String, Totals> actual = new HashMap<>();

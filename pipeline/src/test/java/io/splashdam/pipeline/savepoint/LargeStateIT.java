@@ -7,6 +7,7 @@ import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.broker.process.Soak;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.kstream.Consumed;
@@ -53,11 +54,11 @@ class LargeStateIT {
                 IntStream.range(0, keys).forEach(key -> writer.write("customer-" + Integer.reverse(key), ""));
             }
             try (Pipeline pipeline = definition.build(Embedded.on(broker))) {
-                pipeline.runToEnd();
+                pipeline.run(new RunOptions().closeWindows());
             }
             try (Pipeline pipeline =
                     definition.set("state.dir", temp.resolve("empty")).build(Embedded.on(broker))) {
-                measure("restore from the changelog", pipeline::start);
+                measure("restore from the changelog", pipeline::serve);
             }
             try (Pipeline pipeline = definition.build(Embedded.on(broker))) {
                 measure("savepoint", () -> pipeline.savepoint(temp.resolve("saved")));
@@ -67,7 +68,7 @@ class LargeStateIT {
                                 .mapToLong(task -> broker.client().endOffset("p-a-counts-changelog", task))
                                 .sum())
                         .isEqualTo(keys);
-                pipeline.start();
+                pipeline.serve();
                 for (int key = 0; key < keys; key += 101) {
                     assertThat(pipeline.app().store("counts").get("customer-" + Integer.reverse(key)))
                             .isEqualTo(1L);

@@ -8,6 +8,7 @@ import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.RescaleOptions;
 import io.splashdam.pipeline.RollbackOptions;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.pipeline.reset.Kill;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
@@ -120,7 +121,7 @@ class RandomRescaleIT {
                         .allMatch(topic -> broker.client().partitionCount(topic) == tasks);
             }
             try (Pipeline pipeline = definition.build(Embedded.on(broker))) {
-                pipeline.runToEnd();
+                pipeline.run(new RunOptions().closeWindows());
             }
             return program.results(topic -> read(broker, topic).filter(each -> !undone.contains(place(each))));
         }
@@ -141,7 +142,7 @@ class RandomRescaleIT {
         int first = 1 + random.nextInt(second - 1);
         write(broker, program.input.subList(0, first));
         try (Pipeline pipeline = definition.build(Embedded.on(broker))) {
-            pipeline.start();
+            pipeline.serve();
             assertThat(pipeline.awaitCaughtUp(Duration.ofSeconds(60))).isTrue();
             write(broker, program.input.subList(first, second));
         }
@@ -158,7 +159,7 @@ class RandomRescaleIT {
                 .toList();
         List<String> before = places.get();
         try (Pipeline pipeline = definition.build(Embedded.on(broker))) {
-            pipeline.runToEndKeepingWindows();
+            pipeline.run();
         }
         undone.addAll(places.get());
         before.forEach(undone::remove);

@@ -137,8 +137,8 @@ class RescaleIT extends SavedStateFixture {
         try (Pipeline one = definition.build(LogConnection.to(bootstrap, Map.of()));
                 Pipeline two =
                         definition.set("state.dir", temp.resolve("2")).build(LogConnection.to(bootstrap, Map.of()))) {
-            one.start();
-            two.start();
+            one.serve();
+            two.serve();
             await().atMost(TIMEOUT)
                     .until(() -> Stream.of(one, two)
                             .allMatch(each -> each.app().metadataForLocalThreads().stream()
@@ -321,7 +321,7 @@ class RescaleIT extends SavedStateFixture {
         Function<Duration, PipelineBuilder> delayed =
                 time -> pipeline(builder -> concat(in(builder).delay(time)));
         try (Pipeline pipeline = delayed.apply(Duration.ofMillis(1)).build(Embedded.on(broker))) {
-            pipeline.start();
+            pipeline.serve();
             await().atMost(TIMEOUT).untilAsserted(() -> expect("out", "abc"));
         }
         PipelineBuilder slow = delayed.apply(Duration.ofHours(1));

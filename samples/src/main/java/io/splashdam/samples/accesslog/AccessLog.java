@@ -90,7 +90,7 @@ public final class AccessLog implements Sample {
                 .source("access-log", FileTail.of(log))
                 .application("alerts", topology());
         try (Pipeline pipeline = alerts.build(Embedded.on(splashdam))) {
-            pipeline.runToEndKeepingWindows();
+            pipeline.run();
         }
     }
 }

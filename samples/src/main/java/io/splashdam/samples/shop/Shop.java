@@ -62,7 +62,7 @@ public final class Shop {
                 Pipeline checkout = checkout(splashdam);
                 KafkaConsumer<String, String> shipping = shipping(bootstrap)) {
             sql.execute("CREATE TABLE cities (city TEXT PRIMARY KEY, since TEXT, orders INT)");
-            checkout.start();
+            checkout.serve();
             shipping.subscribe(List.of(Checkout.CHARGED));
             onStart.run();
             while (!stop.await(STEP_MS, TimeUnit.MILLISECONDS)) {

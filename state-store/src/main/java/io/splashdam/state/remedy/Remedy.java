@@ -35,16 +35,18 @@ public record Remedy(String tool, String program, String java) {
             new Remedy("`splashdam resume --skip`", "this program's `resume --skip`", "`pipeline.skip(part)`");
 
     /** Asks for a run that follows its input. */
-    public static final Remedy SERVE = new Remedy(
-            "run without --exit-at-end", "use this program's `serve`", "call start() instead of a run to the end");
+    public static final Remedy SERVE =
+            new Remedy("run without --exit-at-end", "use this program's `serve`", "call serve() instead of run()");
 
     /** Says how a run ends with open windows. */
     public static final Remedy KEEP_WINDOWS =
-            new Remedy("with --keep-windows", "without --close-windows", "with runToEndKeepingWindows()");
+            new Remedy("with --keep-windows", "without --close-windows", "without RunOptions.closeWindows()");
 
     /** Asks for a run that closes the last windows. */
-    public static final Remedy CLOSE_WINDOWS =
-            new Remedy("run with --exit-at-end", "run with --close-windows", "call endInput() or runToEnd()");
+    public static final Remedy CLOSE_WINDOWS = new Remedy(
+            "run with --exit-at-end",
+            "run with --close-windows",
+            "call endInput(), or run() with RunOptions.closeWindows()");
 
     /** Precedes {@code key=value}. */
     public static final Remedy SET = new Remedy("", "--set ", "");
@@ -81,7 +83,7 @@ public record Remedy(String tool, String program, String java) {
                 ? new Remedy(
                         "`splashdam run FILE --recalculate" + flags + "`",
                         "this program's `serve --recalculate" + flags + "`",
-                        call + " before `start()`")
+                        call + " before `serve()`")
                 : new Remedy(
                         "`splashdam recalculate FILE" + flags + "`", "this program's `recalculate" + flags + "`", call);
     }

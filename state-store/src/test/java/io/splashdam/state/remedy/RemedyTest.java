@@ -10,7 +10,7 @@ class RemedyTest {
     void eachAudienceGetsItsForm() {
         expect(Audience.TOOL, "with --keep-windows");
         expect(Audience.PROGRAM, "without --close-windows");
-        expect(Audience.JAVA, "with runToEndKeepingWindows()");
+        expect(Audience.JAVA, "without RunOptions.closeWindows()");
     }
 
     @Test

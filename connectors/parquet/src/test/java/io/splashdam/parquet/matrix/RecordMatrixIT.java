@@ -12,6 +12,7 @@ import io.splashdam.parquet.matrix.EveryType.Key;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
@@ -253,7 +254,7 @@ class RecordMatrixIT {
 
     private static void run(PipelineBuilder pipeline, Splashdam splashdam) throws InterruptedException {
         try (Pipeline run = pipeline.build(Embedded.on(splashdam))) {
-            run.runToEnd();
+            run.run(new RunOptions().closeWindows());
         }
     }
 

@@ -9,6 +9,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.splashdam.broker.NodeBuilder;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.FreePorts;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.samples.delays.Delays;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.embedded.Embedded;
@@ -102,7 +103,7 @@ class DelaysSampleIT {
         try (var pipeline = Delays.pipeline(directory, partitions)
                 .set("state.dir", directory.resolve("state").toString())
                 .build(connection)) {
-            pipeline.runToEnd();
+            pipeline.run(new RunOptions().closeWindows());
         } finally {
             clients.setLevel(usual);
             root.detachAppender(warnings);

@@ -15,6 +15,7 @@ import io.splashdam.connect.file.FileTail;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.RecalculateOptions;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
@@ -108,7 +109,10 @@ class EmbeddedNodeIT {
             for (int run = 0; run < 2; run++) {
                 try (Pipeline pipeline = words.build(Embedded.on(node))) {
                     pipeline.recalculate(new RecalculateOptions().all());
-                    assertThat(pipeline.runToEnd().application("count").read()).isEqualTo(3);
+                    assertThat(pipeline.run(new RunOptions().closeWindows())
+                                    .application("count")
+                                    .read())
+                            .isEqualTo(3);
                     assertThat(pipeline.app("count").store("n").get("a")).isEqualTo(2L);
                 }
             }

@@ -115,7 +115,7 @@ final class SumPrograms {
                     Runtime.getRuntime().halt(1);
                 }
             });
-            pipeline.start();
+            pipeline.serve();
             System.out.println("ready kafka=" + splashdam.listen(0));
             pipeline.app().awaitTermination();
         }

@@ -44,7 +44,7 @@ class PipelineIT extends WithPlugins {
                 class Job {
                     public static void main(String[] args) throws Exception {
                         var splashdam = Splashdam.open(Path.of("data")).closeOnExit();
-                        Pipeline.load(Path.of("p.properties")).build(Embedded.on(splashdam)).runToEnd();
+                        Pipeline.load(Path.of("p.properties")).build(Embedded.on(splashdam)).run(new RunOptions().closeWindows());
                         System.exit(7);
                     }
                 }
