@@ -91,7 +91,7 @@
       io/splashdam/pipeline/connector/*,
       io/splashdam/connect/file/DataFiles.*,
       io/splashdam/connect/file/FileSink.*,
-      io/splashdam/connect/file/FileTail.*,
+      io/splashdam/connect/file/LogFiles.*,
       io/splashdam/connect/format/CsvLines.*,
       io/splashdam/connect/format/FileFormat.*,
       io/splashdam/connect/format/JsonLines.*,

@@ -63,7 +63,7 @@ public final class RunCommand implements Callable<Integer> {
             description =
                     "A properties file with settings. The keys app, classpath, embedded, bootstrap, listen, http, console and"
                             + " schemas have the same meaning as the options. app.NAME.class defines one of several applications,"
-                            + " topic.NAME.partitions a topic, and source.NAME.type=files|file|jdbc|topic and"
+                            + " topic.NAME.partitions a topic, and source.NAME.type=files|log|jdbc|topic and"
                             + " sink.NAME.type=file|jdbc|http connectors. With connector.class instead of type, a connector is a"
                             + " plugin of Kafka Connect. docs/reference/pipelines.md describes all keys.")
     @Nullable

@@ -9,7 +9,7 @@ import io.splashdam.broker.backup.DurableFiles;
 import io.splashdam.broker.backup.Progress;
 import io.splashdam.broker.backup.remote.Brokers;
 import io.splashdam.broker.backup.remote.RemoteBackup;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.RunOptions;
 import io.splashdam.shell.ConnectOptions;
@@ -214,7 +214,7 @@ class RemoteBackupIT {
     private void copyLines(String added) throws Exception {
         Path file = Files.writeString(at("lines.txt"), added, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         try (var pipeline =
-                Pipeline.builder("copy").source("lines", FileTail.of(file)).build(Embedded.on(source))) {
+                Pipeline.builder("copy").source("lines", LogFiles.of(file)).build(Embedded.on(source))) {
             pipeline.run(new RunOptions().closeWindows());
         }
     }

@@ -107,7 +107,7 @@ class ResetIT {
                         "app.sum.class=" + Sum.class.getName(),
                         "topic.words.partitions=3",
                         "topic.words.retention.ms=-1",
-                        "source.in.type=file",
+                        "source.in.type=log",
                         "source.in.path=" + temp.resolve("lines"),
                         "source.in.topic=raw",
                         "sink.out.type=jdbc",

@@ -206,7 +206,7 @@ class PipelineFileIT {
                 .toList();
         TestPipelines.append(temp, rows.subList(19_990, 20_000));
 
-        succeed("a>" + kind + ":raw:rows sink.out.topics=joined source.rows.type=file source.rows.format=json"
+        succeed("a>" + kind + ":raw:rows sink.out.topics=joined source.rows.type=log source.rows.format=json"
                 + " source.rows.key=key source.rows.topic=rows source.rows.path="
                 + Files.write(temp.resolve("rows.json"), rows));
 

@@ -47,14 +47,14 @@ class RunOptionsTest {
         String file = Files.writeString(temp.resolve("pages.properties"), """
                 bootstrap=there:9092
                 commit.interval.ms=7
-                source.in.type=file
+                source.in.type=log
                 sink.out.topics=t
                 """).toString();
         PipelineSettings options = parse(file, "--embedded", "d", "--set", "commit.interval.ms=9");
         assertThat(options.app()).isNull();
         assertThat(options.bootstrap()).isNull();
         assertThat(options.embedded()).isEqualTo(Path.of("d"));
-        assertThat(options.connectors()).isEqualTo(Map.of("source.in.type", "file", "sink.out.topics", "t"));
+        assertThat(options.connectors()).isEqualTo(Map.of("source.in.type", "log", "sink.out.topics", "t"));
         assertThat(options.shared())
                 .isEqualTo(Map.of("application.id", "pages", "commit.interval.ms", "9", "state.dir", "d/streams"));
         assertThat(parse(file).bootstrap()).isEqualTo("there:9092");
@@ -62,7 +62,7 @@ class RunOptionsTest {
 
     @Test
     void theRegistryBelongsToTheEmbeddedBroker(@TempDir Path temp) throws IOException {
-        String file = Files.writeString(temp.resolve("p.properties"), "schemas=localhost:1\nsource.in.type=file")
+        String file = Files.writeString(temp.resolve("p.properties"), "schemas=localhost:1\nsource.in.type=log")
                 .toString();
         assertThat(parse(file, "--embedded", "d").broker()).isEqualTo(Map.of("schemas.listener", "localhost:1"));
         assertThat(parse(file, "--embedded", "d", "--schemas", "off").broker()).containsValue("off");

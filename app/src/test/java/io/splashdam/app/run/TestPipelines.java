@@ -154,7 +154,7 @@ public final class TestPipelines {
      */
     static String file(Path directory, String... lines) throws IOException {
         List<String> all = new ArrayList<>(List.of(
-                "source.in.type=file",
+                "source.in.type=log",
                 "source.in.path=" + directory.resolve("in.json"),
                 "source.in.format=json",
                 "source.in.key=key",

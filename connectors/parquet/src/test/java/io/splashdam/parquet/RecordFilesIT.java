@@ -8,7 +8,7 @@ import io.splashdam.connect.CollectingOutput;
 import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.connect.file.FileSink.Format;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.connect.format.ParquetRows;
 import io.splashdam.pipeline.Pipeline;
@@ -42,7 +42,7 @@ class RecordFilesIT {
         Path input = Files.writeString(temp.resolve("in.jsonl"), "{\"sensor\":\"a\",\"level\":null}\n");
         PipelineBuilder pipeline = Pipeline.builder("levels")
                 .set("state.dir", temp.resolve("state"))
-                .source("in", FileTail.of(input).as(new JsonLines("sensor")))
+                .source("in", LogFiles.of(input).as(new JsonLines("sensor")))
                 .application(
                         "copy",
                         builder -> builder.withTypes(Reading.class).stream("in", Consumed.of(Reading.class))

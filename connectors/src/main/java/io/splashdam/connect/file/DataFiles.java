@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The files of a {@linkplain #mirror(String) mirror} are the whole truth, so the results follow each edit and each deletion.
  * The files of a {@linkplain #feed(String) feed} deliver records and may forget them, so the results keep all that was delivered.
- * Use {@link FileTail} for a log that rotates.
+ * Use {@link LogFiles} for a log that rotates.
  *
  * @param path a file, or a directory
  * @param glob selects files below the directory; null selects the file, or the files directly in the directory. Hidden

@@ -30,7 +30,7 @@ final class LogScan {
      */
     record PendingFile(String key, LogFile file, TextFile content, boolean isComplete) {}
 
-    private final FileTail tail;
+    private final LogFiles tail;
     private final LogSnapshot snapshot;
     private final LogPositions positions;
     private final LogIdentity identity;
@@ -38,7 +38,7 @@ final class LogScan {
     private final List<PendingFile> pending = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
 
-    LogScan(FileTail tail, LogSnapshot snapshot, LogPositions committed, RotationTimers timers) throws IOException {
+    LogScan(LogFiles tail, LogSnapshot snapshot, LogPositions committed, RotationTimers timers) throws IOException {
         this.tail = tail;
         this.snapshot = snapshot;
         this.positions = committed.copy();

@@ -35,7 +35,7 @@ final class TailSource implements Source {
     /** If a file that is being followed has grown by this much since the last poll, its new lines are a load. */
     private static final long MIN_LOAD_BYTES = 64 << 10;
 
-    private final FileTail tail;
+    private final LogFiles tail;
     private final String name;
     private final RotationTimers timers;
     private final WriteEvents writes;
@@ -67,14 +67,14 @@ final class TailSource implements Source {
         }
     }
 
-    TailSource(FileTail tail, Map<String, String> committed) throws IOException {
+    TailSource(LogFiles tail, Map<String, String> committed) throws IOException {
         this.tail = tail;
         this.name = tail.path().toString();
         this.positions = LogPositions.parse(name, committed);
         this.timers = new RotationTimers(tail.rotationWaitMs());
         this.writes = new WriteEvents(tail.path());
         if (Files.isDirectory(tail.path())) {
-            throw new IOException(name + " is a directory; use a source of type directory, or name a file in it");
+            throw new IOException(name + " is a directory; use a source of type files, or name a file in it");
         }
         if (tail.isOnce() && !Files.exists(tail.path()) && positions.all().isEmpty()) {
             throw new IOException("there is no file " + name + "; name one that can be read");

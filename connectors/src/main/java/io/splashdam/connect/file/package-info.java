@@ -4,7 +4,7 @@
  * <pre>
  *   DataFiles ─► EventFileSource ── FileComparison: which files were edited ── Export: which records are new ──┐
  *            └─► TableFileSource ── TableReading: which rows have changed ─────────────────────────────────────┴─► DataFileReader
- *   FileTail ─► TailSource ── LogScan: which files are next ── LogIdentity: which file is which ─► RecordReader
+ *   LogFiles ─► TailSource ── LogScan: which files are next ── LogIdentity: which file is which ─► RecordReader
  *   FileSink ─► FileSinkWriter: append to an open file, force, rename; FileRewind: set the latest files aside
  *   FileSink ─► FileReplacement: write all files to a hidden folder ─► FileSwap: exchange them for the old ones
  * </pre>

@@ -1,7 +1,7 @@
 package io.splashdam.connect.types;
 
 import io.splashdam.connect.file.DataFiles;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.format.FileFormat;
 import io.splashdam.connect.format.JsonLines;
@@ -22,7 +22,7 @@ final class ReadOnlySources {
 
     /** A feed that moves its files is not among these, because the real pipeline has moved most of its files. */
     static Optional<SourceConnector> of(SourceConnector original) {
-        if (original instanceof FileTail tail) {
+        if (original instanceof LogFiles tail) {
             return Optional.of(ofSample(tail, tail.path(), null));
         }
         boolean onlyReads = (original instanceof DataFiles files && files.folder() == null)
@@ -40,7 +40,7 @@ final class ReadOnlySources {
         if (original instanceof DataFiles it && !(it.format() instanceof WholeFiles)) {
             return sample.as(it.format()).withCharset(it.charset()).withMaxRecordBytes(it.maxRecordBytes());
         }
-        if (original instanceof FileTail it) {
+        if (original instanceof LogFiles it) {
             return sample.as(it.format()).withCharset(it.charset()).withMaxRecordBytes(it.maxRecordBytes());
         }
         return sample.as(byExtension(sample.path(), keyOf(original)));

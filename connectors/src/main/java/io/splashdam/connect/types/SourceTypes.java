@@ -1,7 +1,7 @@
 package io.splashdam.connect.types;
 
 import io.splashdam.connect.file.DataFiles;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.format.FileFormat;
 import io.splashdam.connect.format.JsonLines;
@@ -45,12 +45,15 @@ final class SourceTypes {
         String type = connectorProperties.required("type");
         return switch (type) {
             case "files" -> files(connectorProperties);
-            case "file" -> file(connectorProperties);
+            case "log" -> log(connectorProperties);
             case "jdbc" -> jdbc(connectorProperties);
             case "topic" -> topic(connectorProperties);
             case "http" -> http(connectorProperties);
+            case "file" ->
+                throw new IllegalArgumentException("type=file: expected files or log. Use files for data files, which"
+                        + " may be corrected or replaced. Use log for a log file, which only grows and is rotated");
             default ->
-                throw new IllegalArgumentException("type=" + type + ": expected files, file, jdbc, topic or http");
+                throw new IllegalArgumentException("type=" + type + ": expected files, log, jdbc, topic or http");
         };
     }
 
@@ -80,14 +83,14 @@ final class SourceTypes {
                         + " and deletion. With feed, the files deliver records, which stay when a file is overwritten or deleted");
     }
 
-    private static SourceConnector file(ConnectorProperties connectorProperties) {
-        FileTail byDefault = FileTail.of(Path.of(connectorProperties.required("path")));
+    private static SourceConnector log(ConnectorProperties connectorProperties) {
+        LogFiles byDefault = LogFiles.of(Path.of(connectorProperties.required("path")));
         FileFormat chosen = format(connectorProperties);
         if (!(chosen instanceof RecordFormat format)) {
             throw new IllegalArgumentException("format=" + (chosen instanceof WholeFiles ? "whole" : "parquet")
                     + ": expected text, utf8, json or csv, or type=files");
         }
-        return new FileTail(
+        return new LogFiles(
                 byDefault.path(),
                 format,
                 charset(connectorProperties),

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.file.FileSink;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.pipeline.Pipeline;
@@ -102,7 +102,7 @@ class FailedLinesIT {
                     .to("joined", Produced.valueSerde(Serdes.String()));
         });
         Path keys = Files.writeString(temp.resolve("keys.csv"), "id\nb\n");
-        pipeline.source("keys", FileTail.of(keys).as(CsvLines.of("id")));
+        pipeline.source("keys", LogFiles.of(keys).as(CsvLines.of("id")));
 
         assertFails(pipeline, "orders.csv line 2", "unit_count", "lots");
     }
@@ -137,7 +137,7 @@ class FailedLinesIT {
                                 (order, row) -> order.note())
                         .to("joined-notes", Produced.valueSerde(Serdes.String())));
         Path keys = Files.writeString(temp.resolve("keys.csv"), "id\na\nb\n");
-        pipeline.source("wider", FileTail.of(keys).as(CsvLines.of("id")));
+        pipeline.source("wider", LogFiles.of(keys).as(CsvLines.of("id")));
 
         assertFails(pipeline.topic("moved", 2).topic("wider", 3), "orders.csv line 4", "unit_count", "lots");
     }
@@ -148,7 +148,7 @@ class FailedLinesIT {
     void aMissingColumnIsReportedUnlessItsFieldIsOptional() throws Exception {
         Path file = Files.writeString(temp.resolve("orders.csv"), "note\na\nb\n");
         PipelineBuilder pipeline = Pipeline.builder("sparse")
-                .source("sparse", FileTail.of(file).as(CsvLines.of(null)))
+                .source("sparse", LogFiles.of(file).as(CsvLines.of(null)))
                 .application(
                         "app",
                         builder -> builder.stream("sparse", Consumed.of(Sparse.class))
@@ -169,7 +169,7 @@ class FailedLinesIT {
     void aSinkNamesTheLineOfARecordThatItRejects() throws IOException {
         Path file = Files.writeString(temp.resolve("orders.csv"), HEADER + TWO_LINES + BAD);
         PipelineBuilder pipeline = Pipeline.builder("copy")
-                .source("copy", FileTail.of(file).as(CsvLines.of("id")))
+                .source("copy", LogFiles.of(file).as(CsvLines.of("id")))
                 .sink(
                         "copy",
                         FileSink.into(temp.resolve("out"))
@@ -232,7 +232,7 @@ class FailedLinesIT {
     private PipelineBuilder reading(String topic, String csv, Consumer<StreamsBuilder> topology) throws IOException {
         Path file = Files.writeString(temp.resolve("orders.csv"), csv);
         return Pipeline.builder(topic)
-                .source(topic, FileTail.of(file).as(CsvLines.of("id")))
+                .source(topic, LogFiles.of(file).as(CsvLines.of("id")))
                 .application("app", topology);
     }
 

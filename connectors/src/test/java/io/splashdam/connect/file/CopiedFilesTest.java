@@ -173,8 +173,8 @@ class CopiedFilesTest {
         assertLines(3);
     }
 
-    private FileTail tail(String path) {
-        return FileTail.of(temp.resolve(path)).withClock(() -> Instant.ofEpochMilli(nowMs));
+    private LogFiles tail(String path) {
+        return LogFiles.of(temp.resolve(path)).withClock(() -> Instant.ofEpochMilli(nowMs));
     }
 
     private DataFiles inbox() {

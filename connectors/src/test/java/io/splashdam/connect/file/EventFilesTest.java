@@ -313,7 +313,7 @@ class EventFilesTest extends DataFilesFixture {
         write("real/a", "one\n");
         Files.createSymbolicLink(path("a"), path("real/a"));
         AtomicInteger wakeUps = new AtomicInteger();
-        try (Source source = (isLog ? FileTail.of(path("a")) : files("a")).open(Map.of())) {
+        try (Source source = (isLog ? LogFiles.of(path("a")) : files("a")).open(Map.of())) {
             source.setWakeUp(wakeUps::incrementAndGet);
             follow(source, 400);
 
@@ -425,7 +425,7 @@ class EventFilesTest extends DataFilesFixture {
     @Test
     void theRecordsOfAnotherTypeOfSourceCannotBeReplaced() throws IOException {
         write("a", "one\n");
-        run(FileTail.of(path("a")));
+        run(LogFiles.of(path("a")));
 
         assertStops(files("a"), "another type of source");
         assertThat(review(files("a")).obstacles()).hasSize(1);

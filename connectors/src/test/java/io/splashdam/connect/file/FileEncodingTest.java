@@ -32,12 +32,12 @@ class FileEncodingTest {
     @TempDir
     Path directory;
 
-    /** Reads one file as a source of type directory does, and as one of type file: the result must be the same. */
+    /** Reads one file as a source of type files does, and as one of type log: the result must be the same. */
     private CollectingOutput read(byte[] content, RecordFormat format, Charset charset) throws IOException {
         Path inbox = Files.createTempDirectory(directory, "inbox");
         Files.write(inbox.resolve("data"), content);
         CollectingOutput tailed = new CollectingOutput();
-        try (Source source = FileTail.of(inbox.resolve("data"))
+        try (Source source = LogFiles.of(inbox.resolve("data"))
                 .as(format)
                 .withCharset(charset)
                 .once()

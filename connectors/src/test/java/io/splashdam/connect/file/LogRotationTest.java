@@ -51,8 +51,8 @@ class LogRotationTest {
         return directory.resolve(name);
     }
 
-    private FileTail tail() {
-        return FileTail.of(file("app.log")).withRotationWaitMs(100).withClock(() -> Instant.ofEpochMilli(nowMs));
+    private LogFiles tail() {
+        return LogFiles.of(file("app.log")).withRotationWaitMs(100).withClock(() -> Instant.ofEpochMilli(nowMs));
     }
 
     /** Appends a line, and sets the time of the file as if a second had passed since the last one. */
@@ -253,7 +253,7 @@ class LogRotationTest {
     @Test
     void anotherDirectoryIsReadWhenItIsNamed() throws IOException {
         write("A1");
-        FileTail tail = tail().withRotatedFiles(List.of("archive/*/app-*.log.gz"));
+        LogFiles tail = tail().withRotatedFiles(List.of("archive/*/app-*.log.gz"));
         try (Source source = tail.open(out.offsets)) {
             read(source);
         }
@@ -427,7 +427,7 @@ class LogRotationTest {
         Path second = Files.createDirectories(temp.resolve("releases/2"));
         Path current = temp.resolve("current");
         Files.createSymbolicLink(current, first);
-        FileTail tail = FileTail.of(current.resolve("app.log"))
+        LogFiles tail = LogFiles.of(current.resolve("app.log"))
                 .withRotationWaitMs(100)
                 .withClock(() -> Instant.ofEpochMilli(nowMs));
         write(first.resolve("app.log"), "A1");
@@ -468,7 +468,7 @@ class LogRotationTest {
 
     @Test
     void everyFileOfATableHasItsOwnHeader() throws IOException {
-        FileTail tail = tail().as(CsvLines.of("id"));
+        LogFiles tail = tail().as(CsvLines.of("id"));
         write("id,name");
         write("1,Ann");
         try (Source source = tail.open(out.offsets)) {
@@ -592,7 +592,7 @@ class LogRotationTest {
                 throw new AccessDeniedException(path.toString());
             }
         });
-        try (Source source = FileTail.of(restricted).withRotationWaitMs(0).open(out.offsets)) {
+        try (Source source = LogFiles.of(restricted).withRotationWaitMs(0).open(out.offsets)) {
             read(source);
         }
         assertThat(out.values).containsExactly("A", "C");
@@ -612,7 +612,7 @@ class LogRotationTest {
         AtomicInteger opens = new AtomicInteger();
         Path counted = InterceptedFileSystem.intercept(
                 file("app.log"), (call, path) -> opens.addAndGet(call == Call.OPEN ? 1 : 0));
-        try (Source source = FileTail.of(counted).withRotationWaitMs(0).open(out.offsets)) {
+        try (Source source = LogFiles.of(counted).withRotationWaitMs(0).open(out.offsets)) {
             read(source);
             read(source);
         }
@@ -699,7 +699,7 @@ class LogRotationTest {
     @Test
     void numberedLogsOfOtherProgramsAreNotRotatedFiles() throws IOException {
         write(file("2.log"), "A");
-        try (Source source = FileTail.of(file("2.log")).withRotationWaitMs(0).open(out.offsets)) {
+        try (Source source = LogFiles.of(file("2.log")).withRotationWaitMs(0).open(out.offsets)) {
             read(source);
             write(file("1.log"), "foreign");
             write(file("2.log"), "B");
@@ -865,7 +865,7 @@ class LogRotationTest {
         AtomicInteger calls = new AtomicInteger();
         Path counted = InterceptedFileSystem.intercept(
                 file("app.log"), (call, path) -> calls.addAndGet(path.endsWith("app.log") ? 0 : 1));
-        try (Source source = FileTail.of(counted).withClock(tail().clock()).open(out.offsets)) {
+        try (Source source = LogFiles.of(counted).withClock(tail().clock()).open(out.offsets)) {
             source.poll(out, 1 << 20);
             calls.set(0);
             source.poll(out, 1 << 20);

@@ -35,8 +35,8 @@ class TailSourceTest {
     private final InstantSource clock = () -> Instant.ofEpochMilli(nowMs);
     private final CollectingOutput out = new CollectingOutput();
 
-    private FileTail tail() {
-        return FileTail.of(file()).withMaxRecordBytes(1000).withClock(clock);
+    private LogFiles tail() {
+        return LogFiles.of(file()).withMaxRecordBytes(1000).withClock(clock);
     }
 
     private Path file() {
@@ -282,7 +282,7 @@ class TailSourceTest {
     private void check(long seed) throws IOException {
         Random random = new Random(seed);
         Path own = Files.createDirectory(directory.resolve("seed-" + seed));
-        FileTail tail = FileTail.of(own.resolve("log")).withMaxRecordBytes(1000).withClock(clock);
+        LogFiles tail = LogFiles.of(own.resolve("log")).withMaxRecordBytes(1000).withClock(clock);
         CollectingOutput got = new CollectingOutput();
         List<String> wrote = new ArrayList<>(List.of("begin"));
         Files.writeString(tail.path(), "begin\n");

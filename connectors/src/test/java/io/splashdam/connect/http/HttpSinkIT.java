@@ -9,7 +9,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.connector.RejectedRecords;
 import io.splashdam.pipeline.connector.RetriableFailure;
@@ -274,7 +274,7 @@ class HttpSinkIT {
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"));
                 ConnectRunner runner = new ConnectRunner("app", Embedded.on(splashdam))) {
             splashdam.client().createTopicIfAbsent("rows", 1, Map.of());
-            runner.source("in", "rows", FileTail.of(input), settings);
+            runner.source("in", "rows", LogFiles.of(input), settings);
             runner.sink("out", List.of("rows"), HttpSink.lines(url()), settings);
             await().atMost(Duration.ofSeconds(30))
                     .until(() -> runner.status("out").records() == 300);
@@ -296,7 +296,7 @@ class HttpSinkIT {
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"));
                 ConnectRunner runner = new ConnectRunner("app", Embedded.on(splashdam))) {
             splashdam.client().createTopicIfAbsent("rows", 1, Map.of());
-            runner.source("in", "rows", FileTail.of(input), settings);
+            runner.source("in", "rows", LogFiles.of(input), settings);
             runner.sink("out", List.of("rows"), HttpSink.single(url()), settings);
             await().atMost(Duration.ofSeconds(60))
                     .until(() -> runner.status("out").records() == 50);

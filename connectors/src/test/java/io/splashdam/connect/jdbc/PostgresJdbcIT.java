@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.CollectingOutput;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.ConnectorState;
@@ -230,7 +230,7 @@ class PostgresJdbcIT extends JdbcContract {
             splashdam.client().createTopicIfAbsent("rows", 1, Map.of());
             runner.sink(
                     "out", List.of("rows"), JdbcSink.into(database(), "prices", List.of("item", "price")), settings);
-            runner.source("in", "rows", FileTail.of(input).as(new JsonLines(null)), settings);
+            runner.source("in", "rows", LogFiles.of(input).as(new JsonLines(null)), settings);
             await().atMost(Duration.ofSeconds(30))
                     .until(() -> runner.status("out").records() > 100);
             postgres.stop("immediate");

@@ -3,7 +3,7 @@ package io.splashdam.connect.kill;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.file.FileSink;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.connect.format.WholeFiles;
@@ -62,7 +62,7 @@ final class Connectors {
             splashdam.client().createTopicIfAbsent(topic, 1, Map.of());
         }
         ConnectRunner runner = new ConnectRunner("killed", Embedded.on(splashdam));
-        FileTail tail = FileTail.of(temp.resolve("input.log")).withRotationWaitMs(50);
+        LogFiles tail = LogFiles.of(temp.resolve("input.log")).withRotationWaitMs(50);
         runner.source("tail", "lines", tail.as(new JsonLines(null)), SETTINGS);
         DataFiles inbox = DataFiles.feed(temp.resolve("inbox"))
                 .movingTo(temp.resolve("inbox").resolve("done"))

@@ -1,7 +1,7 @@
 package io.splashdam.connect.kill;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.pipeline.task.ConnectRunner;
 import io.splashdam.streams.embedded.Embedded;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ final class Follower {
         for (RotatingLog.Scheme scheme : RotatingLog.Scheme.values()) {
             String topic = scheme.name();
             splashdam.client().createTopicIfAbsent(topic, 1, Map.of());
-            FileTail tail = FileTail.of(directory.resolve("logs").resolve(topic).resolve("app.log"))
+            LogFiles tail = LogFiles.of(directory.resolve("logs").resolve(topic).resolve("app.log"))
                     .withRotationWaitMs(100);
             runner.source(topic, topic, tail, Connectors.SETTINGS);
             runner.sink(

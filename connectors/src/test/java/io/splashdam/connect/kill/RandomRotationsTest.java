@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.broker.process.Soak;
 import io.splashdam.connect.CollectingOutput;
 import io.splashdam.connect.InterceptedFileSystem;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.pipeline.connector.Source;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,7 +54,7 @@ class RandomRotationsTest {
         private final String name;
         private final Random random;
         private final RotatingLog log;
-        private final FileTail tail;
+        private final LogFiles tail;
         private final int callsPerChange;
         private Map<String, String> committed = Map.of();
         private CollectingOutput out = new CollectingOutput();
@@ -69,7 +69,7 @@ class RandomRotationsTest {
             this.random = new Random(new SplittableRandom(seed).nextLong());
             this.log = new RotatingLog(directory, scheme, random, () -> ++writtenMs);
             this.callsPerChange = 20 << random.nextInt(6);
-            this.tail = FileTail.of(InterceptedFileSystem.intercept(log.path(), (call, path) -> interfere()))
+            this.tail = LogFiles.of(InterceptedFileSystem.intercept(log.path(), (call, path) -> interfere()))
                     .withRotationWaitMs(100)
                     .withClock(() -> Instant.ofEpochMilli(nowMs));
         }

@@ -1,7 +1,7 @@
 package io.splashdam.connect.kill;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.pipeline.task.ConnectRunner;
 import io.splashdam.streams.embedded.Embedded;
@@ -16,7 +16,7 @@ final class There {
         Splashdam splashdam = Splashdam.open(Path.of(args[0], "there"));
         splashdam.client().createTopicIfAbsent("orders", 3, Map.of());
         ConnectRunner runner = new ConnectRunner("there", Embedded.on(splashdam));
-        FileTail tail = FileTail.of(Path.of(args[0], "orders.log")).withRotationWaitMs(50);
+        LogFiles tail = LogFiles.of(Path.of(args[0], "orders.log")).withRotationWaitMs(50);
         runner.source("in", "orders", tail.as(new JsonLines("k")), Connectors.SETTINGS);
         splashdam.listen(Integer.parseInt(args[1]));
         System.out.println("running");

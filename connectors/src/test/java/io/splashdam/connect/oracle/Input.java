@@ -1,7 +1,7 @@
 package io.splashdam.connect.oracle;
 
 import io.splashdam.connect.file.DataFiles;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.PipelineBuilder;
 import java.io.IOException;
@@ -95,7 +95,7 @@ record Input(String name, int partitions, String layout, List<List<Row>> files) 
         var format = CsvLines.of("shop");
         pipeline.topic(name, partitions);
         if (files.size() == 1) {
-            pipeline.source(name, FileTail.of(file(directory, 0)).as(format));
+            pipeline.source(name, LogFiles.of(file(directory, 0)).as(format));
         } else {
             pipeline.source(
                     name,

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import io.splashdam.broker.Splashdam;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.jdbc.Database;
 import io.splashdam.connect.jdbc.JdbcSink;
@@ -58,7 +58,7 @@ class ExistingTablesIT {
 
     private PipelineBuilder reading(String csv) throws IOException {
         Path input = Files.writeString(temp.resolve("in.csv"), csv);
-        return pipeline("write").source("in", FileTail.of(input).as(CsvLines.of("id")));
+        return pipeline("write").source("in", LogFiles.of(input).as(CsvLines.of("id")));
     }
 
     private static void run(PipelineBuilder pipeline) throws InterruptedException {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.FileSink;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
@@ -105,13 +105,13 @@ class JavaPipelineIT {
 
     private PipelineBuilder sales() {
         return complete(Pipeline.builder("sales")
-                .source("orders", FileTail.of(temp.resolve("orders.csv")).as(CsvLines.of("shop")))
+                .source("orders", LogFiles.of(temp.resolve("orders.csv")).as(CsvLines.of("shop")))
                 .topic("orders", 4)
                 .application("locate", Cities.topology()));
     }
 
     private PipelineBuilder complete(PipelineBuilder builder) {
-        return builder.source("shops", FileTail.of(temp.resolve("shops.csv")).as(CsvLines.of("id")))
+        return builder.source("shops", LogFiles.of(temp.resolve("shops.csv")).as(CsvLines.of("id")))
                 .application("hours", JavaPipelineIT::hours)
                 .sink("hours", FileSink.into(temp.resolve("out")))
                 .set("default.key.serde", TEXT)
@@ -185,8 +185,8 @@ class JavaPipelineIT {
                 : Consumed.of(Site.class);
         var orders = Consumed.of(Order.class).withEventTime(order -> Instant.ofEpochSecond(60 * order.minute()));
         PipelineBuilder sales = Pipeline.builder("sales")
-                .source("orders", FileTail.of(temp.resolve("orders.csv")).as(CsvLines.of("shop")))
-                .source("shops", FileTail.of(temp.resolve("shops.csv")).as(CsvLines.of("id")))
+                .source("orders", LogFiles.of(temp.resolve("orders.csv")).as(CsvLines.of("shop")))
+                .source("shops", LogFiles.of(temp.resolve("shops.csv")).as(CsvLines.of("id")))
                 .topic("orders", 4)
                 .topic("shops", partitions)
                 .application(
@@ -261,7 +261,7 @@ class JavaPipelineIT {
     @Test
     void aSecondSourceOfATopicGetsAName() throws Exception {
         Files.writeString(temp.resolve("shops.csv"), "id,city\n0,Bern\n");
-        var north = FileTail.of(Files.writeString(temp.resolve("north.csv"), "id,city\n1,Oslo\n"))
+        var north = LogFiles.of(Files.writeString(temp.resolve("north.csv"), "id,city\n1,Oslo\n"))
                 .as(CsvLines.of("id"));
         appendOrders(90, 120);
         assertThatThrownBy(() -> sales().source("shops", north)).hasMessageContaining("source(NAME, \"shops\", …)");
@@ -304,7 +304,7 @@ class JavaPipelineIT {
                 List.of(
                         "bootstrap=elsewhere:9092",
                         "app.locate.class=" + Cities.class.getName(),
-                        "source.orders.type=file",
+                        "source.orders.type=log",
                         "source.orders.format=csv",
                         "source.orders.key=shop",
                         "source.orders.topic=orders"));

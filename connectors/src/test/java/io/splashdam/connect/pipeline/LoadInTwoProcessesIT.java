@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.FileSink;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.Pipeline;
@@ -50,7 +50,7 @@ class LoadInTwoProcessesIT extends LoadFixture {
         var isOpen = new AtomicBoolean();
         var plain = Consumed.of(Event.class);
         PipelineBuilder definition = Pipeline.builder("books")
-                .source("orders", gated(FileTail.of(orders).as(CsvLines.of("id")), isOpen))
+                .source("orders", gated(LogFiles.of(orders).as(CsvLines.of("id")), isOpen))
                 .set("consumer.heartbeat.interval.ms", 100)
                 .application("match", builder -> {
                     if (way.equals("stream")) {
@@ -98,7 +98,7 @@ class LoadInTwoProcessesIT extends LoadFixture {
     void processThatStartsDuringTheLoadOfRowsProcessesThemToo() throws Exception {
         Path file = Files.writeString(directory.resolve("all.csv"), "id,at,note\n");
         append(file, 0, 100);
-        var source = FileTail.of(file).as(CsvLines.of("id"));
+        var source = LogFiles.of(file).as(CsvLines.of("id"));
         var mayEnd = new AtomicBoolean();
         var plain = Consumed.of(Event.class);
         var old = plain.withEventTime(Event::at);
@@ -144,7 +144,7 @@ class LoadInTwoProcessesIT extends LoadFixture {
     @Tag("soak")
     void twoProcessesAddDerivedRowsBeforeSeveralOldInputs(boolean isEnding) throws Exception {
         Path file = Files.writeString(directory.resolve("all.csv"), "id,at,note\n");
-        var source = FileTail.of(file).as(CsvLines.of("id"));
+        var source = LogFiles.of(file).as(CsvLines.of("id"));
         var isOpen = new AtomicBoolean();
         var plain = Consumed.of(Event.class);
         var old = plain.withEventTime(Event::at);

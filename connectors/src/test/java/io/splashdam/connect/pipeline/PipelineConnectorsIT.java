@@ -54,7 +54,7 @@ class PipelineConnectorsIT {
                     "sink.out.type=file",
                     "sink.out.topics=people",
                     "sink.out.directory=" + temp.resolve("out"),
-                    "source.in.type=file",
+                    "source.in.type=log",
                     "source.in.path=" + input,
                     "source.in.format=csv",
                     "source.in.key=id",
@@ -82,7 +82,7 @@ class PipelineConnectorsIT {
             runner.onFailure(failed -> heard.add(failed.name() + ": " + failed.error()));
             start(
                     runner,
-                    "source.in.type=file",
+                    "source.in.type=log",
                     "source.in.path=" + temp.resolve("none"),
                     "source.in.once=true",
                     "source.in.topic=t");
@@ -100,17 +100,19 @@ class PipelineConnectorsIT {
             value = {
                 "source.in=x | source.in: expected source.NAME.KEY",
                 "source.in.topic=t | source.in.type is missing",
-                "source.in.type=file;source.in.topic=t | source.in.path is missing",
-                "source.in.type=fil;source.in.topic=t | source.in.type=fil: expected files, file, jdbc, topic or http",
-                "source.in.type=file;source.in.topic=t;source.in.path=p;source.in.paht=q | source.in.paht is not a"
+                "source.in.type=log;source.in.topic=t | source.in.path is missing",
+                "source.in.type=file;source.in.topic=t | source.in.type=file: expected files or log. Use files for data"
+                        + " files, which may be corrected or replaced. Use log for a log file, which only grows and is rotated",
+                "source.in.type=fil;source.in.topic=t | source.in.type=fil: expected files, log, jdbc, topic or http",
+                "source.in.type=log;source.in.topic=t;source.in.path=p;source.in.paht=q | source.in.paht is not a"
                         + " known setting; expected one of charset, csv.separator, format, key, max.record.bytes,"
                         + " once, path,"
                         + " rotated.files, rotation.wait.ms, topic, type",
-                "source.in.type=file;source.in.topic=t;source.in.path=p;source.in.once=yes | source.in.once=yes:"
+                "source.in.type=log;source.in.topic=t;source.in.path=p;source.in.once=yes | source.in.once=yes:"
                         + " expected true or false",
-                "source.in.type=file;source.in.topic=t;source.in.path=p;source.in.errors.tolerance=some |"
+                "source.in.type=log;source.in.topic=t;source.in.path=p;source.in.errors.tolerance=some |"
                         + " source.in.errors.tolerance=some: expected none or all",
-                "source.in.type=file;source.in.topic=t;source.in.path=${env:SPLASHDAM_NOT_SET} | source.in.path: the"
+                "source.in.type=log;source.in.topic=t;source.in.path=${env:SPLASHDAM_NOT_SET} | source.in.path: the"
                         + " environment variable SPLASHDAM_NOT_SET is not set",
                 "source.in.type=jdbc;source.in.topic=t;source.in.url=jdbc:h2:mem:x;source.in.table=t;source.in.incrementing=i;source.in.db.timezone=Mars"
                         + " | source.in.db.timezone=Mars: expected a time zone such as Europe/Berlin, UTC or +02:00",

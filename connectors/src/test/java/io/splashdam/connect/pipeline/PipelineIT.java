@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.FileSink;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
@@ -46,7 +46,7 @@ class PipelineIT {
 
     private PipelineBuilder errors() {
         return Pipeline.builder("errors")
-                .source("lines", "lines", FileTail.of(temp.resolve("in")), QUICK)
+                .source("lines", "lines", LogFiles.of(temp.resolve("in")), QUICK)
                 .application("filter", topology())
                 .sink(
                         "errors",

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.DataFiles;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.topic.TopicSource;
 import io.splashdam.pipeline.Pipeline;
@@ -40,8 +40,8 @@ class PipelineLoadIT extends LoadFixture {
         Path orders = Files.writeString(directory.resolve("orders.csv"), "id,at,note\n");
         Path refunds = Files.writeString(directory.resolve("refunds.csv"), "id,at,note\n");
         PipelineBuilder definition = Pipeline.builder("books")
-                .source("orders", FileTail.of(orders).as(CsvLines.of("id")))
-                .source("refunds", FileTail.of(refunds).as(CsvLines.of("id")))
+                .source("orders", LogFiles.of(orders).as(CsvLines.of("id")))
+                .source("refunds", LogFiles.of(refunds).as(CsvLines.of("id")))
                 .topic("orders", 3)
                 .application("match", LoadFixture::match);
         for (int run = 0; run < 2; run++) {
@@ -87,7 +87,7 @@ class PipelineLoadIT extends LoadFixture {
                                         .movingTo(inbox.resolve("done"))
                                         .withSettleMs(3_000)
                                         .as(CsvLines.of("id")))
-                        .source("refunds", FileTail.of(refunds).as(CsvLines.of("id")))
+                        .source("refunds", LogFiles.of(refunds).as(CsvLines.of("id")))
                         .application("forward", forward)
                         .application("match", LoadFixture::match));
     }
@@ -110,8 +110,8 @@ class PipelineLoadIT extends LoadFixture {
         append(shops, 0, 100);
         var plain = Consumed.of(Event.class);
         PipelineBuilder definition = Pipeline.builder("books")
-                .source("orders", FileTail.of(orders).as(CsvLines.of("id")))
-                .source("shops", FileTail.of(shops).as(CsvLines.of("id")))
+                .source("orders", LogFiles.of(orders).as(CsvLines.of("id")))
+                .source("shops", LogFiles.of(shops).as(CsvLines.of("id")))
                 .topic("refunds", 1)
                 .application("match", LoadFixture::match)
                 .application(
@@ -136,8 +136,8 @@ class PipelineLoadIT extends LoadFixture {
         Path shops = Files.writeString(directory.resolve("shops.csv"), "id,at\n1,2,3,4\n");
         var plain = Consumed.of(Event.class);
         PipelineBuilder definition = Pipeline.builder("books")
-                .source("orders", FileTail.of(orders).as(CsvLines.of("id")).once())
-                .source("shops", FileTail.of(shops).as(CsvLines.of("id")))
+                .source("orders", LogFiles.of(orders).as(CsvLines.of("id")).once())
+                .source("shops", LogFiles.of(shops).as(CsvLines.of("id")))
                 .application(
                         "match",
                         builder -> builder.withTypes(Event.class).stream("refunds", plain)
@@ -192,7 +192,7 @@ class PipelineLoadIT extends LoadFixture {
     @Test
     void serviceGivesOldEventsTheRowsOfTheirTime() throws Exception {
         String lines = "id,at\ntea,2020-01-01T00:00:00Z\ntea,2020-01-02T00:00:00Z\n";
-        var file = FileTail.of(Files.writeString(directory.resolve("events.csv"), lines))
+        var file = LogFiles.of(Files.writeString(directory.resolve("events.csv"), lines))
                 .as(CsvLines.of("id"));
         var events = Consumed.of(Event.class).withEventTime(Event::at);
 
@@ -215,7 +215,7 @@ class PipelineLoadIT extends LoadFixture {
     @Test
     void pricesWaitForTheOrdersThatAnotherApplicationForwards() throws Exception {
         String lines = "id,at\ntea,2020-01-01T00:00:00Z\ntea,2020-01-02T00:00:00Z\n";
-        var file = FileTail.of(Files.writeString(directory.resolve("events.csv"), lines))
+        var file = LogFiles.of(Files.writeString(directory.resolve("events.csv"), lines))
                 .as(CsvLines.of("id"));
         Path inbox = Files.createDirectory(directory.resolve("inbox"));
         Files.writeString(inbox.resolve("orders.csv"), lines);
@@ -259,8 +259,8 @@ class PipelineLoadIT extends LoadFixture {
         var plain = Consumed.of(Event.class);
         var versions = Stores.persistentVersionedKeyValueStore("shops", Duration.ofDays(1));
         PipelineBuilder definition = Pipeline.builder("books")
-                .source("orders", unfinished(FileTail.of(orders).as(CsvLines.of("id")), mayEnd))
-                .source("shops", FileTail.of(shops).as(CsvLines.of("id")))
+                .source("orders", unfinished(LogFiles.of(orders).as(CsvLines.of("id")), mayEnd))
+                .source("shops", LogFiles.of(shops).as(CsvLines.of("id")))
                 .application(
                         "match",
                         builder -> builder.withTypes(Event.class).stream("orders", plain)
@@ -288,7 +288,7 @@ class PipelineLoadIT extends LoadFixture {
         expectMatches(
                 ORDERS / 100,
                 Pipeline.builder("books")
-                        .source("orders", FileTail.of(orders).as(CsvLines.of("id")))
+                        .source("orders", LogFiles.of(orders).as(CsvLines.of("id")))
                         .application("match", LoadFixture::match));
     }
 
@@ -320,7 +320,7 @@ class PipelineLoadIT extends LoadFixture {
                                         .movingTo(inbox.resolve("done"))
                                         .withSettleMs(settleMs)
                                         .as(CsvLines.of("id")))
-                        .source("refunds", FileTail.of(refunds).as(CsvLines.of("id")))
+                        .source("refunds", LogFiles.of(refunds).as(CsvLines.of("id")))
                         .application("match", topology)
                         .build(Embedded.on(log))) {
             pipeline.serve();

@@ -8,7 +8,7 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.console.Site;
 import io.splashdam.connect.file.FileSink;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.connector.RetriableFailure;
@@ -85,7 +85,7 @@ class PipelineMonitoringIT {
                 .mapValues(count -> count.toString())
                 .to("out", Produced.with(Serdes.String(), Serdes.String()));
         var words = Pipeline.builder("words")
-                .source("lines", FileTail.of(input).once())
+                .source("lines", LogFiles.of(input).once())
                 .application("count", builder.build())
                 .sink("out", "out", FileSink.into(temp.resolve("out")))
                 .set("app.count.application.id", "words")

@@ -10,7 +10,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.CollectingOutput;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.connect.jdbc.Database;
 import io.splashdam.connect.jdbc.JdbcSink;
@@ -60,7 +60,7 @@ class RecordTablesIT {
         Path input = Files.write(temp.resolve(id + ".jsonl"), lines);
         return Pipeline.builder(id)
                 .set("state.dir", temp.resolve("state"))
-                .source("in", FileTail.of(input).as(new JsonLines(null)));
+                .source("in", LogFiles.of(input).as(new JsonLines(null)));
     }
 
     private static void run(PipelineBuilder pipeline) throws InterruptedException {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
@@ -389,7 +389,7 @@ class ReplayedJoinsIT {
             logClient.createTopicIfAbsent(topic, 3, Map.of("retention.ms", "-1"));
             if ((topic.equals("orders") ? orderOrigin : rowOrigin).equals("source")) {
                 definition.source(
-                        topic, FileTail.of(directory.resolve(topic + ".csv")).as(CsvLines.of("id")));
+                        topic, LogFiles.of(directory.resolve(topic + ".csv")).as(CsvLines.of("id")));
             }
         }
         return definition.topic("results", 1);

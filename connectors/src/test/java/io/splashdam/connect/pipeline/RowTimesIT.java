@@ -3,7 +3,7 @@ package io.splashdam.connect.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
@@ -48,7 +48,7 @@ class RowTimesIT extends LoadFixture {
         append(refunds, 0, 100);
         var events = Consumed.of(Event.class);
         PipelineBuilder definition = Pipeline.builder("books")
-                .source("raw", FileTail.of(orders).as(CsvLines.of("id")))
+                .source("raw", LogFiles.of(orders).as(CsvLines.of("id")))
                 .topic("raw", 3)
                 .application("match", builder -> {
                     var stream = builder.withTypes(Event.class).stream("refunds", events.withEventTime(Event::at));
@@ -71,7 +71,7 @@ class RowTimesIT extends LoadFixture {
                             .to("orders");
                 });
         if (origin.equals("file")) {
-            definition.source("refunds", FileTail.of(refunds).as(CsvLines.of("id")));
+            definition.source("refunds", LogFiles.of(refunds).as(CsvLines.of("id")));
         } else {
             try (var log = Splashdam.open(directory.resolve("data"))) {
                 write(log, "refunds", 100);
@@ -101,9 +101,9 @@ class RowTimesIT extends LoadFixture {
         var old = plain.withEventTime(Event::at);
         var windows = TimeWindows.ofSizeWithNoGrace(Duration.ofSeconds(1));
         PipelineBuilder definition = Pipeline.builder("books")
-                .source("refunds", FileTail.of(refunds).as(CsvLines.of("id")))
-                .source("raw", FileTail.of(orders).as(CsvLines.of("id")))
-                .source("shops", FileTail.of(orders).as(CsvLines.of("id")))
+                .source("refunds", LogFiles.of(refunds).as(CsvLines.of("id")))
+                .source("raw", LogFiles.of(orders).as(CsvLines.of("id")))
+                .source("shops", LogFiles.of(orders).as(CsvLines.of("id")))
                 .topic("raw", 3)
                 .application("match", builder -> {
                     var stream =
@@ -151,7 +151,7 @@ class RowTimesIT extends LoadFixture {
     @CsvSource({"derived, stream, true", "derived, stream, false", "derived, table, false", "direct, table, true"})
     void laterStartAddsRowsBeforeSeveralOldInputs(String rows, String second, boolean isEnding) throws Exception {
         Path file = Files.writeString(directory.resolve("all.csv"), "id,at,note\n");
-        var source = FileTail.of(file).as(CsvLines.of("id"));
+        var source = LogFiles.of(file).as(CsvLines.of("id"));
         var plain = Consumed.of(Event.class);
         var old = plain.withEventTime(Event::at);
         var window = JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofSeconds(5));
@@ -191,9 +191,9 @@ class RowTimesIT extends LoadFixture {
         var old = plain.withEventTime(Event::at);
         var window = JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofSeconds(5));
         PipelineBuilder definition = Pipeline.builder("books")
-                .source("orders", FileTail.of(orders).as(CsvLines.of("id")))
-                .source("shops", FileTail.of(shops).as(CsvLines.of("id")))
-                .source("owners", FileTail.of(shops).as(CsvLines.of("id")))
+                .source("orders", LogFiles.of(orders).as(CsvLines.of("id")))
+                .source("shops", LogFiles.of(shops).as(CsvLines.of("id")))
+                .source("owners", LogFiles.of(shops).as(CsvLines.of("id")))
                 .topic("shops", 3)
                 .application("match", builder -> {
                     var refunds = builder.withTypes(Event.class).stream("refunds", hasOrders ? old : plain)
@@ -239,7 +239,7 @@ class RowTimesIT extends LoadFixture {
     @ValueSource(strings = {"direct", "two joins"})
     void rowsOfAStartPrecedeEventsThatAreOlderThanTheProcessedOnes(String way) throws Exception {
         var file = Files.writeString(directory.resolve("all.csv"), "id,at,note\n");
-        var source = FileTail.of(file).as(CsvLines.of("id"));
+        var source = LogFiles.of(file).as(CsvLines.of("id"));
         var old = Consumed.of(Event.class).withEventTime(Event::at);
         PipelineBuilder definition = Pipeline.builder("books")
                 .source("orders", source)
@@ -264,8 +264,8 @@ class RowTimesIT extends LoadFixture {
         Path orders = Files.writeString(directory.resolve("orders.csv"), "id,at\n");
         Path shops = Files.writeString(directory.resolve("shops.csv"), "id,at\n");
         PipelineBuilder definition = Pipeline.builder("books")
-                .source("orders", FileTail.of(orders).as(CsvLines.of("id")))
-                .source("shops", FileTail.of(shops).as(CsvLines.of("id")))
+                .source("orders", LogFiles.of(orders).as(CsvLines.of("id")))
+                .source("shops", LogFiles.of(shops).as(CsvLines.of("id")))
                 .topic("orders", 3)
                 .application(
                         "match",
@@ -306,8 +306,8 @@ class RowTimesIT extends LoadFixture {
         Path shops = Files.writeString(directory.resolve("shops.csv"), "id,at\n");
         Path owners = Files.writeString(directory.resolve("owners.csv"), "id,at\n");
         PipelineBuilder definition = Pipeline.builder("books")
-                .source("shops", FileTail.of(shops).as(CsvLines.of("id")))
-                .source("owners", FileTail.of(owners).as(CsvLines.of("id")))
+                .source("shops", LogFiles.of(shops).as(CsvLines.of("id")))
+                .source("owners", LogFiles.of(owners).as(CsvLines.of("id")))
                 .topic("orders", 3)
                 .application(
                         "match",
@@ -341,8 +341,8 @@ class RowTimesIT extends LoadFixture {
         Path shops = Files.writeString(directory.resolve("shops.csv"), "id,at\n");
         Path owners = Files.writeString(directory.resolve("owners.csv"), "id,at\n");
         PipelineBuilder definition = Pipeline.builder("books")
-                .source("shops", FileTail.of(shops).as(CsvLines.of("id")))
-                .source("owners", FileTail.of(owners).as(CsvLines.of("id")))
+                .source("shops", LogFiles.of(shops).as(CsvLines.of("id")))
+                .source("owners", LogFiles.of(owners).as(CsvLines.of("id")))
                 .topic("orders", 3)
                 .application(
                         "match",

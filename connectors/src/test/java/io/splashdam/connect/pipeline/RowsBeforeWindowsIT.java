@@ -3,7 +3,7 @@ package io.splashdam.connect.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
@@ -31,7 +31,7 @@ class RowsBeforeWindowsIT extends LoadFixture {
         }
         var plain = Consumed.of(Event.class);
         PipelineBuilder definition = Pipeline.builder("books")
-                .source("shops", FileTail.of(shops).as(CsvLines.of("id")))
+                .source("shops", LogFiles.of(shops).as(CsvLines.of("id")))
                 .topic("orders", 1)
                 .application("match", builder -> {
                     var all = builder.withTypes(Event.class).stream("shops", plain)
@@ -51,7 +51,7 @@ class RowsBeforeWindowsIT extends LoadFixture {
         append(shops, 0, 1000);
         var plain = Consumed.of(Event.class);
         PipelineBuilder definition = Pipeline.builder("books")
-                .source("shops", FileTail.of(shops).as(CsvLines.of("id")))
+                .source("shops", LogFiles.of(shops).as(CsvLines.of("id")))
                 .topic("shops", 3)
                 .topic("orders", 3)
                 // With the default, the reset would have to follow two minutes later.

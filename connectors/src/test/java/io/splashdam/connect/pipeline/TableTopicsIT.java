@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.FileSink;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
@@ -105,7 +105,7 @@ class TableTopicsIT {
         Path file = Files.writeString(temp.resolve("shops.jsonl"), "{\"id\":\"a\"}\n");
         return Pipeline.builder("p")
                 .set("state.dir", Files.createTempDirectory(temp, "state"))
-                .source("shops", FileTail.of(file).as(new JsonLines(key)))
+                .source("shops", LogFiles.of(file).as(new JsonLines(key)))
                 .application("app", builder -> topology.accept(builder.withTypes(Shop.class)));
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.jdbc.Database;
 import io.splashdam.connect.jdbc.JdbcSink;
@@ -61,7 +61,7 @@ class TypedKeysIT {
         Path changes = Files.writeString(temp.resolve("changes.csv"), "number,isDeletion\n0,false\n1,false\n0,true\n");
         pipeline = Pipeline.builder("keys")
                 .set("state.dir", temp.resolve("state"))
-                .source("changes", FileTail.of(changes).as(CsvLines.of("number")));
+                .source("changes", LogFiles.of(changes).as(CsvLines.of("number")));
     }
 
     private static KStream<String, Change> changes(StreamsBuilder builder) {
@@ -146,7 +146,7 @@ class TypedKeysIT {
     @Test
     void theNextApplicationJoinsEnumKeysWithTheTableOfAFile() throws Exception {
         Path labels = Files.writeString(temp.resolve("labels.csv"), "status,text\nOPEN,open\nPAID,paid\n");
-        pipeline.source("labels", FileTail.of(labels).as(CsvLines.of("status")))
+        pipeline.source("labels", LogFiles.of(labels).as(CsvLines.of("status")))
                 .topic("totals", 4)
                 .topic("labels", 4)
                 .application(

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.connect.file.DataFiles;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.Pipeline;
@@ -210,7 +210,7 @@ class UnsortedFilesIT {
     void serviceCountsALargeAdditionToAFile() throws Exception {
         Path file = Files.writeString(directory.resolve("orders.csv"), HEADER);
         var definition = revenue(directory, 1, Results.UPDATES)
-                .source("orders", FileTail.of(file).as(CsvLines.of("shop")));
+                .source("orders", LogFiles.of(file).as(CsvLines.of("shop")));
         try (var log = Splashdam.open(directory.resolve("data"));
                 var pipeline = definition.build(Embedded.on(log))) {
             pipeline.serve();
@@ -419,7 +419,7 @@ class UnsortedFilesIT {
         }
         var timed = Consumed.of(Order.class).withEventTime(Order::placed);
         PipelineBuilder definition = Pipeline.builder("revenue")
-                .source("shops", FileTail.of(shops).as(CsvLines.of("id")))
+                .source("shops", LogFiles.of(shops).as(CsvLines.of("id")))
                 .topic("orders", partitions);
         if (results == Results.UPDATES || results == Results.FINAL) {
             return definition.application("daily", builder -> daily(builder, "orders", timed, results));

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.connect.file.FileSink;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.ConnectorState;
@@ -107,7 +107,7 @@ class ConnectRunnerIT {
             append(String.join("\n", more) + "\n");
             expected.addAll(more);
             try (ConnectRunner runner = new ConnectRunner("copy", logClient)) {
-                runner.source("in", "lines", FileTail.of(input), settings("commit.max.bytes", "2000"));
+                runner.source("in", "lines", LogFiles.of(input), settings("commit.max.bytes", "2000"));
                 runner.sink("out", List.of("lines"), FileSink.into(output).withRollMs(50), settings());
                 await().atMost(SOON)
                         .untilAsserted(() -> assertThat(lines(output)).hasSize(expected.size()));
@@ -155,7 +155,7 @@ class ConnectRunnerIT {
             first.source("in", "lines", broken, settings());
             awaitState(first, "in", ConnectorState.FAILED);
 
-            second.source("in", "lines", FileTail.of(input), settings());
+            second.source("in", "lines", LogFiles.of(input), settings());
             awaitState(second, "in", ConnectorState.RUNNING);
 
             first.restart("in");
@@ -191,7 +191,7 @@ class ConnectRunnerIT {
                                     "copy-source-in-election", new RemoveMembersFromConsumerGroupOptions())
                             .all())
                     .succeedsWithin(SOON);
-            second.source("in", "lines", FileTail.of(input), settings());
+            second.source("in", "lines", LogFiles.of(input), settings());
             awaitState(second, "in", ConnectorState.RUNNING);
 
             replaced.complete(null);
@@ -222,7 +222,7 @@ class ConnectRunnerIT {
         LogClient logClient = Embedded.on(splashdam).unwrap(LogClient.class);
         append("one\n");
         try (ConnectRunner runner = new ConnectRunner("app", logClient)) {
-            runner.source("in", "lines", FileTail.of(input), settings());
+            runner.source("in", "lines", LogFiles.of(input), settings());
             await().atMost(SOON).until(() -> runner.status("in").records() == 1);
             runner.pause("in");
             awaitState(runner, "in", ConnectorState.PAUSED);
@@ -246,7 +246,7 @@ class ConnectRunnerIT {
             if (attempts.incrementAndGet() <= 2) {
                 throw new RetriableFailure("the far side does not answer", null);
             }
-            return FileTail.of(input).open(committed);
+            return LogFiles.of(input).open(committed);
         };
         SourceConnector dead = committed -> {
             throw new RetriableFailure("nobody is there", null);
@@ -268,7 +268,7 @@ class ConnectRunnerIT {
         Files.writeString(input, "{\"a\":1}\n{\"a\":\n");
         LogClient logClient = Embedded.on(splashdam).unwrap(LogClient.class);
         try (ConnectRunner runner = new ConnectRunner("app", logClient)) {
-            runner.source("in", "rows", FileTail.of(input).as(new JsonLines(null)), settings());
+            runner.source("in", "rows", LogFiles.of(input).as(new JsonLines(null)), settings());
             awaitState(runner, "in", ConnectorState.FAILED);
             assertThat(runner.status("in").error())
                     .startsWith(input + " line 2: not JSON, column ")
@@ -289,7 +289,7 @@ class ConnectRunnerIT {
             runner.source(
                     "in",
                     "rows",
-                    FileTail.of(input).as(new JsonLines(null)).once(),
+                    LogFiles.of(input).as(new JsonLines(null)).once(),
                     settings("errors.tolerance", "all", "errors.dead.letter.queue.topic.name", "dead"));
             awaitState(runner, "in", ConnectorState.EXHAUSTED);
             assertThat(runner.status("in").rejected()).isEqualTo(1);
@@ -350,9 +350,9 @@ class ConnectRunnerIT {
         LogClient logClient = Embedded.on(splashdam).unwrap(LogClient.class);
         try (ConnectRunner first = new ConnectRunner("app", logClient);
                 ConnectRunner second = new ConnectRunner("app", logClient)) {
-            first.source("in", "lines", FileTail.of(input), settings());
+            first.source("in", "lines", LogFiles.of(input), settings());
             await().atMost(SOON).until(() -> first.status("in").records() == 1);
-            second.source("in", "lines", FileTail.of(input), settings());
+            second.source("in", "lines", LogFiles.of(input), settings());
             awaitState(second, "in", ConnectorState.RUNNING);
             append("two\n");
             awaitState(first, "in", ConnectorState.FAILED);
@@ -369,7 +369,7 @@ class ConnectRunnerIT {
         for (String application : List.of("before", "after")) {
             try (ConnectRunner runner = new ConnectRunner(application, Embedded.on(splashdam))) {
                 if (application.equals("before")) {
-                    runner.source("in", "lines", FileTail.of(input).once(), settings());
+                    runner.source("in", "lines", LogFiles.of(input).once(), settings());
                     await().atMost(SOON).until(runner::isExhausted);
                 }
                 runner.sink("out", List.of("lines"), FileSink.into(output), settings());

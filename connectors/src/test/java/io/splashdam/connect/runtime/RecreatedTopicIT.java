@@ -9,7 +9,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.local.GroupOffsets;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.connect.file.FileSink;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.jdbc.Database;
 import io.splashdam.connect.jdbc.JdbcSink;
 import io.splashdam.pipeline.ConnectSettings;
@@ -161,7 +161,7 @@ class RecreatedTopicIT {
     void aSourceFillsANewTopicFromItsBeginning(@TempDir Path temp) throws IOException {
         Path file = Files.writeString(temp.resolve("lines"), "1\n2\n");
         try (ConnectRunner runner = new ConnectRunner("app", embedded)) {
-            runner.source("lines", "in", FileTail.of(file), SETTINGS);
+            runner.source("lines", "in", LogFiles.of(file), SETTINGS);
             await().until(() -> runner.status("lines").records() == 2);
             createAgain();
             Files.writeString(file, "3\n", StandardOpenOption.APPEND);
@@ -169,7 +169,7 @@ class RecreatedTopicIT {
         }
         Files.writeString(file, "4\n", StandardOpenOption.APPEND);
         try (ConnectRunner runner = new ConnectRunner("app", embedded)) {
-            runner.source("lines", "in", FileTail.of(file).once(), SETTINGS);
+            runner.source("lines", "in", LogFiles.of(file).once(), SETTINGS);
             await().until(runner::isExhausted);
         }
 

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.file.FileSink;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.format.WholeFiles;
 import io.splashdam.connect.topic.TopicSource;
@@ -70,7 +70,7 @@ class RefusedRecordsIT {
     @Test
     void aRowThatOutgrowsTheTopicAsJsonIsABadLine() throws Exception {
         Path file = Files.writeString(temp.resolve("in.csv"), "a\n1\n" + "\0".repeat(200_000) + "\n2\n");
-        FileTail source = FileTail.of(file).as(CsvLines.of(null));
+        LogFiles source = LogFiles.of(file).as(CsvLines.of(null));
 
         runner.source("strict", "others", source, ConnectSettings.defaults());
         runner.source("in", "rows", source, TOLERANT);

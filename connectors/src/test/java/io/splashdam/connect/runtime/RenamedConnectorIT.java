@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.file.DataFiles;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.TextLines;
 import io.splashdam.connect.jdbc.Database;
 import io.splashdam.connect.jdbc.JdbcSink;
@@ -76,7 +76,7 @@ class RenamedConnectorIT {
         Path file = Files.write(temp.resolve("items"), json(1, 2));
         sql("INSERT INTO items VALUES (1), (2)");
         SourceConnector source = switch (type) {
-            case "file" -> FileTail.of(file);
+            case "file" -> LogFiles.of(file);
             case "directory" ->
                 DataFiles.feed(temp)
                         .movingTo(temp.resolve("done"))

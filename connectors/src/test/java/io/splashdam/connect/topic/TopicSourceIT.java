@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.runtime.TopicRecords;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.ConnectorState;
@@ -44,7 +44,7 @@ class TopicSourceIT {
                 try (ConnectRunner writer = new ConnectRunner("write", Embedded.on(there));
                         ConnectRunner copier = new ConnectRunner("copy", Embedded.on(here))) {
                     there.client().createTopicIfAbsent("orders", 1, Map.of());
-                    writer.source("in", "orders", FileTail.of(input), settings);
+                    writer.source("in", "orders", LogFiles.of(input), settings);
                     copier.source(
                             "mirror",
                             "orders",

@@ -22,7 +22,7 @@ class SourceFingerprintsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             type=files mode=feed path=./in/*.csv format=csv key=id once=true settle.ms=5 | files in/*.csv, format=csv, csv.separator=',', key=id
             type=files mode=mirror path=in format=parquet max.record.bytes=9 | files in, format=parquet
-            type=file path=a.log format=json charset=latin1 rotation.wait.ms=5 | log a.log, format=json, charset=ISO-8859-1
+            type=log path=a.log format=json charset=latin1 rotation.wait.ms=5 | log a.log, format=json, charset=ISO-8859-1
             type=files mode=feed path=in move.to=done format=whole | files in, format=whole
             type=jdbc url=jdbc:postgresql://db:5432/shop?password=x table=t key=a,b refresh.ms=1 | all rows of t in shop, key=a,b
             type=jdbc url=jdbc:sqlserver://db:1433;password=x table=t | all rows of t in

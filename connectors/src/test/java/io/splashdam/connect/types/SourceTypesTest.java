@@ -3,7 +3,7 @@ package io.splashdam.connect.types;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.definition.ConnectorProperties;
 import io.splashdam.pipeline.definition.PipelineFile;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SourceTypesTest {
     @Test
     void aFollowedFileCannotBeOneRecord() {
-        var settings = new ConnectorProperties("source.in.", Map.of("type", "file", "path", "in", "format", "whole"));
+        var settings = new ConnectorProperties("source.in.", Map.of("type", "log", "path", "in", "format", "whole"));
 
         assertThatThrownBy(() -> SourceTypes.of(settings)).hasMessageContainingAll("format=whole", "type=files");
     }
@@ -31,9 +31,9 @@ class SourceTypesTest {
         // A shell passes the backslash of --set unchanged.
         for (String tab : List.of(PipelineFile.read(file).get("csv.separator"), "\\t")) {
             var settings = new ConnectorProperties(
-                    "source.in.", Map.of("type", "file", "path", "in", "format", "csv", "csv.separator", tab));
+                    "source.in.", Map.of("type", "log", "path", "in", "format", "csv", "csv.separator", tab));
 
-            assertThat(((FileTail) SourceTypes.of(settings)).format()).isEqualTo(new CsvLines('\t', null));
+            assertThat(((LogFiles) SourceTypes.of(settings)).format()).isEqualTo(new CsvLines('\t', null));
         }
     }
 }

@@ -10,7 +10,7 @@ import io.splashdam.broker.console.InstanceReport.Input;
 import io.splashdam.broker.console.InstanceReport.Node;
 import io.splashdam.broker.console.Site;
 import io.splashdam.connect.file.FileSink;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.console.Browser;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.task.ConnectRunner;
@@ -63,7 +63,7 @@ class RemoteReportsIT {
         connectors.source(
                 "in",
                 "lines",
-                FileTail.of(Files.writeString(temp.resolve("text"), "a b\nc a\n")),
+                LogFiles.of(Files.writeString(temp.resolve("text"), "a b\nc a\n")),
                 ConnectSettings.defaults());
         connectors.sink("out", List.of("lines"), FileSink.into(temp.resolve("out")), ConnectSettings.defaults());
     }

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>{@code
  * try (ConnectRunner connectors = new ConnectRunner("orders", Embedded.on(splashdam))) {
- *     connectors.source("in", "lines", FileTail.of(Path.of("orders.log")), ConnectSettings.defaults());
+ *     connectors.source("in", "lines", LogFiles.of(Path.of("orders.log")), ConnectSettings.defaults());
  *     connectors.sink("out", List.of("lines"), FileSink.into(Path.of("copies")), ConnectSettings.defaults());
  *     ...
  *     connectors.status().forEach(System.out::println);

@@ -1,7 +1,7 @@
 package io.splashdam.samples.accesslog;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.samples.Sample;
 import io.splashdam.streams.StreamsBuilder;
@@ -87,7 +87,7 @@ public final class AccessLog implements Sample {
 
     private static void read(Splashdam splashdam, Path log) throws InterruptedException {
         var alerts = Pipeline.builder("access-log")
-                .source("access-log", FileTail.of(log))
+                .source("access-log", LogFiles.of(log))
                 .application("alerts", topology());
         try (Pipeline pipeline = alerts.build(Embedded.on(splashdam))) {
             pipeline.run();

@@ -2,7 +2,7 @@ package io.splashdam.parquet.matrix;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.Soak;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.connect.jdbc.Postgres;
 import io.splashdam.connect.jdbc.Tables;
@@ -125,7 +125,7 @@ class RecordMatrixIT {
         JsonSerde<EveryType> json = JsonSerde.of(EveryType.class);
         return pipeline("write")
                 .topic("ids", 1)
-                .source("ids", FileTail.of(input).as(new JsonLines("id")))
+                .source("ids", LogFiles.of(input).as(new JsonLines("id")))
                 .application("stores", builder -> {
                     KStream<EveryType, EveryType> rows = lines(builder.withTypes(EveryType.class))
                             .map((key, line) -> KeyValue.pair(row(line.id()), row(line.isRepeated() ? 0 : line.id())));

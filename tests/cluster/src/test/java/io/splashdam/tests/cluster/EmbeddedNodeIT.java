@@ -11,7 +11,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.local.LocalException;
 import io.splashdam.broker.process.FreePorts;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.RecalculateOptions;
@@ -95,7 +95,7 @@ class EmbeddedNodeIT {
     void aPipelineRunsAndIsRecalculatedInsideANode() throws Exception {
         var text = Consumed.with(Serdes.String(), Serdes.String());
         PipelineBuilder words = Pipeline.builder("words")
-                .source("lines", FileTail.of(Files.writeString(directory.resolve("lines"), "a\nb\na\n")))
+                .source("lines", LogFiles.of(Files.writeString(directory.resolve("lines"), "a\nb\na\n")))
                 .application(
                         "split",
                         builder -> builder.stream("lines", text)

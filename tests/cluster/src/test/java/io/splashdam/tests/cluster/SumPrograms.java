@@ -2,7 +2,7 @@ package io.splashdam.tests.cluster;
 
 import io.splashdam.broker.NodeBuilder;
 import io.splashdam.broker.Splashdam;
-import io.splashdam.connect.file.FileTail;
+import io.splashdam.connect.file.LogFiles;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
@@ -98,7 +98,7 @@ final class SumPrograms {
             StreamsBuilder builder = new StreamsBuilder();
             addUp(builder.stream("lines", Consumed.with(Serdes.String(), Serdes.String())), EMBEDDED);
             var sums = Pipeline.builder(EMBEDDED)
-                    .source("lines", FileTail.of(Path.of(args[4])))
+                    .source("lines", LogFiles.of(Path.of(args[4])))
                     .application("sums", builder.build())
                     .set("exchange", args[6]);
             config(EMBEDDED, data.resolve("streams"))

@@ -31,7 +31,7 @@ class PipelineIT extends WithPlugins {
     void aProgramRunsThePluginsOfAFile() throws Exception {
         machine.write(
                 "p.properties",
-                keys("source.own.", "type=file", "path=input", "topic=numbers"),
+                keys("source.own.", "type=log", "path=input", "topic=numbers"),
                 SINK,
                 "connect.offset.flush.interval.ms=100");
         machine.write("input", "a", "b");
@@ -60,7 +60,7 @@ class PipelineIT extends WithPlugins {
     @Test
     @Tag("soak")
     void anAddedSinkSkipsOldRecordsUntilTheyAreResent() throws Exception {
-        String source = keys("source.own.", "type=file", "path=input", "topic=numbers");
+        String source = keys("source.own.", "type=log", "path=input", "topic=numbers");
         String toTheEnd = "run p.properties --embedded data --console off --exit-at-end";
         machine.write("p.properties", source);
         machine.write("input", "a", "b");
@@ -104,7 +104,7 @@ class PipelineIT extends WithPlugins {
     void aChangedSinkWritesNothingWithItsOldSettings() throws Exception {
         machine.write(
                 "p.properties",
-                keys("source.own.", "type=file", "path=input", "topic=numbers"),
+                keys("source.own.", "type=log", "path=input", "topic=numbers"),
                 SINK,
                 "connect.offset.flush.interval.ms=100");
         machine.write("input", "a", "b");
@@ -130,7 +130,7 @@ class PipelineIT extends WithPlugins {
     void theEndIncludesTheDeadLettersOfAPlugin() throws Exception {
         machine.write(
                 "p.properties",
-                keys("source.own.", "type=file", "path=input", "topic=text"),
+                keys("source.own.", "type=log", "path=input", "topic=text"),
                 SINK,
                 keys(
                         "sink.strict.",
@@ -155,7 +155,7 @@ class PipelineIT extends WithPlugins {
     @Test
     @Tag("soak")
     void theEndDoesNotWaitForAPausedSink() throws Exception {
-        machine.write("p.properties", keys("source.own.", "type=file", "path=input", "topic=numbers"), SINK);
+        machine.write("p.properties", keys("source.own.", "type=log", "path=input", "topic=numbers"), SINK);
         machine.write("input");
         var first = machine.start(RUN);
         command(0, "connectors --pause p-out --connect " + first.field("connect"));

@@ -107,7 +107,7 @@ class PluginLoadIT extends WithPlugins {
                 "app=" + Lookup.class.getName(),
                 "classpath=" + Path.of("target/test-classes").toAbsolutePath(),
                 "topic.events.partitions=3",
-                "source.events.type=file",
+                "source.events.type=log",
                 "source.events.path=events.csv",
                 "source.events.format=csv",
                 "source.events.key=id",

@@ -13,7 +13,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows a log file: {@code FileTail.of(Path.of("access.log"))}. Each line is read once, also when the file is rotated or truncated
+ * Follows a log file: {@code LogFiles.of(Path.of("access.log"))}. Each line is read once, also when the file is rotated or truncated
  * while the source runs, is paused or stopped. The limitations are listed in {@code docs/reference/connectors.md}. A rewritten file
  * is read again from its beginning, so use {@link DataFiles} for data that may be edited.
  *
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param rotatedFiles globs for the rotated files, absolute or relative to the directory of the log; the default is the usual names in its
  *     directory, such as {@code app.log.1}, {@code app.log-20261223.gz} and {@code app.2026-12-23.log}
  */
-public record FileTail(
+public record LogFiles(
         Path path,
         RecordFormat format,
         @Nullable Charset charset,
@@ -34,7 +34,7 @@ public record FileTail(
         List<String> rotatedFiles,
         InstantSource clock)
         implements SourceConnector {
-    public FileTail {
+    public LogFiles {
         rotatedFiles = List.copyOf(rotatedFiles);
         RecordSettings.checkMaxRecordBytes(maxRecordBytes);
         if (rotationWaitMs < 0) {
@@ -43,8 +43,8 @@ public record FileTail(
     }
 
     /** Follows the lines of a file indefinitely. */
-    public static FileTail of(Path path) {
-        return new FileTail(
+    public static LogFiles of(Path path) {
+        return new LogFiles(
                 path,
                 new TextLines(false),
                 null,
@@ -55,34 +55,34 @@ public record FileTail(
                 InstantSource.system());
     }
 
-    public FileTail as(RecordFormat form) {
-        return new FileTail(path, form, charset, isOnce, maxRecordBytes, rotationWaitMs, rotatedFiles, clock);
+    public LogFiles as(RecordFormat form) {
+        return new LogFiles(path, form, charset, isOnce, maxRecordBytes, rotationWaitMs, rotatedFiles, clock);
     }
 
-    public FileTail withCharset(@Nullable Charset encoding) {
-        return new FileTail(path, format, encoding, isOnce, maxRecordBytes, rotationWaitMs, rotatedFiles, clock);
+    public LogFiles withCharset(@Nullable Charset encoding) {
+        return new LogFiles(path, format, encoding, isOnce, maxRecordBytes, rotationWaitMs, rotatedFiles, clock);
     }
 
     @Override
-    public FileTail once() {
-        return new FileTail(path, format, charset, true, maxRecordBytes, rotationWaitMs, rotatedFiles, clock);
+    public LogFiles once() {
+        return new LogFiles(path, format, charset, true, maxRecordBytes, rotationWaitMs, rotatedFiles, clock);
     }
 
-    public FileTail withMaxRecordBytes(int bytes) {
-        return new FileTail(path, format, charset, isOnce, bytes, rotationWaitMs, rotatedFiles, clock);
+    public LogFiles withMaxRecordBytes(int bytes) {
+        return new LogFiles(path, format, charset, isOnce, bytes, rotationWaitMs, rotatedFiles, clock);
     }
 
-    public FileTail withRotationWaitMs(long ms) {
-        return new FileTail(path, format, charset, isOnce, maxRecordBytes, ms, rotatedFiles, clock);
+    public LogFiles withRotationWaitMs(long ms) {
+        return new LogFiles(path, format, charset, isOnce, maxRecordBytes, ms, rotatedFiles, clock);
     }
 
-    public FileTail withRotatedFiles(List<String> globs) {
-        return new FileTail(path, format, charset, isOnce, maxRecordBytes, rotationWaitMs, globs, clock);
+    public LogFiles withRotatedFiles(List<String> globs) {
+        return new LogFiles(path, format, charset, isOnce, maxRecordBytes, rotationWaitMs, globs, clock);
     }
 
     /** Measures waiting times with another clock. */
-    public FileTail withClock(InstantSource source) {
-        return new FileTail(path, format, charset, isOnce, maxRecordBytes, rotationWaitMs, rotatedFiles, source);
+    public LogFiles withClock(InstantSource source) {
+        return new LogFiles(path, format, charset, isOnce, maxRecordBytes, rotationWaitMs, rotatedFiles, source);
     }
 
     RecordSettings records() {
