@@ -214,7 +214,7 @@ class SchemaTopologiesIT {
         order("bob", 2);
         String refusal = catchThrowable(() -> run(third(), Map.of())).getMessage();
 
-        run(third(), Map.of("state.changes.accept", refusal.replaceFirst("(?s).*accept=(\\S+).*", "$1")));
+        run(third(), Map.of("state.changes.allow", refusal.replaceFirst("(?s).*allow=(\\S+).*", "$1")));
 
         run(third(), Map.of());
         assertThat(results()).isEqualTo(Map.of("ada", 1L, "bob", 2L));
@@ -244,7 +244,7 @@ class SchemaTopologiesIT {
                                 sum -> sum),
                         Map.of()))
                 .hasMessageContaining("schema of keys")
-                .hasMessageNotContaining("state.changes.accept");
+                .hasMessageNotContaining("state.changes.allow");
         assertThatThrownBy(() ->
                         run(totals(SchemaSerdes.avro(), name -> null, Serdes.Long(), sum -> sum, sum -> sum), Map.of()))
                 .hasMessageContaining("keys without a fixed schema");

@@ -169,7 +169,7 @@ public final class PipelineBuilder {
      * more if records were late. Without this call, a changed function applies only to new records. A service never recalculates
      * by itself, because that can take days; start it with {@code serve --recalculate}.
      *
-     * @param allowed the names of the {@linkplain Recalculation.Obstacle obstacles} to accept each time, such as {@code app.geocode}
+     * @param allowed the names of the {@linkplain Recalculation.Obstacle obstacles} to allow each time, such as {@code app.geocode}
      */
     public PipelineBuilder recalculateOnChange(String... allowed) {
         set(RecalculationKeys.ON_CHANGE, true);

@@ -57,7 +57,7 @@ public record PipelinePlan(
      * Describes what happens to the store or topic {@code name}, which messages call {@code state}.
      *
      * @param outcome {@code kept}, {@code new}, {@code filled}, {@code changed} or {@code given up}
-     * @param conflict true if there is a problem that {@code state.changes.accept} does not confirm
+     * @param conflict true if there is a problem that {@code state.changes.allow} does not confirm
      * @param problem why results can become wrong; or empty
      */
     public record State(

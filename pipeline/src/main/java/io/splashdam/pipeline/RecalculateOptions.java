@@ -16,7 +16,7 @@ public final class RecalculateOptions {
     /** Creates options with which the changed parts are recalculated, and nothing is lost or repeated. */
     public RecalculateOptions() {}
 
-    /** Accepts what the {@linkplain Recalculation.Obstacle obstacles} with this name describe. Repeatable. */
+    /** Allows what the {@linkplain Recalculation.Obstacle obstacles} with this name describe. Repeatable. */
     public RecalculateOptions allow(String name) {
         allowed.add(name);
         return this;

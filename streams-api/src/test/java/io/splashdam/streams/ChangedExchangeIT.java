@@ -210,7 +210,7 @@ class ChangedExchangeIT {
                 .to("out");
         rig.start(Mode.EMBEDDED, join).close();
         assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, join, "exchange", "packed", "processing.order", "arrival"))
-                .hasMessageContainingAll("join (ChangedExchangeIT.java", "state.changes.accept=exchange@packed");
+                .hasMessageContainingAll("join (ChangedExchangeIT.java", "state.changes.allow=exchange@packed");
         rig.start(Mode.EMBEDDED, join, "exchange", "packed");
     }
 
@@ -219,13 +219,13 @@ class ChangedExchangeIT {
         rig.start(Mode.EMBEDDED, ChangedExchangeIT::closedCounts, "exchange", "packed")
                 .close();
         assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, ChangedExchangeIT::closedCounts, "exchange", "topic"))
-                .hasMessageContainingAll("recordMetadata()", "state.changes.accept=exchange@topic");
+                .hasMessageContainingAll("recordMetadata()", "state.changes.allow=exchange@topic");
         rig.start(
                 Mode.EMBEDDED,
                 ChangedExchangeIT::closedCounts,
                 "exchange",
                 "topic",
-                "state.changes.accept",
+                "state.changes.allow",
                 "exchange@topic");
     }
 

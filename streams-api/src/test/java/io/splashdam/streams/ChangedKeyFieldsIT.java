@@ -60,7 +60,7 @@ class ChangedKeyFieldsIT {
             store = "renamed";
             accepted = catchThrowable(() -> count("String town", "", "String a"))
                     .getMessage()
-                    .replaceFirst("(?s).*state.changes.accept=(\\S+).*", "$1");
+                    .replaceFirst("(?s).*state.changes.allow=(\\S+).*", "$1");
             assertThat(count("String town", "", "String a")).isEqualTo(1);
             accepted = "";
             assertThat(count("String town", "", "String a")).isEqualTo(2);
@@ -100,7 +100,7 @@ class ChangedKeyFieldsIT {
         var config = StreamsConfig.of("shop")
                 .with("state.dir", directory.resolve("state"))
                 .with("create.missing.topics", true)
-                .with("state.changes.accept", accepted);
+                .with("state.changes.allow", accepted);
         try (var app = new KafkaStreams(builder.build(), config, Embedded.on(log))) {
             app.start();
             try (var writer = TopicWriter.of(log, "orders", TEXT, TEXT)) {

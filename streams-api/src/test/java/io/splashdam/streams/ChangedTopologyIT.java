@@ -124,7 +124,7 @@ class ChangedTopologyIT {
         String refusal = refusal(statistics(filters, List.of()), "default.dsl.store", stores);
 
         assertThat(rig.client.cluster().topics()).hasSameSizeAs(topics);
-        assertThat(refusal).contains("aggregate (ChangedTopologyIT.java:").doesNotContain("state.changes.accept");
+        assertThat(refusal).contains("aggregate (ChangedTopologyIT.java:").doesNotContain("state.changes.allow");
         run(
                 1,
                 statistics(filters, List.of()),
@@ -198,9 +198,9 @@ class ChangedTopologyIT {
                     stream.groupByKey().count();
                 }))
                 .contains("one of them is new; give that one a name")
-                .doesNotContain("state.changes.accept");
+                .doesNotContain("state.changes.allow");
         String names = proposed("state.names", refusal(named));
-        run(1, named, "state.names", names, "state.changes.accept", "added");
+        run(1, named, "state.names", names, "state.changes.allow", "added");
 
         assertThat(results).containsEntry("old", 4L);
     }
@@ -258,8 +258,8 @@ class ChangedTopologyIT {
     void proposedConfirmationsIncludeThoseThatAreStillNeeded() throws Exception {
         run(1, Rig::copy);
 
-        assertThat(refusal(statistics(0, List.of("a", "b", "c")), "state.changes.accept", "b"))
-                .contains("state.changes.accept=a,b,c");
+        assertThat(refusal(statistics(0, List.of("a", "b", "c")), "state.changes.allow", "b"))
+                .contains("state.changes.allow=a,b,c");
     }
 
     private Consumer<StreamsBuilder> windows(int hours, int graceHours, String name) {
@@ -277,10 +277,10 @@ class ChangedTopologyIT {
 
         assertThat(refusal(windows(48, 0, "daily")))
                 .contains("changed its windows from 86400000 ms to 172800000 ms", "a new name", "splashdam reset")
-                .doesNotContain("state.changes.accept");
-        assertThat(proposed("state.changes.accept", refusal(windows(48, 0, "two-days"))))
+                .doesNotContain("state.changes.allow");
+        assertThat(proposed("state.changes.allow", refusal(windows(48, 0, "two-days"))))
                 .isEqualTo("two-days");
-        run(1, windows(48, 0, "two-days"), "state.changes.accept", "two-days");
+        run(1, windows(48, 0, "two-days"), "state.changes.allow", "two-days");
         run(1, windows(48, 0, "two-days"));
 
         assertThat(results).containsEntry("count", 2L);
@@ -291,16 +291,16 @@ class ChangedTopologyIT {
     void confirmationAppliesToOneChangeOnly() throws Exception {
         run(3, windows(24, 1, "daily"));
         run(1, windows(24, 0, "daily"));
-        String accept = proposed("state.changes.accept", refusal(windows(24, 1, "daily")));
+        String accept = proposed("state.changes.allow", refusal(windows(24, 1, "daily")));
 
-        run(1, windows(24, 1, "daily"), "state.changes.accept", accept);
-        run(1, windows(24, 1, "daily"), "state.changes.accept", accept);
+        run(1, windows(24, 1, "daily"), "state.changes.allow", accept);
+        run(1, windows(24, 1, "daily"), "state.changes.allow", accept);
 
         assertThat(results).containsEntry("count", 6L);
-        assertThat(refusal(windows(24, 2, "daily"), "state.changes.accept", accept))
+        assertThat(refusal(windows(24, 2, "daily"), "state.changes.allow", accept))
                 .contains("grace.ms");
-        assertThatThrownBy(() -> rig.start(mode, windows(24, 1, "daily"), "state.changes.accept", "dayly"))
-                .hasMessageContaining("state.changes.accept names dayly");
+        assertThatThrownBy(() -> rig.start(mode, windows(24, 1, "daily"), "state.changes.allow", "dayly"))
+                .hasMessageContaining("state.changes.allow names dayly");
     }
 
     @Test
@@ -339,7 +339,7 @@ class ChangedTopologyIT {
                     .all()
                     .get();
         }
-        run(0, counting, "state.changes.accept", "copies");
+        run(0, counting, "state.changes.allow", "copies");
 
         assertThat(results).containsEntry("count", 2L);
     }
@@ -397,7 +397,7 @@ class ChangedTopologyIT {
         run(1, counting, "default.dsl.store", "rocksDB", "state.dir", first.toString());
         rig.client.deleteTopic("app-counts-changelog");
         List.of("a", "b", "c").forEach(key -> rig.lines.writeByKey("in", key, "2"));
-        run(0, counting, "state.changes.accept", "counts");
+        run(0, counting, "state.changes.allow", "counts");
 
         run(1, counting, "default.dsl.store", "rocksDB", "state.dir", first.toString());
 
@@ -411,7 +411,7 @@ class ChangedTopologyIT {
                 builder -> filtered(builder, 0).repartition().to("out");
         run(1, first, "exchange", "topic");
         rig.lines.writeByKey("app-KSTREAM-REPARTITION-0000000001-repartition", "k", "unread");
-        String accept = "state.changes.accept";
+        String accept = "state.changes.allow";
 
         String removed = refusal(Rig::copy, "exchange", "topic");
         run(1, Rig::copy, "exchange", "topic", accept, proposed(accept, removed));
@@ -438,13 +438,7 @@ class ChangedTopologyIT {
         run(5, first, "default.dsl.store", "rocksDB");
         String refusal = refusal(moved, "default.dsl.store", "rocksDB");
 
-        run(
-                1,
-                moved,
-                "default.dsl.store",
-                "rocksDB",
-                "state.changes.accept",
-                proposed("state.changes.accept", refusal));
+        run(1, moved, "default.dsl.store", "rocksDB", "state.changes.allow", proposed("state.changes.allow", refusal));
         run(1, moved, "default.dsl.store", "rocksDB");
 
         assertThat(refusal).contains("would lose the data in its local files");
@@ -538,13 +532,13 @@ class ChangedTopologyIT {
     void unreadableEntryStopsTheApplicationWhateverTheHandlersSay() throws Exception {
         run(1, totals(JsonSerde.of(Total.class), new Total(1)));
         Consumer<StreamsBuilder> changed = totals(JsonSerde.of(Renamed.class), new Renamed(1));
-        String accept = proposed("state.changes.accept", refusal(changed));
+        String accept = proposed("state.changes.allow", refusal(changed));
         rig.lines.writeByKey("in", "k", "2");
 
         KafkaStreams app = rig.start(
                 mode,
                 changed,
-                "state.changes.accept",
+                "state.changes.allow",
                 accept,
                 "processing.exception.handler",
                 "continue",
@@ -564,7 +558,7 @@ class ChangedTopologyIT {
                                 .withValueSerde(JsonSerde.of(Aliased.class)))
                 .toStream()
                 .foreach(results::put);
-        run(0, readingBoth, "state.changes.accept", proposed("state.changes.accept", refusal(readingBoth)));
+        run(0, readingBoth, "state.changes.allow", proposed("state.changes.allow", refusal(readingBoth)));
         assertThat(results).containsEntry("k", new Aliased(2));
     }
 
@@ -572,7 +566,7 @@ class ChangedTopologyIT {
     void serdeWithAnotherFormatCannotBeConfirmed() throws Exception {
         run(1, totals(Serdes.Long(), 1L));
 
-        assertThat(refusal(totals(Serdes.Double(), 1.0))).contains("a new name").doesNotContain("state.changes.accept");
+        assertThat(refusal(totals(Serdes.Double(), 1.0))).contains("a new name").doesNotContain("state.changes.allow");
     }
 
     @Test
@@ -588,13 +582,7 @@ class ChangedTopologyIT {
         Consumer<StreamsBuilder> logged = builder -> count(filtered(builder, 0), "count", "counts");
         String refusal = refusal(logged, "default.dsl.store", "rocksDB");
 
-        run(
-                1,
-                logged,
-                "default.dsl.store",
-                "rocksDB",
-                "state.changes.accept",
-                proposed("state.changes.accept", refusal));
+        run(1, logged, "default.dsl.store", "rocksDB", "state.changes.allow", proposed("state.changes.allow", refusal));
 
         assertThat(results).containsEntry("count", 1L);
         assertThat(refusal).contains("would lose the data in its local files");

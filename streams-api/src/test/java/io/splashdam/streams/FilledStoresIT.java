@@ -122,8 +122,8 @@ class FilledStoresIT {
         };
 
         write("people", "flo=London", "ada=Oslo", "bob");
-        run(changed, "state.changes.accept", accepted);
-        run(changed, "state.changes.accept", accepted);
+        run(changed, "state.changes.allow", accepted);
+        run(changed, "state.changes.allow", accepted);
 
         assertThat(counts("cities")).isEqualTo(Map.of("London", 2L, "Oslo", 2L));
         assertThat(rig.lines.records("out")).isEqualTo(forwarded + 3);
@@ -226,8 +226,8 @@ class FilledStoresIT {
         run(windows::apply);
         write("people", "ada=Rome");
 
-        assertThatThrownBy(() -> run(changed)).hasMessageContainingAll("expired", "state.changes.accept=sizes");
-        run(changed, "state.changes.accept", "sizes");
+        assertThatThrownBy(() -> run(changed)).hasMessageContainingAll("expired", "state.changes.allow=sizes");
+        run(changed, "state.changes.allow", "sizes");
 
         // Windows also count the record without a value.
         assertThat(counts("sizes")).isEqualTo(Map.of("1", 2L, "2", 3L));
@@ -244,7 +244,7 @@ class FilledStoresIT {
 
         assertThatThrownBy(() -> run(
                         builder -> counted.apply(table(builder, "people")).count(Materialized.as("second")),
-                        "state.changes.accept",
+                        "state.changes.allow",
                         "second"))
                 .hasMessageContaining("groupBy of its own");
         run(builder -> {
@@ -270,7 +270,7 @@ class FilledStoresIT {
         run(named.apply("first", null));
 
         assertThatThrownBy(() -> run(named.apply("first", "joined"))).hasMessageContaining("TableJoined.as");
-        run(named.apply("second", "joined"), "state.changes.accept", "second-subscription-store");
+        run(named.apply("second", "joined"), "state.changes.allow", "second-subscription-store");
 
         assertThat(rows("joined")).isEqualTo(Map.of("di", "NO"));
     }
@@ -281,14 +281,14 @@ class FilledStoresIT {
                 (first, second) -> builder -> countValues(countValues(table(builder, "people"), first), second);
         run(named.apply("cities", "sizes"));
 
-        assertThatThrownBy(() -> run(named.apply("towns", "sizes"), "state.changes.accept", "towns"))
+        assertThatThrownBy(() -> run(named.apply("towns", "sizes"), "state.changes.allow", "towns"))
                 .hasMessageContainingAll("[sizes] would count its rows twice", "state.names=towns=cities");
-        run(named.apply("towns", "numbers"), "state.changes.accept", "towns,numbers");
+        run(named.apply("towns", "numbers"), "state.changes.allow", "towns,numbers");
 
         assertThat(withoutZeros("numbers")).isEqualTo(Map.of("3", 1L, "1", 1L));
         assertThatThrownBy(() -> run(named.apply("cities", "sizes")))
                 .hasMessageContaining("given up earlier")
-                .hasMessageNotContaining("state.changes.accept");
+                .hasMessageNotContaining("state.changes.allow");
     }
 
     @ParameterizedTest
@@ -304,7 +304,7 @@ class FilledStoresIT {
                 }
             }
             assertThatThrownBy(() -> runIn(files, "none", ""))
-                    .hasMessageContainingAll("topic people has deleted", "state.changes.accept=people");
+                    .hasMessageContainingAll("topic people has deleted", "state.changes.allow=people");
         }
 
         write("people", "ada=Oslo");
@@ -330,7 +330,7 @@ class FilledStoresIT {
                 temp.resolve(directory).toString(),
                 "topology.optimization",
                 optimization,
-                "state.changes.accept",
+                "state.changes.allow",
                 accepted);
     }
 

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Does what the refusal of a changed topology and docs/reference/topology-changes.md recommend, and compares the results. */
 class FollowedAdviceIT {
-    private static final String ACCEPT = "state.changes.accept";
+    private static final String ALLOW = "state.changes.allow";
     private static final Duration TEN = Duration.ofSeconds(10);
 
     private final List<String> results = new CopyOnWriteArrayList<>();
@@ -76,7 +76,7 @@ class FollowedAdviceIT {
         Function<StreamsBuilder, KStream<?, ?>> next = builder -> changed(change, true, builder);
         String refusal = refusal(next);
 
-        run("", next, ACCEPT, confirmation(refusal));
+        run("", next, ALLOW, confirmation(refusal));
         run(second, next);
 
         assertThat(String.join(" ", results)).isEqualTo(expected);
@@ -157,7 +157,7 @@ class FollowedAdviceIT {
         String refusal = refusal(renamed);
         assertThat(refusal).contains("new names are intended");
 
-        run("b2 c31 .", renamed, ACCEPT, confirmation(refusal.substring(refusal.indexOf("intended"))));
+        run("b2 c31 .", renamed, ALLOW, confirmation(refusal.substring(refusal.indexOf("intended"))));
 
         assertThat(results).endsWith(rows);
     }
@@ -220,7 +220,7 @@ class FollowedAdviceIT {
         rig.client.deleteTopic("app-counts-changelog");
         assertThat(refusal(named.apply("counts", "rows"))).contains("derived from");
 
-        run("b2", named.apply("counts", "rows2"), ACCEPT, "counts,rows2");
+        run("b2", named.apply("counts", "rows2"), ALLOW, "counts,rows2");
         rig.client.deleteTopic("app-rows-changelog");
         run("c3", named.apply("counts", "rows2"));
 
@@ -268,7 +268,7 @@ class FollowedAdviceIT {
     }
 
     private static String confirmation(String refusal) {
-        Matcher value = Pattern.compile(ACCEPT + "=(\\S+)\n").matcher(refusal);
+        Matcher value = Pattern.compile(ALLOW + "=(\\S+)\n").matcher(refusal);
         assertThat(value.find()).as(refusal).isTrue();
         return value.group(1);
     }

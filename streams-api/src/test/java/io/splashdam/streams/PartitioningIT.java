@@ -729,7 +729,7 @@ class PartitioningIT {
                 .hasMessageContainingAll("Store rows", "partitions of its producers");
 
         likeLibrdkafka("a", 2, "2");
-        run(Setup.EMBEDDED, builder -> countAndJoin(builder, "renamed"), "state.changes.accept", "renamed");
+        run(Setup.EMBEDDED, builder -> countAndJoin(builder, "renamed"), "state.changes.allow", "renamed");
         assertResults("21");
     }
 

@@ -124,7 +124,7 @@ class PipelineOperatorsIT {
         run(top(3, Comparator.naturalOrder(), "top"));
         assertThat(rig.lines.values("out")).endsWith("fed");
 
-        run(top(3, Comparator.reverseOrder(), "bottom"), "state.changes.accept", "bottom,bottom-rows");
+        run(top(3, Comparator.reverseOrder(), "bottom"), "state.changes.allow", "bottom,bottom-rows");
         assertThat(rig.lines.values("out")).endsWith("abc");
     }
 

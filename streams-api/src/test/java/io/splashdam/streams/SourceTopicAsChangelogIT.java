@@ -56,7 +56,7 @@ class SourceTopicAsChangelogIT {
             move(splashdam, "ada", "rome");
             assertThatThrownBy(() -> run(Embedded.on(splashdam), "state"))
                     .hasStackTraceContaining("would be rebuilt from its input")
-                    .hasStackTraceContaining("state.changes.accept=cities@input");
+                    .hasStackTraceContaining("state.changes.allow=cities@input");
             run(Embedded.on(splashdam), "state", StreamsConfig.NO_OPTIMIZATION);
             run(Embedded.on(splashdam), "state", StreamsConfig.OPTIMIZE, "cities@input");
 
@@ -109,7 +109,7 @@ class SourceTopicAsChangelogIT {
         settings.put(StreamsConfig.TOPOLOGY_OPTIMIZATION_CONFIG, optimization);
         StreamsConfig config = StreamsConfig.of("census")
                 .with("state.dir", temp.resolve(stateDirectory))
-                .with("state.changes.accept", String.join(",", accepted));
+                .with("state.changes.allow", String.join(",", accepted));
         try (KafkaStreams app = new KafkaStreams(builder.build(settings), config, log)) {
             app.start();
             assertThat(app.awaitCaughtUp(Duration.ofSeconds(60)))

@@ -60,7 +60,7 @@ class TutorialIT {
 
         tutorial.applyDiff(0);
         tutorial.writeReportsUpTo(Tutorial.LINES);
-        String fix = find("(app\\.sums\\.state\\.changes\\.accept=\\w+)", tutorial.run(RUN, 5));
+        String fix = find("(app\\.sums\\.state\\.changes\\.allow=\\w+)", tutorial.run(RUN, 5));
         String changed = tutorial.run(TO_THE_END + " --set " + fix, 0);
         assertThat(Tutorial.warnings(changed)).isEmpty();
         assertThat(changed).contains("app.sums: its code or settings have changed, and apply from this run on");

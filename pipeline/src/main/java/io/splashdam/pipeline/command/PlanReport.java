@@ -52,7 +52,7 @@ public record PlanReport(PrintStream out, boolean isJson) {
                     row.application(),
                     row.state(),
                     row.outcome(),
-                    row.conflict() ? "yes" : row.problem().isEmpty() ? "" : "accepted"));
+                    row.conflict() ? "yes" : row.problem().isEmpty() ? "" : "allowed"));
             table.print(out);
         }
         if (!isJson) {

@@ -26,7 +26,7 @@ public final class RecalculateFlags {
             names = "--allow",
             split = ",",
             paramLabel = "NAME",
-            description = "Accept an obstacle that `plan` names, such as sink.alerts. Repeatable.")
+            description = "Allow an obstacle that `plan` names, such as sink.alerts. Repeatable.")
     private List<String> allowed = new ArrayList<>();
 
     @Option(

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
  * Holds the keys of a pipeline about recalculations. Immutable.
  *
  * @param isOnChange {@code recalculate.on.change}
- * @param allowed {@code recalculate.allow}: the names of the obstacles that the user accepts
+ * @param allowed {@code recalculate.allow}: the names of the obstacles that the user allows
  * @param versions {@code code.version} and {@code app.NAME.code.version}, by their keys
  */
 public record RecalculationKeys(boolean isOnChange, Set<String> allowed, Map<String, String> versions) {

@@ -6,7 +6,7 @@ import java.util.TreeSet;
 /**
  * Holds what the user has asked of a recalculation. Immutable.
  *
- * @param allowed the names of the obstacles that the user accepts
+ * @param allowed the names of the obstacles that the user allows
  * @param reread the names of the sources that read their origins again, with or without the prefix {@code source.}
  * @param resent the names of the sinks and share groups that get the results of old input
  * @param takenOver the names of the sinks that take their targets over from another log
@@ -27,7 +27,7 @@ public record Choices(
         return new Choices(names, Set.of(), Set.of(), Set.of(), false);
     }
 
-    /** Returns a copy that accepts further obstacles. */
+    /** Returns a copy that allows further obstacles. */
     Choices allowing(Set<String> names) {
         Set<String> all = new TreeSet<>(allowed);
         all.addAll(names);

@@ -359,7 +359,7 @@ final class RecalculationPlan {
         return check();
     }
 
-    /** @param allowed the names of the obstacles that the user accepts */
+    /** @param allowed the names of the obstacles that the user allows */
     Recalculation describe(Set<String> allowed) {
         check();
         return new Recalculation(

@@ -167,7 +167,7 @@ class RescaleIT extends SavedStateFixture {
                             .to("counts");
                     in.groupBy((key, value) -> "x" + key, Grouped.as("other")).count(Materialized.as("replaced"));
                 })
-                .set("state.changes.accept", "replaced");
+                .set("state.changes.allow", "replaced");
         run(changed, "d", 4);
         assertThat(TopicReader.latest(broker, "counts", TEXT, TEXT))
                 .containsEntry("abcd", "" + KEYS)

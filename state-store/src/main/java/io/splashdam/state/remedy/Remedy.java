@@ -69,7 +69,7 @@ public record Remedy(String tool, String program, String java) {
         return recalculate(List.of(source), List.of());
     }
 
-    /** Names a recalculation in which some sources read their origins again, and that accepts the obstacles with some names. */
+    /** Names a recalculation in which some sources read their origins again, and that allows the obstacles with some names. */
     public static Remedy recalculate(List<String> reread, List<String> allowed) {
         return recalculate(reread, allowed, false);
     }

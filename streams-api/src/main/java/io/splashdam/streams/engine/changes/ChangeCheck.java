@@ -111,7 +111,7 @@ public final class ChangeCheck {
         Comparison comparison = new Comparison(declared, stored, names);
         fillPlan = fillCheck.plan(comparison);
         losesCalls = hasCallsOfAnother(topology, topics);
-        plan = StatePlan.of(applicationId, comparison, fillCheck, exchange.change(), settings.list(StatePlan.ACCEPT));
+        plan = StatePlan.of(applicationId, comparison, fillCheck, exchange.change(), settings.list(StatePlan.ALLOW));
     }
 
     /** Returns true if records wait for asynchronous calls at a place that the topology may not have, or could change a table during a fill. */
@@ -141,7 +141,7 @@ public final class ChangeCheck {
         if (plan.conflicts().isEmpty() || names.isGiven() || Profile.isKafkaStreams()) {
             return Optional.empty();
         }
-        return new OnlyPairing(declared, stored, recordedNames, settings.list(StatePlan.ACCEPT)).replacing(names);
+        return new OnlyPairing(declared, stored, recordedNames, settings.list(StatePlan.ALLOW)).replacing(names);
     }
 
     /** Returns true if each store that continues with the data of another name can use that data. */
@@ -162,7 +162,7 @@ public final class ChangeCheck {
      * Checks that the application may start.
      *
      * @throws StartFailure if there is a conflict and {@code state.changes} is {@code fail}, or a store has another number of tasks
-     * @throws ConfigException if {@code state.changes.accept} has an unknown name
+     * @throws ConfigException if {@code state.changes.allow} has an unknown name
      */
     public void verify() {
         if (losesCalls) {
@@ -182,12 +182,12 @@ public final class ChangeCheck {
         if (new Comparison(declared, stored, names).taskCountChanges().anyMatch(TaskCountChange::isRefused)) {
             throw new StartFailure(StartFailure.Kind.MISCONFIGURED_INTERNAL_TOPIC, plan.explanation(""));
         }
-        for (String entry : settings.list(StatePlan.ACCEPT)) {
+        for (String entry : settings.list(StatePlan.ALLOW)) {
             String name = entry.replaceFirst("@.*", "");
             if (!stored.definitions().containsKey(name)
                     && !declared.repartitions().contains(name)
                     && plan.changes().stream().noneMatch(change -> change.name().equals(name))) {
-                throw new ConfigException(StatePlan.ACCEPT + " names " + name + ", but application " + applicationId
+                throw new ConfigException(StatePlan.ALLOW + " names " + name + ", but application " + applicationId
                         + " has no such store or repartition topic; remove the entry");
             }
         }

@@ -9,9 +9,9 @@ import java.util.Optional;
  * Decides whether the proposal of {@link Pairing} is the only possible one, so that it needs no confirmation (ADR 188).
  *
  * @param lastRun the names with which the last run has used the stored state
- * @param accepted the entries of {@code state.changes.accept}
+ * @param allowed the entries of {@code state.changes.allow}
  */
-record OnlyPairing(DeclaredState declared, StoredState stored, StateNames lastRun, List<String> accepted) {
+record OnlyPairing(DeclaredState declared, StoredState stored, StateNames lastRun, List<String> allowed) {
     /** Returns the proposal if it differs from the present names, and if each of its pairs is certain. */
     Optional<StateNames> replacing(StateNames present) {
         StateNames proposed = Pairing.propose(declared, stored, present);
@@ -32,7 +32,7 @@ record OnlyPairing(DeclaredState declared, StoredState stored, StateNames lastRu
         if (!GeneratedNames.isGenerated(earlierName)) {
             return false;
         }
-        if (accepted.contains(store.name()) || accepted.contains(storedName)) {
+        if (allowed.contains(store.name()) || allowed.contains(storedName)) {
             return false;
         }
         List<String> signature = store.definition().signature();

@@ -9,7 +9,7 @@ import java.util.Collection;
  * @param name the name in the topology, or the stored name if the topology no longer has it
  * @param label how messages name it, for example {@code store counts of count (Pages.java:30)}
  * @param problem why results can become wrong, as the end of a sentence that begins with the label; or empty
- * @param confirmation the entry of {@code state.changes.accept} that confirms the problem; empty if none can
+ * @param confirmation the entry of {@code state.changes.allow} that confirms the problem; empty if none can
  */
 public record StateChange(String name, String label, Outcome outcome, String problem, String confirmation) {
     /** Lets the confirmation for a foreign-key join cover the stores that the planner has added to it. */
@@ -31,8 +31,8 @@ public record StateChange(String name, String label, Outcome outcome, String pro
         GIVEN_UP
     }
 
-    /** Returns true if there is a problem that these entries of {@code state.changes.accept} do not confirm. */
-    boolean isConflict(Collection<String> accepted) {
-        return !problem.isEmpty() && !accepted.contains(confirmation);
+    /** Returns true if there is a problem that these entries of {@code state.changes.allow} do not confirm. */
+    boolean isConflict(Collection<String> allowed) {
+        return !problem.isEmpty() && !allowed.contains(confirmation);
     }
 }

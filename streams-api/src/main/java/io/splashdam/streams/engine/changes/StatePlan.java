@@ -21,25 +21,25 @@ import java.util.stream.Stream;
  */
 public record StatePlan(
         String applicationId, List<StateChange> changes, List<StateChange> conflicts, List<String> remedies) {
-    static final String ACCEPT = "state.changes.accept";
+    static final String ALLOW = "state.changes.allow";
 
     /** The methods whose stores get exactly the name of their {@code Materialized}. */
     private static final Set<String> MATERIALIZING = Set.of("count", "reduce", "aggregate", "table", "toTable");
 
-    /** @param accepted the entries of {@code state.changes.accept} */
+    /** @param allowed the entries of {@code state.changes.allow} */
     static StatePlan of(
             String applicationId,
             Comparison comparison,
             FillCheck fills,
             Optional<StateChange> exchange,
-            List<String> accepted) {
+            List<String> allowed) {
         List<StateChange> changes = changes(comparison, fills, exchange);
-        List<StateChange> conflicts = conflicts(changes, accepted);
+        List<StateChange> conflicts = conflicts(changes, allowed);
         return new StatePlan(
                 applicationId,
                 changes,
                 conflicts,
-                conflicts.isEmpty() ? List.of() : remedies(comparison, fills, exchange, accepted));
+                conflicts.isEmpty() ? List.of() : remedies(comparison, fills, exchange, allowed));
     }
 
     private static List<StateChange> changes(Comparison comparison, FillCheck fills, Optional<StateChange> exchange) {
@@ -47,12 +47,12 @@ public record StatePlan(
                 .toList();
     }
 
-    private static List<StateChange> conflicts(List<StateChange> changes, List<String> accepted) {
-        return changes.stream().filter(change -> change.isConflict(accepted)).toList();
+    private static List<StateChange> conflicts(List<StateChange> changes, List<String> allowed) {
+        return changes.stream().filter(change -> change.isConflict(allowed)).toList();
     }
 
     private static List<String> remedies(
-            Comparison comparison, FillCheck fills, Optional<StateChange> exchange, List<String> accepted) {
+            Comparison comparison, FillCheck fills, Optional<StateChange> exchange, List<String> allowed) {
         List<String> remedies = new ArrayList<>();
         StateNames proposed = Pairing.propose(comparison.declared(), comparison.stored(), comparison.names());
         boolean hasOtherNames = !proposed.stored().equals(comparison.names().stored());
@@ -63,7 +63,7 @@ public record StatePlan(
         Comparison afterwards =
                 hasOtherNames ? new Comparison(comparison.declared(), comparison.stored(), proposed) : comparison;
         List<StateChange> renamed = changes(afterwards, fills, exchange);
-        List<StateChange> left = conflicts(renamed, accepted);
+        List<StateChange> left = conflicts(renamed, allowed);
         afterwards.taskCountChanges().map(TaskCountChange::remedy).distinct().forEach(remedies::add);
         if (comparison.declared().stores().stream()
                 .anyMatch(store -> !comparison.movedKeys(store).isEmpty())) {
@@ -110,7 +110,7 @@ public record StatePlan(
                 .map(StateChange::confirmation)
                 .filter(entry -> !entry.isEmpty())
                 .distinct()
-                .collect(Collectors.joining(",", ACCEPT + "=", ""));
+                .collect(Collectors.joining(",", ALLOW + "=", ""));
     }
 
     /** Returns what the user has to know before a store with a conflict starts empty, or keeps its data. */
@@ -189,6 +189,6 @@ public record StatePlan(
                 + String.join("\n", remedies)
                         .replace(" exchange=", " " + prefix + "exchange=")
                         .replace(" state.names", " " + prefix + "state.names")
-                        .replace(" " + ACCEPT, " " + prefix + ACCEPT);
+                        .replace(" " + ALLOW, " " + prefix + ALLOW);
     }
 }

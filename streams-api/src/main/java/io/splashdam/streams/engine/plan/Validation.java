@@ -124,7 +124,7 @@ final class Validation {
             throw new StartFailure(
                     "The results of application " + plan.semantics().applicationId()
                             + " would depend on which task is faster, because " + conflicts.first()
-                            + ". To accept such results, as Kafka Streams does, set processing.order=arrival");
+                            + ". To allow such results, as Kafka Streams does, set processing.order=arrival");
         }
     }
 }

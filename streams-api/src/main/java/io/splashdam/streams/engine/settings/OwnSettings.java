@@ -80,8 +80,8 @@ final class OwnSettings extends SettingTable {
                 .means(
                         "What happens if a [changed topology](../guides/changing-a-topology.md) would lose or mix state: `fail`"
                                 + " refuses the start, and `warn` logs the differences. The jar that replaces Kafka Streams warns.");
-        define("state.changes.accept", Type.LIST, "")
-                .means("Confirms that stores start empty, are given up, or keep their data despite a change. A refused"
+        define("state.changes.allow", Type.LIST, "")
+                .means("Allows stores to start empty, to be given up, or to keep their data despite a change. A refused"
                         + " start prints the entries.");
         define("state.flush.interval.ms", Type.LONG, 30_000L, atLeast(1))
                 .means("How often stores are written to disk. After a crash, only later changes are replayed.");
