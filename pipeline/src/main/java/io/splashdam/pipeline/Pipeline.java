@@ -1,10 +1,10 @@
 package io.splashdam.pipeline;
 
 import io.splashdam.pipeline.PipelineException.Reason;
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.PipelineFile;
-import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.definition.PipelinePicture;
 import io.splashdam.pipeline.definition.PipelineSettings;
 import io.splashdam.pipeline.pause.PausedParts;
@@ -57,7 +57,7 @@ import org.slf4j.LoggerFactory;
 public final class Pipeline implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Pipeline.class);
 
-    private final PipelineParts parts;
+    private final PartGraph parts;
 
     private final CheckedRun run;
 
@@ -67,12 +67,12 @@ public final class Pipeline implements AutoCloseable {
     }
 
     Pipeline(PipelineDefinition definition, LogConnection connection) {
-        this.parts = definition.parts();
+        this.parts = definition.graph();
         this.run = new CheckedRun(() -> new PipelineRun(definition, connection, Launcher.NONE));
     }
 
     private static PipelineDefinition definition(PipelineApplication app) {
-        var parts = new PipelineParts(app.name(), List.of(app), List.of(), List.of());
+        var parts = new PartGraph(app.name(), List.of(app), List.of(), List.of());
         return new PipelineDefinition(PipelineSettings.of(Map.of("console", "off"), true), parts);
     }
 

@@ -5,8 +5,8 @@ import io.splashdam.pipeline.command.ProgramCommands;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineDefinition;
-import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.definition.PipelineSettings;
 import io.splashdam.pipeline.definition.RecalculationKeys;
 import io.splashdam.pipeline.fingerprint.CodeFingerprint;
@@ -242,8 +242,7 @@ public final class PipelineBuilder {
     }
 
     private PipelineDefinition define(PipelineSettings settings, Map<String, Object> values) {
-        PipelineParts parts =
-                PipelineDefinition.of(settings, values, connectors).parts();
+        PartGraph parts = PipelineDefinition.of(settings, values, connectors).graph();
         return new PipelineDefinition(settings, hasConnectors ? parts : parts.withoutConnectors());
     }
 }

@@ -1,7 +1,7 @@
 package io.splashdam.app.connect;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.splashdam.pipeline.plugin.PluginDefinition;
+import io.splashdam.pipeline.definition.PluginDefinition;
 import io.splashdam.pipeline.plugin.PluginErrors;
 import io.splashdam.pipeline.plugin.Secrets;
 import io.splashdam.shell.CommandFailure;

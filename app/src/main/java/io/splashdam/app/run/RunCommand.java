@@ -161,7 +161,7 @@ public final class RunCommand implements Callable<Integer> {
     private int run(PipelineDefinition definition) {
         PrintStream out = terminal.out();
         if (print != null) {
-            out.print(PipelinePicture.of(definition.parts(), print));
+            out.print(PipelinePicture.of(definition.graph(), print));
             out.flush();
             return 0;
         }

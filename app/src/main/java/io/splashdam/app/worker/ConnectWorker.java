@@ -2,7 +2,7 @@ package io.splashdam.app.worker;
 
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.console.ConnectorReport;
-import io.splashdam.pipeline.plugin.PluginDefinition;
+import io.splashdam.pipeline.definition.PluginDefinition;
 import io.splashdam.pipeline.plugin.PluginErrors;
 import io.splashdam.pipeline.plugin.PluginWorker;
 import io.splashdam.pipeline.plugin.Secrets;

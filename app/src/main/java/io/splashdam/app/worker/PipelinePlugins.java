@@ -35,7 +35,7 @@ public final class PipelinePlugins implements PluginRunner {
             worker = new ConnectWorker(
                     settings,
                     place(definition, connection, settings),
-                    definition.parts().plugins());
+                    definition.graph().plugins());
         } catch (CommandFailure e) {
             throw convert(e);
         }

@@ -1,6 +1,6 @@
 package io.splashdam.app.worker;
 
-import io.splashdam.pipeline.plugin.PluginDefinition;
+import io.splashdam.pipeline.definition.PluginDefinition;
 import io.splashdam.pipeline.plugin.PluginWorker;
 import io.splashdam.shell.CommandFailure;
 import java.net.InetAddress;

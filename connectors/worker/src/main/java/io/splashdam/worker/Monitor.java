@@ -3,7 +3,7 @@ package io.splashdam.worker;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.console.ConnectorReport;
 import io.splashdam.broker.console.InstanceReport;
-import io.splashdam.pipeline.plugin.PluginDefinition;
+import io.splashdam.pipeline.definition.PluginDefinition;
 import io.splashdam.pipeline.plugin.PluginErrors;
 import io.splashdam.pipeline.plugin.PluginWorker;
 import io.splashdam.state.remedy.Remedy;

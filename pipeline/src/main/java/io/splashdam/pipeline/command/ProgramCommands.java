@@ -111,7 +111,7 @@ public final class ProgramCommands {
 
     private void noteOpenWindows(PipelineDefinition definition, Goal goal) {
         if (goal == Goal.END_KEEPING_WINDOWS
-                && definition.parts().applications().stream().anyMatch(PipelineApplication::canLeaveWindowsOpen)) {
+                && definition.graph().applications().stream().anyMatch(PipelineApplication::canLeaveWindowsOpen)) {
             terminal.err()
                     .println("The last windows stay open for the next run; --close-windows closes them permanently.");
         }
@@ -319,7 +319,7 @@ public final class ProgramCommands {
                         "there is no format " + format, "expected one of " + PipelinePicture.FORMATS);
             }
             PipelineDefinition definition = program.define(log.keys(program.keys(), Map.of()), false);
-            terminal.out().print(PipelinePicture.of(definition.parts(), format));
+            terminal.out().print(PipelinePicture.of(definition.graph(), format));
         }
     }
 

@@ -96,7 +96,7 @@ public final class Runner {
     private boolean run(Goal goal, RunReport report, Consumer<CheckedRun> beforeStart) {
         try (var stop = new StopRequest(definition)) {
             // A source without an end is refused before the broker is opened.
-            var unused = goal == Goal.SERVICE ? null : definition.parts().once();
+            var unused = goal == Goal.SERVICE ? null : definition.graph().once();
             try (var log = OpenedLog.of(definition.settings(), false)) {
                 return new Launch(log, stop, report).runTo(goal, beforeStart);
             }
@@ -219,7 +219,7 @@ public final class Runner {
             for (int i = 0; i < apps.size(); i++) {
                 String name = apps.size() == 1
                         ? ""
-                        : definition.parts().applications().get(i) + ": ";
+                        : definition.graph().applications().get(i) + ": ";
                 for (DroppedRecords dropped : apps.get(i).droppedRecords()) {
                     lines.add(name + describe(dropped));
                 }

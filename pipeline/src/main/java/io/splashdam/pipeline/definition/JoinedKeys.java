@@ -23,7 +23,7 @@ final class JoinedKeys {
     private JoinedKeys() {}
 
     /** Replaces the key serdes of these inputs. A second call for the same topologies changes nothing. */
-    static void unquote(PipelineParts parts) {
+    static void unquote(PartGraph parts) {
         for (PipelineApplication application : parts.applications()) {
             ProcessorTopology topology = application.topology().snapshot();
             List<SourceNode> sources = topology.subTopologies().stream()

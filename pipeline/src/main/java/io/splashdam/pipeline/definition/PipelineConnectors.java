@@ -1,7 +1,6 @@
 package io.splashdam.pipeline.definition;
 
 import io.splashdam.pipeline.ConnectSettings;
-import io.splashdam.pipeline.plugin.PluginDefinition;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -18,7 +18,7 @@ import org.apache.kafka.common.config.ConfigException;
  * Describes a pipeline as its builder, its file and the command line define it, with the topologies of its applications. Reading it
  * opens neither a broker nor a connector.
  */
-public record PipelineDefinition(PipelineSettings settings, PipelineParts parts) {
+public record PipelineDefinition(PipelineSettings settings, PartGraph graph) {
 
     /** Loads the applications, and adds their class path to that of the calling thread. */
     public static PipelineDefinition of(PipelineSettings settings) {
@@ -41,7 +41,7 @@ public record PipelineDefinition(PipelineSettings settings, PipelineParts parts)
             if (applications.isEmpty()) {
                 var unused = new AppSettings(shared);
             }
-            var parts = new PipelineParts(
+            var parts = new PartGraph(
                     shared.applicationId(),
                     applications,
                     connectors,
@@ -113,7 +113,7 @@ public record PipelineDefinition(PipelineSettings settings, PipelineParts parts)
 
     /** Returns the id of the pipeline, under which the progress of its connectors is stored. */
     public String id() {
-        return parts.id();
+        return graph.id();
     }
 
     /** Returns the settings of Kafka's clients that all applications and connectors share. */

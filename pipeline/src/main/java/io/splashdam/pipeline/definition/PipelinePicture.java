@@ -1,6 +1,5 @@
 package io.splashdam.pipeline.definition;
 
-import io.splashdam.pipeline.plugin.PluginDefinition;
 import io.splashdam.streams.engine.app.FoundSources;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.picture.TopologyPicture;
@@ -19,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 public final class PipelinePicture {
     public static final List<String> FORMATS = List.of("text", "mermaid", "svg");
 
-    private final PipelineParts parts;
+    private final PartGraph parts;
     private final Map<String, List<String>> topicDetails = new TreeMap<>();
 
-    private PipelinePicture(PipelineParts parts) {
+    private PipelinePicture(PartGraph parts) {
         this.parts = parts;
         for (TopicDefinition topic : parts.topics()) {
             if (topic.partitions() > 0) {
@@ -35,7 +34,7 @@ public final class PipelinePicture {
         parts.applications().forEach(each -> addDetail(each.deadLetterTopic(), "dead letters of " + each));
     }
 
-    public static String of(PipelineParts parts, String format) {
+    public static String of(PartGraph parts, String format) {
         PipelinePicture picture = new PipelinePicture(parts);
         return switch (format) {
             case "svg" -> picture.diagram().toSvg();

@@ -6,7 +6,6 @@ import io.splashdam.broker.config.ConfigProviders;
 import io.splashdam.broker.config.ConsoleConfig;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
-import io.splashdam.pipeline.plugin.PluginDefinition;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.StreamsConfig;
 import java.io.File;

@@ -34,7 +34,7 @@ final class TopicKeys {
      *
      * @throws IllegalArgumentException if a key or value is invalid, or the pipeline does not use its topic
      */
-    static List<TopicDefinition> parse(Map<String, String> keys, PipelineParts parts) {
+    static List<TopicDefinition> parse(Map<String, String> keys, PartGraph parts) {
         Map<String, Map<String, String>> byTopic = new TreeMap<>();
         keys.forEach((key, value) -> {
             String topic = topicOf(key, parts);
@@ -46,7 +46,7 @@ final class TopicKeys {
         return topics;
     }
 
-    private static String topicOf(String key, PipelineParts parts) {
+    private static String topicOf(String key, PartGraph parts) {
         String rest = key.substring(PREFIX.length());
         List<String> beforeSetting = new ArrayList<>();
         List<String> beforeDot = new ArrayList<>();

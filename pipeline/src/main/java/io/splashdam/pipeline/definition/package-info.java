@@ -2,7 +2,7 @@
  * Describes what a pipeline consists of. It opens neither a broker nor a connector, and its results are immutable.
  *
  * <pre>
- *   keys of a builder, a PipelineFile or options ─► PipelineSettings ─► PipelineDefinition, with its PipelineParts
+ *   keys of a builder, a PipelineFile or options ─► PipelineSettings ─► PipelineDefinition, with its PartGraph
  * </pre>
  */
 @NullMarked

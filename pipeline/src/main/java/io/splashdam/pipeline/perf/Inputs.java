@@ -4,7 +4,7 @@ import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.ConnectorTypes;
-import io.splashdam.pipeline.definition.PipelineParts;
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.runtime.LoadPlan;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ final class Inputs {
     /** Generators decide themselves when the next batch is due. */
     private static final Map<String, String> OF_GENERATORS = Map.of("poll.interval.ms", "2");
 
-    private final PipelineParts parts;
+    private final PartGraph parts;
     private final LoadRequest request;
     private final List<ConnectorDefinition> sources = new ArrayList<>();
     private final List<Generator> generators = new ArrayList<>();
@@ -38,7 +38,7 @@ final class Inputs {
     }
 
     /** Reads the samples, or throws an {@link IllegalArgumentException} if the request does not fit the pipeline. */
-    Inputs(PipelineParts parts, LoadRequest request) {
+    Inputs(PartGraph parts, LoadRequest request) {
         this.parts = parts;
         this.request = request;
         List<Input> inputs = inputs();
@@ -68,8 +68,8 @@ final class Inputs {
     }
 
     /** Returns the topics that applications or sinks read, and that only other programs or plugins write. */
-    static Set<String> unwrittenTopics(PipelineParts parts) {
-        var withoutPlugins = new PipelineParts(parts.id(), parts.applications(), parts.connectors(), List.of());
+    static Set<String> unwrittenTopics(PartGraph parts) {
+        var withoutPlugins = new PartGraph(parts.id(), parts.applications(), parts.connectors(), List.of());
         Set<String> topics = new TreeSet<>(withoutPlugins.readers().keySet());
         topics.removeAll(withoutPlugins.writers().keySet());
         parts.applications().forEach(app -> topics.removeIf(app.topology()::isRepartition));

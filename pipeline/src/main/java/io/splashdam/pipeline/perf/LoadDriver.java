@@ -62,7 +62,7 @@ public final class LoadDriver implements StartSteps {
     private void start() throws InterruptedException {
         run.start(false, this);
         run.awaitExistingInput();
-        List<PipelineApplication> applications = run.definition().parts().applications();
+        List<PipelineApplication> applications = run.definition().graph().applications();
         for (int i = 0; i < applications.size(); i++) {
             Lifecycle app = run.instance().apps().get(i).unwrap(Lifecycle.class);
             reporters.put(applications.get(i).toString(), new InstanceReporter(app));

@@ -29,7 +29,7 @@ public final class LoadSinks implements AutoCloseable {
 
     /** Changes nothing. Throws an {@link IllegalArgumentException} if an included name is not that of a sink. */
     LoadSinks(PipelineDefinition real, Set<String> included, Path directory) {
-        List<ConnectorDefinition> sinks = real.parts().connectors().stream()
+        List<ConnectorDefinition> sinks = real.graph().connectors().stream()
                 .filter(each -> !each.isSource())
                 .toList();
         List<String> names = sinks.stream().map(ConnectorDefinition::name).toList();

@@ -1,9 +1,9 @@
 package io.splashdam.pipeline.perf;
 
 import io.splashdam.pipeline.definition.ConnectorDefinition;
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.definition.PipelineDefinition;
-import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.definition.PipelineSettings;
 import io.splashdam.pipeline.definition.TopicDefinition;
 import io.splashdam.schemas.client.RegistryClient;
@@ -44,14 +44,14 @@ public final class Sandbox {
         this.request = request;
         this.directory = directory;
         this.sinks = new LoadSinks(real, request.includedSinks(), directory.resolve("targets"));
-        this.inputs = new Inputs(real.parts(), request);
+        this.inputs = new Inputs(real.graph(), request);
     }
 
     /** Returns sentences about what takes the place of each connector. */
     public List<String> notes() {
         List<String> notes = new ArrayList<>(inputs.notes());
         notes.addAll(sinks.notes());
-        real.parts().plugins().forEach(plugin -> notes.add(plugin + " is a plugin, and does not run."));
+        real.graph().plugins().forEach(plugin -> notes.add(plugin + " is a plugin, and does not run."));
         return notes;
     }
 
@@ -61,20 +61,20 @@ public final class Sandbox {
 
     /** Returns the pipeline that runs in the temporary directory. */
     public PipelineDefinition definition() {
-        List<PipelineApplication> applications = real.parts().applications().stream()
+        List<PipelineApplication> applications = real.graph().applications().stream()
                 .map(each -> new PipelineApplication(each.name(), config(each.config(), directory), each.definition()))
                 .toList();
         List<ConnectorDefinition> connectors = Stream.concat(inputs.sources().stream(), sinks.definitions().stream())
                 .toList();
-        var parts = new PipelineParts(real.id(), applications, connectors, List.of());
+        var parts = new PartGraph(real.id(), applications, connectors, List.of());
         return new PipelineDefinition(settings(), parts.withTopics(topics(parts)));
     }
 
     /** Declares the inputs that nothing writes, which the real pipeline expects to exist. */
-    private List<TopicDefinition> topics(PipelineParts parts) {
+    private List<TopicDefinition> topics(PartGraph parts) {
         Map<String, TopicDefinition> topics = new TreeMap<>();
         Inputs.unwrittenTopics(parts).forEach(topic -> topics.put(topic, new TopicDefinition(topic, -1, Map.of())));
-        real.parts().topics().forEach(topic -> topics.put(topic.name(), topic));
+        real.graph().topics().forEach(topic -> topics.put(topic.name(), topic));
         return List.copyOf(topics.values());
     }
 
@@ -110,7 +110,7 @@ public final class Sandbox {
     private boolean hasRegistry() {
         return real.settings().broker().containsKey(REGISTRY)
                 || real.clientSettings().containsKey(RegistryClient.URL)
-                || real.parts().applications().stream()
+                || real.graph().applications().stream()
                         .anyMatch(app -> app.config().originals().containsKey(RegistryClient.URL));
     }
 

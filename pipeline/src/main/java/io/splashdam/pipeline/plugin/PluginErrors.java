@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.plugin;
 
 import io.splashdam.broker.config.NearestKey;
+import io.splashdam.pipeline.definition.PluginDefinition;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.splashdam.pipeline.plugin;
 
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.console.ConnectorReport;
+import io.splashdam.pipeline.definition.PluginDefinition;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

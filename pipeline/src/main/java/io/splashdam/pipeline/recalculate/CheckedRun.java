@@ -285,7 +285,7 @@ public final class CheckedRun implements AutoCloseable {
     private boolean awaitEnd(boolean closesWindows) throws InterruptedException {
         boolean hasEndedHere = run.awaitEnd(closesWindows);
         if (hasEndedHere && closesWindows) {
-            ClosedWindows.record(run.definition().parts(), run.instance().logClient());
+            ClosedWindows.record(run.definition().graph(), run.instance().logClient());
         }
         return hasEndedHere;
     }

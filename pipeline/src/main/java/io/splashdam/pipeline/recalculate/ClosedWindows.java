@@ -1,7 +1,7 @@
 package io.splashdam.pipeline.recalculate;
 
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineApplication;
-import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.provenance.ProvenanceLog;
 import io.splashdam.streams.engine.log.LogClient;
 import java.util.HashMap;
@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 record ClosedWindows(Map<String, Long> offsets) {
     private static final String KEY = "replay/closed-windows";
 
-    static void record(PipelineParts parts, LogClient log) {
+    static void record(PartGraph parts, LogClient log) {
         if (parts.applications().stream().anyMatch(PipelineApplication::canLeaveWindowsOpen)) {
             Map<String, Long> offsets = new HashMap<>();
             parts.applications()

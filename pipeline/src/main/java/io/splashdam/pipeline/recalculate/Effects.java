@@ -3,8 +3,8 @@ package io.splashdam.pipeline.recalculate;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.Recalculation.Obstacle;
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineApplication;
-import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.reset.Stopped;
 import io.splashdam.pipeline.runtime.LimitedRun;
@@ -256,7 +256,7 @@ final class Effects {
 
     /** The applications outside of the chain are started too, because the plan of an application depends on its readers. */
     private void run(PipelineRun run, List<Part> applications, List<Part> sinks) throws InterruptedException {
-        var started = new PipelineParts(
+        var started = new PartGraph(
                 review.request.pipelineId(),
                 applications.stream().map(Effects::application).toList(),
                 sinks.stream()

@@ -50,7 +50,7 @@ final class LossRecorder {
         for (Part part : review.parts) {
             if (part.application() != null) {
                 KafkaStreams app = instance.apps()
-                        .get(review.definition().parts().indexOf(part.stage().id()));
+                        .get(review.definition().graph().indexOf(part.stage().id()));
                 applications.put(part, app);
                 app.unwrap(Lifecycle.class).context().metrics().drops().onFirstDrop(first -> onFirstDrop(part, first));
             }

@@ -30,14 +30,14 @@ final class MirroredRows {
 
     /** Describes the changes since the first reading that matter, each without a final period. */
     List<String> changes() throws IOException {
-        if (review.definition().parts().isOnlyTable(topic.name())) {
+        if (review.definition().graph().isOnlyTable(topic.name())) {
             return input.revisions().isEmpty() || !changesResults() ? List.of() : input.revisions();
         }
         return hasFurtherRows() ? List.of("it has further rows, and events have been joined without them") : List.of();
     }
 
     private boolean changesResults() throws IOException {
-        List<Codec<?>> readers = review.definition().parts().applications().stream()
+        List<Codec<?>> readers = review.definition().graph().applications().stream()
                 .flatMap(application -> application.valueReadersOf(topic.name()).stream())
                 .toList();
         RowChanges changes = RowChanges.of(Objects.requireNonNull(source.source()), input, topic, readers);

@@ -3,9 +3,9 @@ package io.splashdam.pipeline.recalculate;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineApplication;
-import io.splashdam.pipeline.definition.PipelineParts;
-import io.splashdam.pipeline.plugin.PluginDefinition;
+import io.splashdam.pipeline.definition.PluginDefinition;
 import io.splashdam.pipeline.reset.Request;
 import io.splashdam.pipeline.reset.ResetStage;
 import io.splashdam.pipeline.reset.StageKind;
@@ -36,13 +36,13 @@ record Part(
 
     /** Returns the parts of a pipeline in the order of its stages. */
     static List<Part> of(Request request, Fingerprints fingerprints) {
-        PipelineParts parts = Objects.requireNonNull(request.definition()).parts();
+        PartGraph parts = Objects.requireNonNull(request.definition()).graph();
         return request.stages().stream()
                 .map(stage -> of(stage, parts, fingerprints, request.cluster().logClient()))
                 .toList();
     }
 
-    private static Part of(ResetStage stage, PipelineParts parts, Fingerprints fingerprints, LogClient logClient) {
+    private static Part of(ResetStage stage, PartGraph parts, Fingerprints fingerprints, LogClient logClient) {
         PluginDefinition plugin = stage.plugin();
         if (plugin != null) {
             return new Part(plugin.toString(), stage, fingerprints.of(plugin), null, null);

@@ -91,7 +91,7 @@ final class Replay {
             if (!isPassedElsewhere()) {
                 recipients.forEach(each -> unsent.add(new Unsent(each.name(), skip(each))));
                 if (boundary.closesWindows()) {
-                    ClosedWindows.record(run.definition().parts(), logClient);
+                    ClosedWindows.record(run.definition().graph(), logClient);
                 }
                 Boundary.delete(provenanceLog);
             }

@@ -26,7 +26,7 @@ record Resending(List<Recipient> recipients) {
         Set<String> topics = review.parts.stream()
                 .flatMap(part -> part.stage().reads().stream())
                 .collect(Collectors.toSet());
-        topics.addAll(review.definition().parts().namedTopics());
+        topics.addAll(review.definition().graph().namedTopics());
         Map<String, Set<String>> shareGroups =
                 new HashMap<>(review.request.cluster().shareGroupsReading(topics));
         Boundary.read(review.provenanceLog)

@@ -156,7 +156,7 @@ final class Restarts {
         }
         boolean isUnchanged = review.writersOf(topic).findAny().isPresent()
                 && review.writersOf(topic).allMatch(each -> review.isMirror(each) && !differsFromItsTopic(each));
-        return !(isUnchanged && review.definition().parts().isOnlyTable(topic));
+        return !(isUnchanged && review.definition().graph().isOnlyTable(topic));
     }
 
     Replacement target(Part sink) {

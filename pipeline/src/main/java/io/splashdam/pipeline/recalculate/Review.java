@@ -76,7 +76,7 @@ final class Review {
         this.provenanceLog = new ProvenanceLog(cluster.logClient(), request.pipelineId());
         this.stored = provenanceLog.read();
         this.entries = new TreeMap<>(stored.parts());
-        this.loadPlan = new LoadPlan(definition().parts(), false);
+        this.loadPlan = new LoadPlan(definition().graph(), false);
         this.committed = SourceOffsets.committed(cluster.logClient(), request.pipelineId(), topicsBySource());
         parts.forEach(this::reviewInput);
         parts.forEach(this::compareVersion);
@@ -241,7 +241,7 @@ final class Review {
                 .filter(part -> part.application() != null
                         && applicationIds.contains(part.stage().id()))
                 .forEach(part -> addFound(part, Cause.CONFLICT, "its topology does not match its state"));
-        for (TopicDefinition topic : definition().parts().topics()) {
+        for (TopicDefinition topic : definition().graph().topics()) {
             wrongPartitions(topic.name())
                     .ifPresent(text -> writersOf(topic.name()).forEach(part -> addFound(part, Cause.CONFLICT, text)));
         }
@@ -254,7 +254,7 @@ final class Review {
     /** Describes an existing topic that is declared with another number of partitions. */
     Optional<String> wrongPartitions(String name) {
         int count = cluster.logClient().partitionCount(name);
-        return definition().parts().topics().stream()
+        return definition().graph().topics().stream()
                 .filter(topic -> topic.name().equals(name) && topic.partitions() > 0)
                 .filter(topic -> count > 0 && count != topic.partitions())
                 .map(topic -> "topic " + name + " has partitions=" + count + " instead of " + topic.partitions())
@@ -441,7 +441,7 @@ final class Review {
                     Objects.requireNonNull(source.connector()),
                     input(source).orElseThrow(),
                     topic,
-                    definition().parts().isOnlyTable(topic.name()));
+                    definition().graph().isOnlyTable(topic.name()));
             comparisons.put(source, comparison);
         }
         return comparison;
@@ -501,7 +501,7 @@ final class Review {
         Map<String, FieldType> types = new LinkedHashMap<>();
         for (String topic : connector.topics()) {
             types.putAll(definition()
-                    .parts()
+                    .graph()
                     .writersOf(topic)
                     .valueTypes(connector.settings().valueClass())
                     .columns());

@@ -5,7 +5,7 @@ import io.splashdam.pipeline.PipelinePlan;
 import io.splashdam.pipeline.PipelinePlan.Storage;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.Recalculation.Obstacle;
-import io.splashdam.pipeline.definition.PipelineParts;
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.Request;
@@ -70,7 +70,7 @@ final class Reviewer implements AutoCloseable {
 
     /** Reads the log and the sources anew. */
     Review newReview() {
-        PipelineParts parts = run.definition().parts();
+        PartGraph parts = run.definition().graph();
         var request = new Request(
                 new Cluster(logClient),
                 parts.id(),

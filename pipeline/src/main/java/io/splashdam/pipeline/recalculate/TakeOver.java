@@ -31,7 +31,7 @@ final class TakeOver {
      */
     TakeOver(PipelineRun run, Set<String> requested) {
         this.owner = run.instance().targetOwner();
-        Map<String, SinkConnector> sinks = run.definition().parts().sinks();
+        Map<String, SinkConnector> sinks = run.definition().graph().sinks();
         for (String part : requested) {
             String name = part.replaceFirst("^sink\\.", "");
             SinkConnector sink = sinks.get(name);

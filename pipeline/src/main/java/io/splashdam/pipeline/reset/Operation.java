@@ -1,7 +1,7 @@
 package io.splashdam.pipeline.reset;
 
 import io.splashdam.pipeline.ResetReport;
-import io.splashdam.pipeline.definition.PipelineParts;
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.runtime.PipelineRun;
 import io.splashdam.streams.engine.log.LogClient;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ public interface Operation {
 
     /** Runs on the connection of a run that has not started, or that has been closed. */
     default ResetReport onPipeline(PipelineRun run, Duration timeout, Consumer<String> progress) {
-        PipelineParts parts = run.definition().parts();
+        PartGraph parts = run.definition().graph();
         // A consumer waits for its last fetch when it is closed.
         try (LogClient log = run.instance().logClient().withSettings(Map.of("fetch.max.wait.ms", 10))) {
             return run(new Request(

@@ -1,8 +1,8 @@
 package io.splashdam.pipeline.reset;
 
 import io.splashdam.pipeline.connector.SinkConnector;
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineDefinition;
-import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.definition.TopicDefinition;
 import io.splashdam.pipeline.task.Withdrawal;
 import java.time.Duration;
@@ -30,18 +30,18 @@ public record Request(
         Consumer<String> progress) {
     /** Returns the declared topics of the pipeline. */
     List<TopicDefinition> declared() {
-        return definition == null ? List.of() : definition.parts().topics();
+        return definition == null ? List.of() : definition.graph().topics();
     }
 
     /** Returns the outputs that sinks write as tables, and their key fields. */
     public Map<String, List<String>> tables() {
-        return definition == null ? Map.of() : ResetStages.tables(definition.parts());
+        return definition == null ? Map.of() : ResetStages.tables(definition.graph());
     }
 
     /** Returns the connector of a sink, or nothing for a plugin of Kafka Connect. */
     public Optional<SinkConnector> sink(String name) {
         return Stream.ofNullable(definition)
-                .flatMap(each -> each.parts().connectors().stream())
+                .flatMap(each -> each.graph().connectors().stream())
                 .filter(each -> each.name().equals(name))
                 .flatMap(each -> Stream.ofNullable(each.sink()))
                 .findAny();
@@ -57,7 +57,7 @@ public record Request(
         if (definition == null) {
             return name;
         }
-        PipelineParts parts = definition.parts();
+        PartGraph parts = definition.graph();
         return parts.applications().get(parts.indexOf(name)).config().applicationId();
     }
 }

@@ -5,7 +5,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.ResetReport;
-import io.splashdam.pipeline.plugin.PluginDefinition;
+import io.splashdam.pipeline.definition.PluginDefinition;
 import io.splashdam.pipeline.provenance.Provenance;
 import io.splashdam.pipeline.provenance.ProvenanceLog;
 import io.splashdam.streams.engine.commit.ProgressTopic;
@@ -105,7 +105,7 @@ final class Reset {
 
     /** Returns what {@link #execute} would do. */
     private Plan plan(Stopped stopped) {
-        Plan plan = new Planner(request, operation, scope, interrupted).plan();
+        Plan plan = new ResetPlanner(request, operation, scope, interrupted).plan();
         stopped.running().forEach(name -> plan.notes().add(name + " is running; stop it before the reset"));
         return plan;
     }
@@ -113,7 +113,7 @@ final class Reset {
     /** Executes the reset, and returns what it has done. */
     private Plan execute(Stopped stopped) {
         stopped.await();
-        Plan plan = new Planner(request, operation, scope, interrupted).plan();
+        Plan plan = new ResetPlanner(request, operation, scope, interrupted).plan();
         // Without applications, the progress is recorded under the id of the pipeline.
         Set<String> marked = plan.offsets().isEmpty()
                 ? Set.of(request.pipelineId())

@@ -3,7 +3,7 @@ package io.splashdam.pipeline.reset;
 import io.splashdam.broker.cluster.ApplicationsTopic;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
-import io.splashdam.pipeline.plugin.PluginDefinition;
+import io.splashdam.pipeline.definition.PluginDefinition;
 import io.splashdam.streams.engine.changes.Announcements;
 import io.splashdam.streams.engine.changes.TopologySummary;
 import io.splashdam.streams.engine.log.LogClient;

@@ -2,9 +2,9 @@ package io.splashdam.pipeline.reset;
 
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineApplication;
-import io.splashdam.pipeline.definition.PipelineParts;
-import io.splashdam.pipeline.plugin.PluginDefinition;
+import io.splashdam.pipeline.definition.PluginDefinition;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.app.FoundSources;
 import io.splashdam.streams.engine.log.LogClient;
@@ -32,7 +32,7 @@ public final class ResetStages {
     private ResetStages() {}
 
     /** Returns the sources, applications and sinks of a pipeline, in this order. */
-    public static List<ResetStage> of(PipelineParts parts, LogClient logClient) {
+    public static List<ResetStage> of(PartGraph parts, LogClient logClient) {
         Set<String> topics = logClient.topics();
         List<ResetStage> stages = new ArrayList<>();
         parts.connectors().forEach(connector -> stages.add(of(connector)));
@@ -46,7 +46,7 @@ public final class ResetStages {
      * Returns the topics whose sinks replace rows by the same {@link SinkConnector#keyFields}, and these fields. Sinks that
      * append do not count, because they skip the corrections.
      */
-    static Map<String, List<String>> tables(PipelineParts parts) {
+    static Map<String, List<String>> tables(PartGraph parts) {
         Map<String, Optional<List<String>>> found = new HashMap<>();
         for (ConnectorDefinition each : parts.connectors()) {
             Optional<List<String>> fields = keyFields(each);

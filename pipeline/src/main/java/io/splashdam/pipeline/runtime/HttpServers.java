@@ -31,7 +31,7 @@ final class HttpServers implements AutoCloseable {
     void open(PipelineDefinition definition, PipelineInstance pipeline, LogClient logClient) {
         stopReceiving = pipeline.connectors().unwrap(ConnectorSites.class)::stopReceiving;
         PipelineSettings settings = definition.settings();
-        List<PipelineApplication> applications = definition.parts().applications();
+        List<PipelineApplication> applications = definition.graph().applications();
         StreamsConfig first = applications.isEmpty()
                 ? withoutApplications(definition)
                 : applications.get(0).config();

@@ -9,7 +9,7 @@ import io.splashdam.pipeline.PipelinePlan.Size;
 import io.splashdam.pipeline.PipelinePlan.Storage;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.ResetReport.Step;
-import io.splashdam.pipeline.definition.PipelineParts;
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineSettings;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.log.LogClient;
@@ -23,7 +23,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Describes the size and the growth of the input that a pipeline keeps. It changes nothing. */
-record InputReport(PipelineParts parts, KeptInput kept, LogClient logClient) {
+record InputReport(PartGraph parts, KeptInput kept, LogClient logClient) {
     private static final long DAY_MS = Duration.ofDays(1).toMillis();
 
     Storage describe(Recalculation recalculation, long nowMs) {

@@ -4,7 +4,7 @@ import static io.splashdam.pipeline.definition.PipelineSettings.KEEP_INPUT;
 import static io.splashdam.pipeline.runtime.TopicRetention.CLEANUP;
 import static io.splashdam.streams.engine.plan.EventTimeTopics.AFTER_MAX_MS;
 
-import io.splashdam.pipeline.definition.PipelineParts;
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.TopicDefinition;
 import io.splashdam.pipeline.provenance.ProvenanceLog;
 import io.splashdam.streams.engine.log.LogAccessFailure;
@@ -47,7 +47,7 @@ final class KeptInput {
 
     record Stored(Map<String, Created> topics) {}
 
-    KeptInput(PipelineParts parts, @Nullable Duration limit, LogClient logClient) {
+    KeptInput(PartGraph parts, @Nullable Duration limit, LogClient logClient) {
         this.retention = new TopicRetention(parts);
         this.limit = limit;
         this.logClient = logClient;

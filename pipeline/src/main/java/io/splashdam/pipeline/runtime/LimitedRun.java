@@ -2,8 +2,8 @@ package io.splashdam.pipeline.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineApplication;
-import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.Lifecycle;
@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
 public final class LimitedRun {
     private final PipelineRun run;
     private final PipelineInstance instance;
-    private final PipelineParts parts;
+    private final PartGraph parts;
     private final List<PipelineApplication> applications;
     private final List<KafkaStreams> apps;
     private final Map<String, List<Long>> ends;
@@ -44,7 +44,7 @@ public final class LimitedRun {
             PipelineRun run, Set<String> applicationIds, Map<String, List<Long>> ends, Map<String, Long> heldMs) {
         this.run = run;
         this.instance = run.instance();
-        this.parts = run.definition().parts();
+        this.parts = run.definition().graph();
         this.applications = parts.applications().stream()
                 .filter(each -> applicationIds.contains(each.config().applicationId()))
                 .toList();
@@ -64,7 +64,7 @@ public final class LimitedRun {
      */
     public static void deliver(
             PipelineRun stopped,
-            PipelineParts started,
+            PartGraph started,
             Set<String> applicationIds,
             Map<String, List<Long>> ends,
             Map<String, Long> heldMs)
@@ -127,7 +127,7 @@ public final class LimitedRun {
     private void drain(List<ConnectorDefinition> sinks, boolean closesWindows, BooleanSupplier isDoneElsewhere)
             throws InterruptedException {
         apps.forEach(KafkaStreams::resume);
-        var running = new PipelineParts(parts.id(), applications, sinks, List.of());
+        var running = new PartGraph(parts.id(), applications, sinks, List.of());
         try (var end = new PipelineEnd(
                 running, apps, instance.connectors(), instance.limitedLog(), PipelineEnd.ofEndedInput(closesWindows))) {
             while (!isDoneElsewhere.getAsBoolean() && !end.advance()) {

@@ -1,8 +1,8 @@
 package io.splashdam.pipeline.runtime;
 
 import io.splashdam.pipeline.definition.ConnectorDefinition;
-import io.splashdam.pipeline.definition.PipelineParts;
-import io.splashdam.pipeline.plugin.PluginDefinition;
+import io.splashdam.pipeline.definition.PartGraph;
+import io.splashdam.pipeline.definition.PluginDefinition;
 import io.splashdam.pipeline.runtime.RecordPaths.Step;
 import io.splashdam.streams.engine.time.LoadHeader;
 import java.util.Collection;
@@ -60,12 +60,12 @@ public final class LoadPlan {
     private final List<String> timed;
     private final List<ConnectorDefinition> sources;
 
-    public LoadPlan(PipelineParts parts, boolean isEnding) {
+    public LoadPlan(PartGraph parts, boolean isEnding) {
         this(parts, isEnding, List.of());
     }
 
     /** @param interrupted the topics that have only a part of the existing input, as within an open load */
-    LoadPlan(PipelineParts parts, boolean isEnding, List<String> interrupted) {
+    LoadPlan(PartGraph parts, boolean isEnding, List<String> interrupted) {
         paths = new RecordPaths(parts.applications());
         timed = parts.readers().keySet().stream()
                 .filter(topic -> paths.readers(topic).anyMatch(Step::hasEventTime))
@@ -161,7 +161,7 @@ public final class LoadPlan {
         return !rows.contains(topic) && paths.passed(topic).stream().anyMatch(Step::hasEventTime);
     }
 
-    static boolean isOutput(PipelineParts parts, String topic) {
+    static boolean isOutput(PartGraph parts, String topic) {
         return parts.applications().stream().anyMatch(app -> app.writtenTopics().contains(topic));
     }
 

@@ -1,6 +1,6 @@
 package io.splashdam.pipeline.runtime;
 
-import io.splashdam.pipeline.definition.PipelineParts;
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.runtime.RecordPaths.Step;
 import java.util.List;
 import java.util.Set;
@@ -23,10 +23,10 @@ final class LookupInputs {
     /** True if the events also look up an unversioned table with event times, so that they must keep their place in time. */
     final boolean needsEventTimes;
 
-    private final PipelineParts parts;
+    private final PartGraph parts;
     private final RecordPaths paths;
 
-    LookupInputs(PipelineParts parts, LoadPlan plan) {
+    LookupInputs(PartGraph parts, LoadPlan plan) {
         this.parts = parts;
         this.paths = plan.paths;
         Set<String> timedTables = new TreeSet<>();

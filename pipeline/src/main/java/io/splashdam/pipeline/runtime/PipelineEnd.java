@@ -1,7 +1,7 @@
 package io.splashdam.pipeline.runtime;
 
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineApplication;
-import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.task.ConnectRunner;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.KafkaStreams;
@@ -37,7 +37,7 @@ final class PipelineEnd implements AutoCloseable {
     /** How long the elected instance waits for the others to leave. */
     private static final Duration OTHERS_TIMEOUT = Duration.ofSeconds(60);
 
-    private final PipelineParts parts;
+    private final PartGraph parts;
     private final List<KafkaStreams> apps;
     private final ConnectRunner connectors;
     private final LogClient logClient;
@@ -57,7 +57,7 @@ final class PipelineEnd implements AutoCloseable {
     private long sharedSinceNs;
 
     PipelineEnd(
-            PipelineParts parts,
+            PartGraph parts,
             List<KafkaStreams> apps,
             ConnectRunner connectors,
             LogClient logClient,

@@ -3,7 +3,7 @@ package io.splashdam.pipeline.runtime;
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.ConnectorStatus;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
-import io.splashdam.pipeline.definition.PipelineParts;
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.TopicDefinition;
 import io.splashdam.pipeline.pause.PausedParts;
 import io.splashdam.pipeline.provenance.ProvenanceLog;
@@ -48,7 +48,7 @@ public final class PipelineInstance implements AutoCloseable {
     private static final long CHECK_MS = 5;
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
-    private final PipelineParts parts;
+    private final PartGraph parts;
     private final LogClient logClient;
     private final InputLimit limit = new InputLimit();
     private final List<KafkaStreams> apps;
@@ -61,7 +61,7 @@ public final class PipelineInstance implements AutoCloseable {
      * @param logClient is closed with the pipeline
      * @param clientSettings the settings of the connectors for Kafka and a schema registry. The applications have their own
      */
-    public PipelineInstance(PipelineParts parts, LogClient logClient, Map<String, String> clientSettings) {
+    public PipelineInstance(PartGraph parts, LogClient logClient, Map<String, String> clientSettings) {
         this.parts = parts;
         LogClient shared = parts.namedTopics().stream()
                 .findFirst()
@@ -125,7 +125,7 @@ public final class PipelineInstance implements AutoCloseable {
      * @param keepInput the limit for the input topics, or null
      */
     void startHeld(boolean isEnding, @Nullable Duration keepInput) {
-        PipelineParts started = isEnding ? parts.once() : parts;
+        PartGraph started = isEnding ? parts.once() : parts;
         supervise(isEnding);
         apps.forEach(KafkaStreams::pause);
         connectors.unwrap(ConnectorHold.class).hold();

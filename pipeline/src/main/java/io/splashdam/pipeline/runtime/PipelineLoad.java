@@ -4,8 +4,8 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.ConnectorStatus;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineApplication;
-import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.plugin.PluginWorker;
 import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.pipeline.task.StartLoad;
@@ -41,7 +41,7 @@ final class PipelineLoad {
     private static final Logger log = LoggerFactory.getLogger(PipelineLoad.class);
     private static final long FIRST_REPORT_S = 30;
 
-    private final PipelineParts parts;
+    private final PartGraph parts;
     private final PipelineInstance instance;
     private final PipelineRun run;
     private final boolean isEnding;
@@ -52,7 +52,7 @@ final class PipelineLoad {
     private final TableWait tables;
 
     private PipelineLoad(
-            PipelineParts parts,
+            PartGraph parts,
             PipelineInstance instance,
             PipelineRun run,
             LoadPlan plan,
@@ -70,7 +70,7 @@ final class PipelineLoad {
     }
 
     /** Blocks until the pipeline can be {@linkplain PipelineInstance#release released}. */
-    static void run(PipelineParts parts, PipelineInstance instance, PipelineRun run, boolean isEnding)
+    static void run(PartGraph parts, PipelineInstance instance, PipelineRun run, boolean isEnding)
             throws InterruptedException {
         endLoadsOfRemovedSources(parts, instance.logClient());
         LoadPlan plan = new LoadPlan(parts, isEnding, interruptedTopics(parts, instance.logClient()));
@@ -83,7 +83,7 @@ final class PipelineLoad {
         order.onLoaded(isEnding);
     }
 
-    private static void endLoadsOfRemovedSources(PipelineParts parts, LogClient logClient) {
+    private static void endLoadsOfRemovedSources(PartGraph parts, LogClient logClient) {
         Set<String> sources = parts.connectors().stream()
                 .filter(ConnectorDefinition::isSource)
                 .map(ConnectorDefinition::name)
@@ -107,7 +107,7 @@ final class PipelineLoad {
     /** Lets the sources of some topics copy their existing data. The applications stay paused. */
     static void copyOnly(Set<String> topics, PipelineInstance instance, PipelineRun run, boolean isEnding)
             throws InterruptedException {
-        PipelineParts parts = run.definition().parts();
+        PartGraph parts = run.definition().graph();
         var plan = new LoadPlan(parts, isEnding);
         Set<String> own = plan.sourcesOf(topics).stream()
                 .map(ConnectorDefinition::topic)
@@ -123,7 +123,7 @@ final class PipelineLoad {
      * Returns the topics that have only a part of the input that exists at this start. Their sources were stopped within a
      * load, or their old records are read again by a new or recalculated application.
      */
-    private static List<String> interruptedTopics(PipelineParts parts, LogClient logClient) {
+    private static List<String> interruptedTopics(PartGraph parts, LogClient logClient) {
         List<ConnectorDefinition> sources = parts.connectors().stream()
                 .filter(ConnectorDefinition::isSource)
                 .toList();

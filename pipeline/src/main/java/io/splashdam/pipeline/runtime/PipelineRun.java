@@ -6,9 +6,9 @@ import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.PipelinePlan;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.Recalculation;
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineDefinition;
-import io.splashdam.pipeline.definition.PipelineParts;
-import io.splashdam.pipeline.plugin.PluginDefinition;
+import io.splashdam.pipeline.definition.PluginDefinition;
 import io.splashdam.pipeline.plugin.PluginWorker;
 import io.splashdam.pipeline.runtime.PluginRunner.Step;
 import io.splashdam.pipeline.task.ConnectorFailures;
@@ -55,7 +55,7 @@ public final class PipelineRun implements AutoCloseable {
     private static final long SLOW_START_NS = 30_000_000_000L;
 
     private final PipelineDefinition definition;
-    private final PipelineParts parts;
+    private final PartGraph parts;
     private final LogClient connection;
     private final PipelineInstance instance;
     private final Launcher launcher;
@@ -74,7 +74,7 @@ public final class PipelineRun implements AutoCloseable {
     /** Creates a run that has not started. It closes the connection. */
     public PipelineRun(PipelineDefinition definition, LogConnection connection, Launcher launcher) {
         this.definition = definition;
-        this.parts = definition.parts();
+        this.parts = definition.graph();
         this.connection = connection.unwrap(LogClient.class);
         this.instance = new PipelineInstance(parts, this.connection, definition.clientSettings());
         this.launcher = launcher;
@@ -218,7 +218,7 @@ public final class PipelineRun implements AutoCloseable {
     }
 
     /** Returns a run of some parts that has not started, and that stops when this one is closed or stopped. */
-    PipelineRun with(PipelineParts some) {
+    PipelineRun with(PartGraph some) {
         boolean wasClosed = isClosed;
         var other = new PipelineRun(new PipelineDefinition(definition.settings(), some), connection, new Launcher() {
             @Override

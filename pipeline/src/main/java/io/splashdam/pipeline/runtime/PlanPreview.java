@@ -7,7 +7,7 @@ import io.splashdam.pipeline.PipelinePlan.State;
 import io.splashdam.pipeline.PipelinePlan.Storage;
 import io.splashdam.pipeline.PipelinePlan.Tasks;
 import io.splashdam.pipeline.Recalculation;
-import io.splashdam.pipeline.definition.PipelineParts;
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.app.StartPreview;
 import io.splashdam.streams.engine.changes.StateChange;
@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 final class PlanPreview {
     private PlanPreview() {}
 
-    static PipelinePlan of(PipelineParts parts, List<StartPreview> previews) {
+    static PipelinePlan of(PartGraph parts, List<StartPreview> previews) {
         List<Tasks> tasks = previews.stream().map(each -> tasks(each.plan())).toList();
         List<State> states = previews.stream()
                 .map(StartPreview::state)
@@ -54,7 +54,7 @@ final class PlanPreview {
     }
 
     /** Explains the conflicts of all applications, if there are any, with the keys that the pipeline's file needs. */
-    static void throwConflicts(PipelineParts parts, List<StartPreview> previews, Remedy remedy) {
+    static void throwConflicts(PartGraph parts, List<StartPreview> previews, Remedy remedy) {
         List<StatePlan> plans = previews.stream().map(StartPreview::state).toList();
         String recalculate = "To replay the log with the new topology, use " + remedy + ".\n";
         String conflicts = IntStream.range(0, plans.size())

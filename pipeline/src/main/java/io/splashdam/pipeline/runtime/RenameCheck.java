@@ -1,8 +1,8 @@
 package io.splashdam.pipeline.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineApplication;
-import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Refuses an application that would write all its results again, because it or its pipeline has been renamed. */
-record RenameCheck(PipelineParts parts, LogClient logClient) {
+record RenameCheck(PartGraph parts, LogClient logClient) {
     private static final Logger log = LoggerFactory.getLogger(RenameCheck.class);
 
     /** Throws a {@link StartFailure} if an application is new, and seems to have had another id. */

@@ -2,8 +2,8 @@ package io.splashdam.pipeline.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineApplication;
-import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.runtime.RunBoundaries.Boundary;
 import io.splashdam.pipeline.runtime.RunBoundaries.Input;
 import io.splashdam.pipeline.task.SourceOffsets;
@@ -42,7 +42,7 @@ final class ReplayOrder {
     private static final Logger log = LoggerFactory.getLogger(ReplayOrder.class);
     private static final long NONE = -1;
 
-    private final PipelineParts parts;
+    private final PartGraph parts;
     private final LoadPlan plan;
     private final LookupInputs lookups;
     private final LogClient logClient;
@@ -62,7 +62,7 @@ final class ReplayOrder {
     private boolean isApplied;
 
     /** @param running the applications that get the times, and then fetch records */
-    ReplayOrder(PipelineParts parts, LoadPlan plan, PipelineInstance instance, List<KafkaStreams> running) {
+    ReplayOrder(PartGraph parts, LoadPlan plan, PipelineInstance instance, List<KafkaStreams> running) {
         this.running = running;
         this.parts = parts;
         this.plan = plan;

@@ -1,8 +1,8 @@
 package io.splashdam.pipeline.runtime;
 
 import io.splashdam.pipeline.definition.ConnectorDefinition;
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineApplication;
-import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.task.SourceOffsets;
 import io.splashdam.streams.engine.commit.EndOffsetCheck;
 import io.splashdam.streams.engine.log.LogClient;
@@ -22,7 +22,7 @@ import org.apache.kafka.common.header.Header;
  * they look up (ADR 179). Must be created while the applications are paused. Thread-safe.
  */
 final class RowTimes {
-    private final PipelineParts parts;
+    private final PartGraph parts;
     private final LoadPlan plan;
     private final LogClient logClient;
     private final Set<String> firstLoads;
@@ -34,7 +34,7 @@ final class RowTimes {
     private final Map<String, Long> loadMs = new HashMap<>();
 
     /** @param beforeLaterRows is called before rows get a time that follows all events in the log */
-    RowTimes(PipelineParts parts, LoadPlan plan, LogClient logClient, Runnable beforeLaterRows) {
+    RowTimes(PartGraph parts, LoadPlan plan, LogClient logClient, Runnable beforeLaterRows) {
         this.beforeLaterRows = beforeLaterRows;
         this.parts = parts;
         this.plan = plan;

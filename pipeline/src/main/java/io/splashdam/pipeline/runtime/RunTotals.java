@@ -8,7 +8,7 @@ import io.splashdam.pipeline.PipelineSummary.Counts;
 import io.splashdam.pipeline.PipelineSummary.Step;
 import io.splashdam.pipeline.PipelineSummary.Waiting;
 import io.splashdam.pipeline.Recalculation;
-import io.splashdam.pipeline.definition.PipelineParts;
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.streams.DroppedRecords;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.KafkaStreams;
@@ -38,7 +38,7 @@ final class RunTotals {
 
     private RunTotals() {}
 
-    static PipelineSummary of(PipelineParts parts, List<KafkaStreams> apps, List<ConnectorStatus> connectors) {
+    static PipelineSummary of(PartGraph parts, List<KafkaStreams> apps, List<ConnectorStatus> connectors) {
         List<Counts> counts = IntStream.range(0, apps.size())
                 .mapToObj(i -> counts(parts.applications().get(i).name(), apps.get(i)))
                 .toList();

@@ -1,8 +1,8 @@
 package io.splashdam.pipeline.runtime;
 
 import io.splashdam.pipeline.definition.ConnectorDefinition;
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineApplication;
-import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.time.Upstream;
@@ -39,7 +39,7 @@ record Stage(
     private static final String ANY = "*";
 
     /** Returns the stages of a pipeline. Writers come before their readers, except within a cycle. */
-    static List<Stage> inOrder(PipelineParts parts, List<KafkaStreams> apps) {
+    static List<Stage> inOrder(PartGraph parts, List<KafkaStreams> apps) {
         List<Stage> all = new ArrayList<>();
         for (int i = 0; i < apps.size(); i++) {
             PipelineApplication application = parts.applications().get(i);

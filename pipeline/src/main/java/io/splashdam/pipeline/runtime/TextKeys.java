@@ -2,8 +2,8 @@ package io.splashdam.pipeline.runtime;
 
 import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineApplication;
-import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.topology.SourceNode;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class TextKeys {
     private TextKeys() {}
 
-    static void check(PipelineParts parts) {
+    static void check(PartGraph parts) {
         for (PipelineApplication application : parts.applications()) {
             List<SourceNode> tables = new ArrayList<>();
             application.topology().globals().forEach(part -> tables.addAll(part.sources()));

@@ -3,8 +3,8 @@ package io.splashdam.pipeline.runtime;
 import io.splashdam.broker.config.NearestKey;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineApplication;
-import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.definition.TopicDefinition;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.log.LogClient;
@@ -29,7 +29,7 @@ final class TopicPlan {
     private static final Logger log = LoggerFactory.getLogger(TopicPlan.class);
     private static final String CREATE = "create.missing.topics";
 
-    private final PipelineParts parts;
+    private final PartGraph parts;
     private final LogClient logClient;
     private final TopicRetention retention;
     private final Map<String, List<String>> readers;
@@ -41,7 +41,7 @@ final class TopicPlan {
 
     private final Set<String> missing = new TreeSet<>();
 
-    private TopicPlan(PipelineParts parts, LogClient logClient) {
+    private TopicPlan(PartGraph parts, LogClient logClient) {
         this.parts = parts;
         this.logClient = logClient;
         this.retention = new TopicRetention(parts);
@@ -56,18 +56,18 @@ final class TopicPlan {
      * @throws StartFailure with all topics that are missing and must not be created, or else with all that differ from
      *     their declarations
      */
-    static List<TopicDefinition> missingTopics(PipelineParts parts, LogClient logClient) {
+    static List<TopicDefinition> missingTopics(PartGraph parts, LogClient logClient) {
         TopicPlan plan = of(parts, logClient);
         plan.expectAsDeclared();
         return plan.definitions();
     }
 
     /** Does the same, but does not compare the existing topics with their declarations. */
-    static List<TopicDefinition> creatableTopics(PipelineParts parts, LogClient logClient) {
+    static List<TopicDefinition> creatableTopics(PartGraph parts, LogClient logClient) {
         return of(parts, logClient).definitions();
     }
 
-    private static TopicPlan of(PipelineParts parts, LogClient logClient) {
+    private static TopicPlan of(PartGraph parts, LogClient logClient) {
         TextKeys.check(parts);
         TopicPlan plan = new TopicPlan(parts, logClient);
         plan.findMissing();

@@ -1,7 +1,7 @@
 package io.splashdam.pipeline.runtime;
 
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineApplication;
-import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.plan.ExchangeMode;
@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 public record TopicReader(String part, String group, List<String> topics, Set<String> merged, List<Integer> writers) {
     /** Returns the readers of a started pipeline. Writers come first, except within a cycle. */
     public static List<TopicReader> allOf(PipelineRun run) {
-        PipelineParts parts = run.definition().parts();
+        PartGraph parts = run.definition().graph();
         List<KafkaStreams> apps = run.instance().apps();
         List<Stage> stages = Stage.inOrder(parts, apps);
         List<TopicReader> readers = new ArrayList<>();
@@ -46,7 +46,7 @@ public record TopicReader(String part, String group, List<String> topics, Set<St
         return readers;
     }
 
-    private static TopicReader ofSink(PipelineParts parts, Stage stage, List<Integer> writers) {
+    private static TopicReader ofSink(PartGraph parts, Stage stage, List<Integer> writers) {
         List<String> topics = parts.namedTopics().stream().filter(stage.reads()).toList();
         return new TopicReader("sink." + stage.sink(), parts.id() + "-" + stage.sink(), topics, Set.of(), writers);
     }

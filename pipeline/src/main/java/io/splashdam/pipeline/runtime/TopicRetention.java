@@ -1,7 +1,7 @@
 package io.splashdam.pipeline.runtime;
 
 import io.splashdam.pipeline.definition.ConnectorDefinition;
-import io.splashdam.pipeline.definition.PipelineParts;
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.TopicDefinition;
 import io.splashdam.pipeline.runtime.RecordPaths.Step;
 import java.time.Duration;
@@ -36,10 +36,10 @@ public final class TopicRetention {
     private static final String DERIVED_LAG_MS =
             String.valueOf(Duration.ofDays(7).toMillis());
 
-    private final PipelineParts parts;
+    private final PartGraph parts;
     private final RecordPaths paths;
 
-    public TopicRetention(PipelineParts parts) {
+    public TopicRetention(PartGraph parts) {
         this.parts = parts;
         this.paths = new RecordPaths(parts.applications());
     }

@@ -4,8 +4,8 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.RescaleOptions;
 import io.splashdam.pipeline.ResetReport;
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineDefinition;
-import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.pipeline.reset.Operation;
 import io.splashdam.pipeline.reset.Request;
 import io.splashdam.pipeline.runtime.PipelineInstance;
@@ -29,7 +29,7 @@ public record RescaleOperation(int tasks, Set<String> applications, Set<String> 
     public ResetReport run(Request request) {
         PipelineDefinition definition =
                 Objects.requireNonNull(request.definition(), "Expected a topology, but got only an id");
-        PipelineParts parts = definition.parts();
+        PartGraph parts = definition.graph();
         // The applications of the caller would remember the plans for the earlier state.
         try (var planning = new PipelineInstance(parts, request.cluster().logClient(), definition.clientSettings())) {
             Function<String, Rescaling> planner = id -> planning.apps()

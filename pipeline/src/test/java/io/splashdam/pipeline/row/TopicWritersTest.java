@@ -8,8 +8,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineApplication;
-import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.kstream.Consumed;
@@ -34,7 +34,7 @@ class TopicWritersTest {
                 .to("out");
         var config = new StreamsConfig(Map.of("application.id", "a", "default.value.serde", defaultValues));
         var application = new PipelineApplication("a", config, builder.build());
-        return new PipelineParts("p", List.of(application), List.of(), List.of()).writersOf("out");
+        return new PartGraph("p", List.of(application), List.of(), List.of()).writersOf("out");
     }
 
     private static String convert(RowTypes types, String json) throws BadRowException {

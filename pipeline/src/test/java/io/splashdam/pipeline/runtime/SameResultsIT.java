@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineApplication;
-import io.splashdam.pipeline.definition.PipelineParts;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
@@ -123,7 +123,7 @@ class SameResultsIT {
         assertThat(counts).isEqualTo(expected);
     }
 
-    private PipelineParts parts(String id, Time time, Path state) {
+    private PartGraph parts(String id, Time time, Path state) {
         String between = id + "-by-product";
         splashdam.client().createTopicIfAbsent(between, PARTITIONS, Map.of("retention.ms", "-1"));
         Consumed<String, Order> plain = Consumed.with(TEXT, ORDER);
@@ -148,7 +148,7 @@ class SameResultsIT {
                         (window, count) -> window.key() + "@" + window.window().start() / 60_000)
                 .foreach(counts::put);
 
-        return new PipelineParts(
+        return new PartGraph(
                 id,
                 List.of(application(id + "-first", first, state), application(id + "-second", second, state)),
                 List.of(),

@@ -3,7 +3,6 @@ package io.splashdam.pipeline.definition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.connector.SinkConnector;
-import io.splashdam.pipeline.plugin.PluginDefinition;
 import io.splashdam.pipeline.row.TopicWriters;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.serde.Codec;
@@ -24,14 +23,14 @@ import java.util.stream.Stream;
  * @param topics the declared topics
  * @param plugins the connectors of Kafka Connect. A worker runs them
  */
-public record PipelineParts(
+public record PartGraph(
         String id,
         List<PipelineApplication> applications,
         List<ConnectorDefinition> connectors,
         List<TopicDefinition> topics,
         List<PluginDefinition> plugins) {
     /** Describes a pipeline without plugins. */
-    public PipelineParts(
+    public PartGraph(
             String id,
             List<PipelineApplication> applications,
             List<ConnectorDefinition> connectors,
@@ -40,7 +39,7 @@ public record PipelineParts(
     }
 
     /** Throws an {@link IllegalArgumentException} if two parts would store their progress under the same name. */
-    public PipelineParts {
+    public PartGraph {
         applications = List.copyOf(applications);
         connectors = List.copyOf(connectors);
         topics = List.copyOf(topics);
@@ -71,14 +70,14 @@ public record PipelineParts(
     }
 
     /** Returns a copy whose sources end when they have read all existing data. Plugins are ended by their worker. */
-    public PipelineParts once() {
+    public PartGraph once() {
         for (PluginDefinition plugin : plugins) {
             if (PluginDefinition.isIceberg(plugin.config())) {
                 throw new IllegalArgumentException(
                         plugin + ": its offsets do not show when its tables have the records; " + Remedy.SERVE);
             }
         }
-        return new PipelineParts(
+        return new PartGraph(
                 id,
                 applications,
                 connectors.stream().map(ConnectorDefinition::once).toList(),
@@ -87,11 +86,11 @@ public record PipelineParts(
     }
 
     /** Returns a copy whose sources know which topics are {@linkplain SourceConnector#asTable only read as tables}. */
-    PipelineParts withTableSources() {
+    PartGraph withTableSources() {
         List<ConnectorDefinition> marked = connectors.stream()
                 .map(each -> each.isSource() && isOnlyTable(each.topic()) ? each.asTable() : each)
                 .toList();
-        return new PipelineParts(id, applications, marked, topics, plugins);
+        return new PartGraph(id, applications, marked, topics, plugins);
     }
 
     /** Returns true if a topic is read, and all its readers take it for a table without event times. */
@@ -103,13 +102,13 @@ public record PipelineParts(
     }
 
     /** Returns a copy without connectors, in which their topics are declared. */
-    public PipelineParts withoutConnectors() {
+    public PartGraph withoutConnectors() {
         Map<String, TopicDefinition> declared = new TreeMap<>();
-        new PipelineParts(id, List.of(), connectors, topics, plugins)
+        new PartGraph(id, List.of(), connectors, topics, plugins)
                 .namedTopics()
                 .forEach(topic -> declared.put(topic, new TopicDefinition(topic, -1, Map.of())));
         topics.forEach(topic -> declared.put(topic.name(), topic));
-        return new PipelineParts(id, applications, List.of(), List.copyOf(declared.values()));
+        return new PartGraph(id, applications, List.of(), List.copyOf(declared.values()));
     }
 
     /** Returns the index of the application with this id, or else with this name. */
@@ -125,8 +124,8 @@ public record PipelineParts(
     }
 
     /** Returns a copy with these declared topics. */
-    public PipelineParts withTopics(List<TopicDefinition> declared) {
-        return new PipelineParts(id, applications, connectors, declared, plugins);
+    public PartGraph withTopics(List<TopicDefinition> declared) {
+        return new PartGraph(id, applications, connectors, declared, plugins);
     }
 
     /** Returns the sinks by their names, without those of plugins. */

@@ -5,8 +5,8 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.ResetReport;
 import io.splashdam.pipeline.definition.PipelineDefinition;
+import io.splashdam.pipeline.definition.PluginDefinition;
 import io.splashdam.pipeline.definition.TopicDefinition;
-import io.splashdam.pipeline.plugin.PluginDefinition;
 import io.splashdam.pipeline.runtime.TopicRetention;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,7 +20,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /** Reads the cluster, and lists the steps of a reset. Changes nothing. */
-final class Planner {
+final class ResetPlanner {
     private final Cluster cluster;
     private final Scope scope;
     private final Request request;
@@ -33,7 +33,7 @@ final class Planner {
             new Plan(Journal.empty(), new TreeMap<>(), new TreeSet<>(), new ArrayList<>(), new ArrayList<>());
 
     /** @param interrupted the changes of earlier resets that have not finished */
-    Planner(Request request, ResetOperation operation, Scope scope, Journal interrupted) {
+    ResetPlanner(Request request, ResetOperation operation, Scope scope, Journal interrupted) {
         this.cluster = request.cluster();
         this.operation = operation;
         this.owners = new TopicOwners(cluster, scope, interrupted);
@@ -105,7 +105,7 @@ final class Planner {
         Journal.Topic wanted = before != null ? before : cluster.describe(topic);
         PipelineDefinition definition = request.definition();
         if (definition != null) {
-            Map<String, String> settings = new TopicRetention(definition.parts()).renewed(topic, wanted.config());
+            Map<String, String> settings = new TopicRetention(definition.graph()).renewed(topic, wanted.config());
             wanted = new Journal.Topic(wanted.partitions(), wanted.replicationFactor(), settings);
         }
         for (TopicDefinition declared : request.declared()) {

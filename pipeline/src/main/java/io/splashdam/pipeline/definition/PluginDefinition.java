@@ -1,4 +1,4 @@
-package io.splashdam.pipeline.plugin;
+package io.splashdam.pipeline.definition;
 
 import java.util.List;
 import java.util.Map;
