@@ -62,6 +62,7 @@ class ArchitectureTest {
     private static final List<Set<String>> LAYERS = List.of(
             Set.of("embedded"),
             Set.of("http"),
+            Set.of("engine.pipeline"),
             Set.of("engine.query"),
             Set.of("engine.app", "engine.testing"),
             Set.of("engine.group", "engine.localstate", "engine.monitor"),
@@ -123,7 +124,7 @@ class ArchitectureTest {
             .that()
             .resideInAPackage("io.splashdam.streams.engine..")
             .and()
-            .resideOutsideOfPackage("io.splashdam.streams.engine.app")
+            .resideOutsideOfPackages(ROOT + "engine.app", ROOT + "engine.pipeline")
             .should()
             .dependOnClassesThat()
             .belongToAnyOf(KafkaStreams.class, TopologyTestDriver.class, StreamsBuilder.class, Topology.class);

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.pipeline.row.KeyTypes;
 import io.splashdam.streams.engine.dsl.Graph;
+import io.splashdam.streams.engine.pipeline.SerdeFormat;
 import io.splashdam.streams.engine.serde.Codecs;
-import io.splashdam.streams.engine.serde.StandardCodecs;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SourceNode;
 import java.util.List;
@@ -33,7 +33,7 @@ final class JoinedKeys {
                     .toList();
             for (SourceNode source : sources) {
                 KeyTypes keys = parts.writersOf(source.topics().get(0)).keyTypes(null);
-                if (keys.mayHaveQuotes() && application.keyReader(source).equals(StandardCodecs.STRING)) {
+                if (keys.mayHaveQuotes() && application.keyReader(source).equals(SerdeFormat.STRING)) {
                     application
                             .definition()
                             .unwrap(Graph.class)

@@ -5,7 +5,7 @@ import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.row.TopicWriters;
 import io.splashdam.state.remedy.Remedy;
-import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.pipeline.SerdeFormat;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -182,8 +182,8 @@ public record PartGraph(
 
     /** Returns what the applications and sources reveal about the keys and values of a topic. */
     public TopicWriters writersOf(String topic) {
-        List<Codec<?>> keys = new ArrayList<>();
-        List<Codec<?>> values = new ArrayList<>();
+        List<SerdeFormat> keys = new ArrayList<>();
+        List<SerdeFormat> values = new ArrayList<>();
         for (PipelineApplication application : applications) {
             keys.addAll(application.writersOf(topic, true));
             values.addAll(application.writersOf(topic, false));

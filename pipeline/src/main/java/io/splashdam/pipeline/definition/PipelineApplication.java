@@ -3,10 +3,8 @@ package io.splashdam.pipeline.definition;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.engine.dsl.Graph;
-import io.splashdam.streams.engine.serde.Codec;
-import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.pipeline.SerdeFormat;
 import io.splashdam.streams.engine.serde.InheritedSerde;
-import io.splashdam.streams.engine.serde.StandardCodecs;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.time.Upstream;
@@ -107,29 +105,29 @@ public record PipelineApplication(String name, StreamsConfig config, Topology de
                 .toList();
     }
 
-    /** Returns the codec of each node that writes the keys, or else the values, of an output topic. */
-    List<Codec<?>> writersOf(String topic, boolean isKey) {
+    /** Returns the format of each node that writes the keys, or else the values, of an output topic. */
+    List<SerdeFormat> writersOf(String topic, boolean isKey) {
         return sinks().filter(sink -> sink.topic().equals(topic) && !topology().isRepartition(topic))
-                .<Codec<?>>map(sink -> {
+                .map(sink -> {
                     Serde<?> own = isKey ? sink.keySerde() : sink.valueSerde();
                     Serde<?> byDefault = own == null || own instanceof InheritedSerde ? defaultSerde(isKey) : null;
-                    return codec(byDefault != null ? byDefault : own);
+                    return SerdeFormat.of(byDefault != null ? byDefault : own);
                 })
                 .toList();
     }
 
-    /** Returns the codec of each node that reads the values of a topic. */
-    public List<Codec<?>> valueReadersOf(String topic) {
+    /** Returns the format of each node that reads the values of a topic. */
+    public List<SerdeFormat> valueReadersOf(String topic) {
         return Stream.concat(topology().subTopologies().stream(), topology().globals().stream())
                 .flatMap(part -> part.sources().stream())
                 .filter(source -> source.topics().contains(topic))
-                .<Codec<?>>map(source -> codec(source.valueSerde() != null ? source.valueSerde() : defaultSerde(false)))
+                .map(source -> SerdeFormat.of(source.valueSerde() != null ? source.valueSerde() : defaultSerde(false)))
                 .toList();
     }
 
-    /** Returns the codec that reads the keys of a source. */
-    Codec<?> keyReader(SourceNode source) {
-        return codec(source.keySerde() != null ? source.keySerde() : defaultSerde(true));
+    /** Returns the format that reads the keys of a source. */
+    SerdeFormat keyReader(SourceNode source) {
+        return SerdeFormat.of(source.keySerde() != null ? source.keySerde() : defaultSerde(true));
     }
 
     private @Nullable Serde<?> defaultSerde(boolean isKey) {
@@ -139,13 +137,6 @@ public record PipelineApplication(String name, StreamsConfig config, Topology de
         }
         DefaultSerdes defaults = new AppSettings(config).serdes();
         return isKey ? defaults.key() : defaults.value();
-    }
-
-    /** The start of the application reports a missing serde. */
-    private static Codec<?> codec(@Nullable Serde<?> serde) {
-        return serde == null
-                ? StandardCodecs.BYTE_ARRAY
-                : Codecs.forStore(serde, "").format();
     }
 
     private Stream<SinkNode> sinks() {

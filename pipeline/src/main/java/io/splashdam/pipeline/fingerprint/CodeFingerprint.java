@@ -1,23 +1,14 @@
 package io.splashdam.pipeline.fingerprint;
 
-import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.Topology;
-import io.splashdam.streams.engine.dsl.Graph;
-import io.splashdam.streams.engine.topology.Callers;
-import io.splashdam.streams.engine.topology.Callers.Caller;
-import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.engine.topology.SinkNode;
-import io.splashdam.streams.engine.topology.SourceNode;
-import io.splashdam.streams.engine.topology.TopologyGraph;
-import io.splashdam.streams.engine.topology.TopologyNode;
+import io.splashdam.streams.engine.pipeline.TopologyCode;
+import io.splashdam.streams.engine.pipeline.TopologyCode.Caller;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.objectweb.asm.Type;
 import org.slf4j.Logger;
@@ -37,12 +28,12 @@ public final class CodeFingerprint {
 
     /** Notes the function that has defined a topology, so that the hash includes the values that it has captured. */
     public static void addDefinition(Topology topology, Object definition) {
-        callers(topology).setDefinition(definition);
+        new TopologyCode(topology).setDefinition(definition);
     }
 
     /** Returns a hash of a topology and of the user's code in it, or nothing if that code cannot be read. */
     public static Optional<String> of(Topology topology) {
-        return ifReadable(() -> text(topology));
+        return ifReadable(() -> text(new TopologyCode(topology)));
     }
 
     /**
@@ -58,12 +49,8 @@ public final class CodeFingerprint {
         });
     }
 
-    private static Callers callers(Topology topology) {
-        return topology.unwrap(Graph.class).builder().callers();
-    }
-
-    private static String text(Topology topology) {
-        List<Caller> callers = callers(topology).all().stream()
+    private static String text(TopologyCode topology) {
+        List<Caller> callers = topology.callers().stream()
                 .filter(caller -> UserClasses.mayBeOfUser(caller.type()))
                 .toList();
         UserClasses classes =
@@ -74,44 +61,14 @@ public final class CodeFingerprint {
             callers.forEach(code::addCaller);
             found.addTo(code, classes);
             CapturedValues values = new CapturedValues(classes, code.effects());
-            String ofValues = nodes(topology, values)
+            String ofValues = topology.describe(values::ofEngine)
                     + values.ofStatics(code.staticFields())
-                    + values.ofDefinition(callers(topology).definition());
+                    + values.ofDefinition(topology.definition());
             if (values.found().hasSameCode(found) || round == MAX_ROUNDS) {
                 return code.text() + ofValues;
             }
             found = values.found();
         }
-    }
-
-    /** Describes the graph with the values in it. Nodes and stores are numbered, because their names change no result. */
-    private static String nodes(Topology topology, CapturedValues values) {
-        ProcessorTopology processors = topology.unwrap(ProcessorTopology.class).snapshot();
-        TopologyGraph graph = topology.unwrap(Graph.class).builder().graph();
-        List<String> names = List.copyOf(graph.nodes().keySet());
-        StringBuilder text = new StringBuilder();
-        for (TopologyNode node : graph.nodes().values()) {
-            text.append("\nnode ");
-            processors.nodeCallSite(node.name()).ifPresent(call -> text.append(call.method()));
-            node.parents().forEach(parent -> text.append(' ').append(names.indexOf(parent)));
-            text.append(topics(node, processors)).append(values.ofEngine(node));
-        }
-        for (StoreSpec store : graph.stores().values()) {
-            text.append("\nstore ").append(values.ofEngine(store.shape()));
-            text.append(values.ofEngine(graph.storeSerdes().get(store.name())));
-        }
-        return text.toString();
-    }
-
-    private static Set<String> topics(TopologyNode node, ProcessorTopology topology) {
-        Set<String> topics = new TreeSet<>();
-        if (node instanceof SourceNode source) {
-            topics.addAll(source.topics());
-        } else if (node instanceof SinkNode sink) {
-            topics.add(sink.topic());
-        }
-        topics.removeIf(topology::isRepartition);
-        return topics;
     }
 
     private static Optional<String> ifReadable(Supplier<String> text) {

@@ -1,6 +1,6 @@
 package io.splashdam.pipeline.fingerprint;
 
-import io.splashdam.streams.engine.topology.Callers;
+import io.splashdam.streams.engine.pipeline.TopologyCode;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -113,7 +113,7 @@ final class FoundCode {
     }
 
     private static boolean isUsedElsewhere(ClassNode host, Creation creation) {
-        if (Callers.takesPartOfTopology(creation.method().desc)) {
+        if (TopologyCode.takesPartOfTopology(creation.method().desc)) {
             return true;
         }
         for (Statement statement : Statement.of(host, creation.method())) {

@@ -1,6 +1,6 @@
 package io.splashdam.pipeline.fingerprint;
 
-import io.splashdam.streams.engine.topology.Callers.Caller;
+import io.splashdam.streams.engine.pipeline.TopologyCode.Caller;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;

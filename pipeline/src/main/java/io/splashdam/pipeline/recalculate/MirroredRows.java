@@ -5,7 +5,7 @@ import io.splashdam.pipeline.reread.DryReading;
 import io.splashdam.pipeline.reread.InputTopic;
 import io.splashdam.pipeline.reread.RowChanges;
 import io.splashdam.pipeline.task.SourceOffsets;
-import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.pipeline.SerdeFormat;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -37,7 +37,7 @@ final class MirroredRows {
     }
 
     private boolean changesResults() throws IOException {
-        List<Codec<?>> readers = review.definition().graph().applications().stream()
+        List<SerdeFormat> readers = review.definition().graph().applications().stream()
                 .flatMap(application -> application.valueReadersOf(topic.name()).stream())
                 .toList();
         RowChanges changes = RowChanges.of(Objects.requireNonNull(source.source()), input, topic, readers);

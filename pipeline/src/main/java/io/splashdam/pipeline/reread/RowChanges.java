@@ -4,7 +4,7 @@ import io.splashdam.pipeline.connector.InputReview;
 import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.state.ByteSink;
-import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.pipeline.SerdeFormat;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -22,9 +22,9 @@ public record RowChanges(boolean hasOtherRows, boolean hasNewRows) {
     /**
      * Reads the origin and the topic, and changes nothing.
      *
-     * @param readers the codecs with which the applications read the values
+     * @param readers the formats with which the applications read the values
      */
-    public static RowChanges of(SourceConnector source, InputReview review, InputTopic topic, List<Codec<?>> readers)
+    public static RowChanges of(SourceConnector source, InputReview review, InputTopic topic, List<SerdeFormat> readers)
             throws IOException {
         Set<Long> present = new HashSet<>();
         DryReading.read(source, review.offsets(), row -> present.add(hash(row, readers)));
@@ -37,26 +37,13 @@ public record RowChanges(boolean hasOtherRows, boolean hasNewRows) {
         return new RowChanges(!present.containsAll(stored), !stored.containsAll(present));
     }
 
-    private static long hash(SourceRecord row, List<Codec<?>> readers) {
+    private static long hash(SourceRecord row, List<SerdeFormat> readers) {
         byte[] value = row.value();
         if (value == null) {
             return RecordBag.hash(row.key(), null);
         }
         ByteSink fields = new ByteSink(value.length);
-        readers.forEach(reader -> writeFields(reader, value, fields));
+        readers.forEach(reader -> reader.writeVisiblePart(value, fields));
         return RecordBag.hash(row.key(), Arrays.copyOf(fields.array(), fields.size()));
-    }
-
-    /** Writes the fields that a class has, or else the whole value. */
-    private static <T> void writeFields(Codec<T> reader, byte[] value, ByteSink into) {
-        try {
-            if (reader.jsonClass() != null) {
-                reader.serialize(reader.deserialize(value, 0, value.length), into);
-                return;
-            }
-        } catch (RuntimeException unreadable) {
-            // The application reports such a row when it reads it.
-        }
-        into.write(value, 0, value.length);
     }
 }

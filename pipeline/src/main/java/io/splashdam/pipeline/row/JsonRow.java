@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
-import io.splashdam.streams.engine.values.SealedTypes;
+import io.splashdam.streams.engine.pipeline.SerdeFormat;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ public final class JsonRow {
     public static final Object ABSENT = new Object();
 
     /** The field that names the member of a sealed type. */
-    public static final String CLASS_FIELD = SealedTypes.PROPERTY;
+    public static final String CLASS_FIELD = SerdeFormat.CLASS_FIELD;
 
     /** Has no limits for single values, because the size of a record is already limited. */
     private static final JsonFactory JSON = JsonFactory.builder()

@@ -7,10 +7,7 @@ import io.splashdam.pipeline.connector.FieldType;
 import io.splashdam.pipeline.connector.FieldType.Kind;
 import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.pipeline.row.RowTypes.Typed;
-import io.splashdam.streams.engine.dsl.TaggedCodec;
-import io.splashdam.streams.engine.serde.Codec;
-import io.splashdam.streams.engine.serde.Codecs;
-import io.splashdam.streams.engine.serde.JsonClass;
+import io.splashdam.streams.engine.pipeline.SerdeFormat;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.errors.SerializationException;
-import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.jspecify.annotations.Nullable;
 
@@ -27,22 +23,22 @@ import org.jspecify.annotations.Nullable;
  * the eight bytes of a {@code Long} become its digits. Only {@link #unquote} is thread-safe.
  */
 public final class KeyTypes {
-    private static final Map<Codec<?>, Kind> BINARY = Map.of(
-            codec(Serdes.Long()), Kind.LONG,
-            codec(Serdes.Integer()), Kind.INT,
-            codec(Serdes.Short()), Kind.INT,
-            codec(Serdes.Double()), Kind.DOUBLE,
-            codec(Serdes.Float()), Kind.FLOAT,
-            codec(Serdes.Boolean()), Kind.BOOLEAN);
-    private static final Map<Codec<?>, Kind> TEXTS =
-            Map.of(codec(Serdes.String()), Kind.TEXT, codec(Serdes.UUID()), Kind.UUID);
+    private static final Map<SerdeFormat, Kind> BINARY = Map.of(
+            SerdeFormat.of(Serdes.Long()), Kind.LONG,
+            SerdeFormat.of(Serdes.Integer()), Kind.INT,
+            SerdeFormat.of(Serdes.Short()), Kind.INT,
+            SerdeFormat.of(Serdes.Double()), Kind.DOUBLE,
+            SerdeFormat.of(Serdes.Float()), Kind.FLOAT,
+            SerdeFormat.of(Serdes.Boolean()), Kind.BOOLEAN);
+    private static final Map<SerdeFormat, Kind> TEXTS =
+            Map.of(SerdeFormat.of(Serdes.String()), Kind.TEXT, SerdeFormat.of(Serdes.UUID()), Kind.UUID);
 
     /** Matches the JSON of a month, a date, a time, a timestamp and a duration. */
     private static final Pattern TIME =
             Pattern.compile("\"([-+]?\\d{4,}-\\d\\d|\\d\\d:\\d\\d:|PT-?\\d)[-+:.\\dTZHMS]*(\\[[^\\]]+])?\"");
 
     /** Null unless all writers agree. */
-    private final @Nullable Codec<?> writer;
+    private final @Nullable SerdeFormat writer;
 
     private final RowTypes fields;
     private final Map<String, FieldType> wholeType;
@@ -50,47 +46,35 @@ public final class KeyTypes {
     /** The JSON of the constants of the enums that the writers have declared with {@code withTypes}. */
     private final Set<String> constants = new HashSet<>();
 
-    /** Creates the conversion for what some codecs write. Keys stay as they are if the codecs differ. */
-    public KeyTypes(List<Codec<?>> writers) {
-        long forms = writers.stream().map(KeyTypes::form).distinct().count();
+    /** Creates the conversion for what some serdes write. Keys stay as they are if their formats differ. */
+    public KeyTypes(List<SerdeFormat> writers) {
+        long forms = writers.stream().distinct().count();
         this.writer = forms == 1 ? writers.get(0) : null;
         this.fields = new RowTypes(writers);
         this.wholeType = Optional.ofNullable(writer)
                 .flatMap(KeyTypes::typeOf)
                 .map(type -> Map.of(SinkRecord.WHOLE_KEY, type))
                 .orElse(Map.of());
-        for (Codec<?> each : writers) {
-            if (each instanceof TaggedCodec tagged) {
-                tagged.declaredClasses().stream().filter(Class::isEnum).forEach(this::addConstants);
+        for (SerdeFormat each : writers) {
+            if (each.hasDeclaredTypes()) {
+                each.classes().stream().filter(Class::isEnum).forEach(this::addConstants);
             }
         }
     }
 
-    private static Codec<?> codec(Serde<?> serde) {
-        return Codecs.forStore(serde, "");
-    }
-
-    private static Object form(Codec<?> codec) {
-        JsonClass json = codec.jsonClass();
+    private static Optional<FieldType> typeOf(SerdeFormat format) {
+        Class<?> json = format.jsonClass();
         if (json != null) {
-            return json;
-        }
-        return codec instanceof TaggedCodec ? TaggedCodec.class : codec;
-    }
-
-    private static Optional<FieldType> typeOf(Codec<?> codec) {
-        JsonClass json = codec.jsonClass();
-        if (json != null) {
-            return RowClass.typeOf(json.mapper().constructType(json.type()), json.mapper())
+            return RowClass.typeOf(format.mapper().constructType(json), format.mapper())
                     .filter(type -> type.kind() != Kind.BYTES && type.kind() != Kind.JSON);
         }
-        Kind kind = codec instanceof TaggedCodec ? Kind.TEXT : BINARY.getOrDefault(codec, TEXTS.get(codec));
+        Kind kind = format.hasDeclaredTypes() ? Kind.TEXT : BINARY.getOrDefault(format, TEXTS.get(format));
         return Optional.ofNullable(kind).map(FieldType::of);
     }
 
     private void addConstants(Class<?> type) {
         for (Object constant : type.getEnumConstants()) {
-            constants.add(RowClass.DEFAULT_MAPPER.valueToTree(constant).toString());
+            constants.add(SerdeFormat.DEFAULT_MAPPER.valueToTree(constant).toString());
         }
     }
 
@@ -99,9 +83,13 @@ public final class KeyTypes {
         return writer != null && BINARY.containsKey(writer);
     }
 
+    private boolean hasDeclaredTypes() {
+        return writer != null && writer.hasDeclaredTypes();
+    }
+
     /** Returns true if a key may be a JSON string. */
     public boolean mayHaveQuotes() {
-        return writer instanceof TaggedCodec || (writer != null && writer.jsonClass() != null && !wholeType.isEmpty());
+        return hasDeclaredTypes() || (writer != null && writer.jsonClass() != null && !wholeType.isEmpty());
     }
 
     /**
@@ -112,8 +100,7 @@ public final class KeyTypes {
     public Typed convert(byte[] key) throws BadRowException {
         if (writer != null && isBinary()) {
             try {
-                return new Typed(
-                        writer.deserialize(key, 0, key.length).toString().getBytes(UTF_8), wholeType);
+                return new Typed(writer.read(key).toString().getBytes(UTF_8), wholeType);
             } catch (SerializationException e) {
                 throw new BadRowException("the key does not have its class; correct key.class. " + e.getMessage());
             }
@@ -126,8 +113,7 @@ public final class KeyTypes {
         }
         String json = new String(key, UTF_8);
         // The text of a time does not tell which of the declared types has written it.
-        boolean isOfUnknownClass =
-                writer instanceof TaggedCodec && TIME.matcher(json).matches();
+        boolean isOfUnknownClass = hasDeclaredTypes() && TIME.matcher(json).matches();
         String text = unquote(json);
         return new Typed(text.equals(json) ? key : text.getBytes(UTF_8), isOfUnknownClass ? Map.of() : wholeType);
     }
@@ -137,7 +123,7 @@ public final class KeyTypes {
         if (!key.startsWith("\"") || !mayHaveQuotes()) {
             return key;
         }
-        boolean isJson = !(writer instanceof TaggedCodec)
+        boolean isJson = !hasDeclaredTypes()
                 || constants.contains(key)
                 || TIME.matcher(key).matches();
         return isJson ? contentOf(key) : key;
@@ -146,7 +132,7 @@ public final class KeyTypes {
     /** Returns the content of a JSON string, and any other text unchanged. */
     static String contentOf(String json) {
         try {
-            return json.startsWith("\"") ? RowClass.DEFAULT_MAPPER.readValue(json, String.class) : json;
+            return json.startsWith("\"") ? SerdeFormat.DEFAULT_MAPPER.readValue(json, String.class) : json;
         } catch (JsonProcessingException e) {
             return json;
         }

@@ -16,8 +16,7 @@ import com.fasterxml.jackson.databind.ser.PropertyWriter;
 import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.splashdam.pipeline.connector.FieldType;
 import io.splashdam.pipeline.connector.FieldType.Kind;
-import io.splashdam.streams.engine.serde.JsonClass;
-import io.splashdam.streams.engine.values.SealedJson;
+import io.splashdam.streams.engine.pipeline.SerdeFormat;
 import io.splashdam.streams.serde.JsonSerde;
 import java.lang.annotation.Annotation;
 import java.math.BigDecimal;
@@ -41,8 +40,6 @@ import org.jspecify.annotations.Nullable;
  * @param typed the fields whose class decides their JSON. A field of the class {@code Object} is not among them
  */
 record RowClass(Class<?> type, List<String> names, Map<String, Field> typed) {
-    static final ObjectMapper DEFAULT_MAPPER = SealedJson.addTo(JsonSerde.newMapper(), generator -> false);
-
     private static final int NANOSECONDS = 9;
 
     /** All other classes of {@code java.time} are text, because a column of timestamps would lose an offset or a zone. */
@@ -74,15 +71,14 @@ record RowClass(Class<?> type, List<String> names, Map<String, Field> typed) {
     record Field(JavaType javaType, FieldType type, ObjectReader reader, ObjectWriter writer) {}
 
     /** Returns the class itself, or the permitted classes of a sealed one. Leaves out classes without fields. */
-    static List<RowClass> of(JsonClass written) {
+    static List<RowClass> of(Class<?> written, ObjectMapper mapper) {
         List<RowClass> classes = new ArrayList<>();
-        ObjectMapper mapper = written.mapper();
-        if (written.type().isSealed()) {
-            for (Class<?> permitted : written.type().getPermittedSubclasses()) {
-                classes.addAll(of(new JsonClass(permitted, mapper)));
+        if (written.isSealed()) {
+            for (Class<?> permitted : written.getPermittedSubclasses()) {
+                classes.addAll(of(permitted, mapper));
             }
         }
-        JsonSerializer<?> serializer = serializer(mapper, mapper.constructType(written.type()));
+        JsonSerializer<?> serializer = serializer(mapper, mapper.constructType(written));
         if (serializer != null && serializer.properties().hasNext()) {
             List<String> names = new ArrayList<>();
             Map<String, Field> typed = new LinkedHashMap<>();
@@ -90,7 +86,7 @@ record RowClass(Class<?> type, List<String> names, Map<String, Field> typed) {
                 names.add(property.getName());
                 field(property, mapper).ifPresent(field -> typed.put(property.getName(), field));
             });
-            classes.add(new RowClass(written.type(), names, typed));
+            classes.add(new RowClass(written, names, typed));
         }
         return classes;
     }
@@ -124,7 +120,7 @@ record RowClass(Class<?> type, List<String> names, Map<String, Field> typed) {
     /** Returns the type of the column for a class. It is absent if the class does not decide the JSON. */
     static Optional<FieldType> typeOf(JavaType type, ObjectMapper mapper) {
         JsonSerializer<?> used = serializer(mapper, type);
-        JsonSerializer<?> usual = serializer(DEFAULT_MAPPER, type);
+        JsonSerializer<?> usual = serializer(SerdeFormat.DEFAULT_MAPPER, type);
         // A mapper of the application may write a time as a number, for example.
         if (used == null || usual == null || used.getClass() != usual.getClass()) {
             return Optional.empty();

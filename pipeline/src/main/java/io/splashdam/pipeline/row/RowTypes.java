@@ -9,10 +9,7 @@ import io.splashdam.pipeline.connector.FieldType.Kind;
 import io.splashdam.pipeline.row.JsonRow.Literal;
 import io.splashdam.pipeline.row.JsonRow.Nested;
 import io.splashdam.pipeline.row.RowClass.Field;
-import io.splashdam.streams.engine.dsl.TaggedCodec;
-import io.splashdam.streams.engine.serde.Codec;
-import io.splashdam.streams.engine.serde.JsonClass;
-import io.splashdam.streams.engine.values.SealedTypes;
+import io.splashdam.streams.engine.pipeline.SerdeFormat;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -57,11 +54,12 @@ public final class RowTypes {
      */
     private record Shape(Map<String, Field> fields, Map<String, FieldType> types, List<String> ofSiblings) {}
 
-    /** Creates the types for what some codecs write. There are none if the class of any codec is unknown. */
-    public RowTypes(List<Codec<?>> writers) {
-        isChosenByFields = writers.stream().anyMatch(TaggedCodec.class::isInstance);
-        if (writers.stream().noneMatch(writer -> classesOf(writer).isEmpty())) {
-            writers.forEach(writer -> classesOf(writer).forEach(each -> classes.addAll(RowClass.of(each))));
+    /** Creates the types for what some serdes write. There are none if the class of any serde is unknown. */
+    public RowTypes(List<SerdeFormat> writers) {
+        isChosenByFields = writers.stream().anyMatch(SerdeFormat::hasDeclaredTypes);
+        if (writers.stream().noneMatch(writer -> writer.classes().isEmpty())) {
+            writers.forEach(writer ->
+                    writer.classes().forEach(each -> classes.addAll(RowClass.of(each, writer.mapper()))));
         }
         if (!isChosenByFields) {
             List<String> names =
@@ -70,15 +68,6 @@ public final class RowTypes {
             // Jackson writes bytes as Base64.
             typesInTopic.replaceAll((name, type) -> type.kind() == Kind.BYTES ? FieldType.of(Kind.TEXT) : type);
         }
-    }
-
-    private static List<JsonClass> classesOf(Codec<?> writer) {
-        if (writer instanceof TaggedCodec tagged) {
-            return tagged.declaredClasses().stream()
-                    .map(type -> new JsonClass(type, RowClass.DEFAULT_MAPPER))
-                    .toList();
-        }
-        return Optional.ofNullable(writer.jsonClass()).stream().toList();
     }
 
     /** Returns the fields that {@link #convert(byte[])} gives a value, or none if only the values reveal them. */
@@ -172,7 +161,7 @@ public final class RowTypes {
 
     private List<RowClass> siblingsOf(List<RowClass> members) {
         List<Class<?>> siblings = members.stream()
-                .flatMap(member -> SealedTypes.siblings(member.type()).stream())
+                .flatMap(member -> SerdeFormat.siblingsOf(member.type()).stream())
                 .toList();
         return classes.stream().filter(each -> siblings.contains(each.type())).toList();
     }

@@ -1,8 +1,6 @@
 package io.splashdam.pipeline.row;
 
-import io.splashdam.streams.engine.serde.Codec;
-import io.splashdam.streams.engine.serde.Codecs;
-import io.splashdam.streams.engine.serde.StandardCodecs;
+import io.splashdam.streams.engine.pipeline.SerdeFormat;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.serde.JsonSerde;
 import java.util.List;
@@ -13,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Describes how the parts of a pipeline write a topic. Immutable.
  *
- * @param keys the codec of each node of a topology that writes the topic. The same applies to {@code values}
+ * @param keys the format of each node of a topology that writes the topic. The same applies to {@code values}
  * @param hasTextSource true if a source writes the topic with keys that are text
  */
-public record TopicWriters(List<Codec<?>> keys, List<Codec<?>> values, boolean hasTextSource) {
+public record TopicWriters(List<SerdeFormat> keys, List<SerdeFormat> values, boolean hasTextSource) {
     /** Describes a topic that only other programs write. */
     public static final TopicWriters NONE = new TopicWriters(List.of(), List.of(), false);
 
@@ -27,7 +25,7 @@ public record TopicWriters(List<Codec<?>> keys, List<Codec<?>> values, boolean h
         }
         // The digits of a number must not be read as its bytes.
         boolean isText = hasTextSource
-                || keys.stream().anyMatch(each -> each.equals(StandardCodecs.STRING) || each.jsonClass() != null);
+                || keys.stream().anyMatch(each -> each.equals(SerdeFormat.STRING) || each.jsonClass() != null);
         Serde<?> serde = isText && declared != String.class
                 ? JsonSerde.of(declared)
                 : Objects.requireNonNull(Consumed.of(declared).valueSerde());
@@ -40,13 +38,12 @@ public record TopicWriters(List<Codec<?>> keys, List<Codec<?>> values, boolean h
     }
 
     /** Prefers a writer of the declared class, because it may have a mapper of the application. */
-    private static List<Codec<?>> declaring(Class<?> declared, List<Codec<?>> writers, Serde<?> otherwise) {
-        for (Codec<?> writer : writers) {
-            var json = writer.jsonClass();
-            if (json != null && json.type() == declared) {
+    private static List<SerdeFormat> declaring(Class<?> declared, List<SerdeFormat> writers, Serde<?> otherwise) {
+        for (SerdeFormat writer : writers) {
+            if (writer.jsonClass() == declared) {
                 return List.of(writer);
             }
         }
-        return List.of(Codecs.forStore(otherwise, ""));
+        return List.of(SerdeFormat.of(otherwise));
     }
 }
