@@ -15,8 +15,8 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.splashdam.broker.record.RowBlock;
+import io.splashdam.streams.engine.graph.Reachable;
 import io.splashdam.streams.engine.time.Upstream;
-import io.splashdam.streams.engine.topology.Reachable;
 import io.splashdam.streams.errors.TaskCorruptedException;
 import io.splashdam.streams.processor.assignment.TaskAssignor;
 import io.splashdam.streams.processor.internals.DefaultKafkaClientSupplier;
@@ -88,7 +88,7 @@ class ArchitectureTest {
             Set.of("engine.time"),
             Set.of("engine.topology"),
             Set.of("engine.serde"),
-            Set.of("engine.metrics", "engine.values"));
+            Set.of("engine.graph", "engine.metrics", "engine.values"));
 
     @ArchTest
     static void packagesDependOnLowerLayersOnly(JavaClasses classes) {

@@ -22,7 +22,7 @@ import io.splashdam.pipeline.runtime.LoadPlan;
 import io.splashdam.pipeline.task.SourceOffsets;
 import io.splashdam.pipeline.task.SourceOffsets.Committed;
 import io.splashdam.state.remedy.Remedy;
-import io.splashdam.streams.engine.topology.Reachable;
+import io.splashdam.streams.engine.graph.Reachable;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -2,11 +2,11 @@ package io.splashdam.pipeline.runtime;
 
 import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.state.StoreShape;
+import io.splashdam.streams.engine.graph.Reachable;
 import io.splashdam.streams.engine.task.TaskOrder;
 import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
-import io.splashdam.streams.engine.topology.Reachable;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.changes;
 
+import io.splashdam.streams.engine.graph.Reachable;
 import io.splashdam.streams.engine.time.OrderPlan.Application;
-import io.splashdam.streams.engine.topology.Reachable;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;

@@ -1,12 +1,12 @@
 package io.splashdam.streams.engine.changes;
 
 import io.splashdam.streams.engine.delay.Retrying;
+import io.splashdam.streams.engine.graph.Reachable;
 import io.splashdam.streams.engine.operator.LateRecords;
 import io.splashdam.streams.engine.time.Chain;
 import io.splashdam.streams.engine.time.OrderPlan.Application;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.engine.topology.Reachable;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.StoreSerdes.Release;

@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.plan;
 
+import io.splashdam.streams.engine.graph.Reachable;
 import io.splashdam.streams.engine.operator.RowPartitioner;
 import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.engine.topology.Reachable;
 import io.splashdam.streams.engine.topology.Repartition;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;

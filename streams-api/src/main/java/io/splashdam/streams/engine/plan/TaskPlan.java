@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.plan;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.graph.WritersFirst;
 import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.time.PipelineGraph.Part;
 import io.splashdam.streams.engine.time.Upstream;
@@ -12,7 +13,6 @@ import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
-import io.splashdam.streams.engine.topology.WritersFirst;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

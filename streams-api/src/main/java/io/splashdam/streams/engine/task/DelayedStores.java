@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.task;
 
+import io.splashdam.streams.engine.graph.Reachable;
 import io.splashdam.streams.engine.topology.ProcessorNode;
-import io.splashdam.streams.engine.topology.Reachable;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
 import java.util.HashMap;

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.task;
 
 import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.engine.graph.Reachable;
 import io.splashdam.streams.engine.operator.foreignkey.ForeignKeyNodes;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
@@ -9,7 +10,6 @@ import io.splashdam.streams.engine.topology.Copartition;
 import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.engine.topology.Reachable;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;

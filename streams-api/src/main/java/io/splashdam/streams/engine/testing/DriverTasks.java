@@ -2,13 +2,13 @@ package io.splashdam.streams.engine.testing;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.store.RawStore;
+import io.splashdam.streams.engine.graph.WritersFirst;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.ExecutionPlan;
 import io.splashdam.streams.engine.runtime.GlobalStores;
 import io.splashdam.streams.engine.runtime.TaskEngine;
 import io.splashdam.streams.engine.topology.SubTopology;
-import io.splashdam.streams.engine.topology.WritersFirst;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

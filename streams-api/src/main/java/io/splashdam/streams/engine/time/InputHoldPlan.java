@@ -2,11 +2,11 @@ package io.splashdam.streams.engine.time;
 
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.engine.graph.Reachable;
 import io.splashdam.streams.engine.time.Observers.Node;
 import io.splashdam.streams.engine.time.PipelineGraph.Part;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
-import io.splashdam.streams.engine.topology.Reachable;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.StoreSerdes;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.time;
 
+import io.splashdam.streams.engine.graph.Reachable;
 import io.splashdam.streams.engine.time.OrderPlan.Application;
-import io.splashdam.streams.engine.topology.Reachable;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.kstream.Watermarks;

@@ -1,10 +1,10 @@
 package io.splashdam.streams.engine.time;
 
 import io.splashdam.state.store.StoreTime;
+import io.splashdam.streams.engine.graph.Reachable;
 import io.splashdam.streams.engine.time.Sequencer.DelayedHold;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
-import io.splashdam.streams.engine.topology.Reachable;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.topology;
 
+import io.splashdam.streams.engine.graph.Reachable;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,4 +1,4 @@
-package io.splashdam.streams.engine.topology;
+package io.splashdam.streams.engine.graph;
 
 import java.util.ArrayDeque;
 import java.util.Collection;
