@@ -48,7 +48,14 @@ final class EventReview {
             // The records of a former table are known by their keys only.
             Kind kind = files.isMirror() ? Kind.MIRROR : Kind.KEYED_FEED;
             Map<String, String> fresh = ForeignOffsets.identity(committed);
-            return new InputReview(kind, edits, List.of(), obstacles, listing.describe(), writer::hasWritten, fresh);
+            return new InputReview(
+                    kind,
+                    edits,
+                    List.of(),
+                    obstacles,
+                    listing.describe(),
+                    record -> offsets.foreign().isReplaced(record, writer),
+                    fresh);
         }
         List<Span> replaced = new ArrayList<>();
         for (DataFile file : listing.files()) {

@@ -1,7 +1,9 @@
 package io.splashdam.connect.file;
 
 import io.splashdam.connect.table.WriterId;
+import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.state.remedy.Remedy;
+import io.splashdam.streams.engine.time.LineHeader;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -21,12 +23,16 @@ final class ForeignOffsets {
     private final Set<String> keys;
     private final boolean hasMarkedRecords;
 
+    /** True for a mirror that follows a source {@code log}, whose records have no marks. */
+    private final boolean replacesLog;
+
     ForeignOffsets(DataFiles files, Map<String, String> committed, Predicate<String> isOwn) {
         this.files = files;
         this.keys = committed.keySet().stream()
                 .filter(key -> !isOwn.test(key) && !IDENTITY.contains(key))
                 .collect(Collectors.toSet());
         this.hasMarkedRecords = committed.containsKey(WriterId.KEY);
+        this.replacesLog = files.isMirror() && keys.stream().anyMatch(LogPositions::isProperty);
     }
 
     /** Returns the offsets that a source keeps when it reads all its files again. */
@@ -73,8 +79,17 @@ final class ForeignOffsets {
                         : " was read as a table and is now read as events"));
     }
 
-    /** Says so if a new reading cannot replace the records of the earlier source. */
+    /** Returns true if a new reading replaces a record of the topic. */
+    boolean isReplaced(SourceRecord record, WriterId writer) {
+        return writer.hasWritten(record) || (replacesLog && LineHeader.markOf(record.headers()) == null);
+    }
+
+    /** Says so if a new reading cannot recognize the records of the earlier source. */
     List<String> obstacles() {
+        if (replacesLog) {
+            return List.of("the records of the earlier source log cannot be told from those of producers, so "
+                    + files.pattern() + " would replace both");
+        }
         return isEmpty() || hasMarkedRecords
                 ? List.of()
                 : List.of("the records of an earlier source stay in the topic, and " + files.pattern()

@@ -2,20 +2,21 @@ package io.splashdam.connect.file;
 
 import io.splashdam.connect.format.RecordFormat;
 import io.splashdam.connect.format.TextLines;
+import io.splashdam.pipeline.connector.RepeatingSource;
 import io.splashdam.pipeline.connector.Source;
-import io.splashdam.pipeline.connector.SourceConnector;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Follows a log file: {@code LogFiles.of(Path.of("access.log"))}. Each line is read once, also when the file is rotated or truncated
  * while the source runs, is paused or stopped. The limitations are listed in {@code docs/reference/connectors.md}. A rewritten file
- * is read again from its beginning, so use {@link DataFiles} for data that may be edited.
+ * is read again from its beginning, which the summary of a pipeline reports. Use {@link DataFiles} for data that may be edited.
  *
  * @param charset the charset of files without a byte order mark; if it is null, UTF-8 is assumed and text is not validated
  * @param isOnce whether the source stops at the end of the file; the last line then needs no line end
@@ -33,7 +34,7 @@ public record LogFiles(
         long rotationWaitMs,
         List<String> rotatedFiles,
         InstantSource clock)
-        implements SourceConnector {
+        implements RepeatingSource {
     public LogFiles {
         rotatedFiles = List.copyOf(rotatedFiles);
         RecordSettings.checkMaxRecordBytes(maxRecordBytes);
@@ -92,6 +93,20 @@ public record LogFiles(
     @Override
     public Source open(Map<String, String> committed) throws IOException {
         return new TailSource(this, committed);
+    }
+
+    @Override
+    public Optional<String> repeats(Map<String, String> committed) throws IOException {
+        return TailSource.hasRepeats(this, committed)
+                ? Optional.of(
+                        path + " was rewritten, so some of its records arrive twice. If it is a data file and not a"
+                                + " log, read it with type=files and mode=mirror (in Java: DataFiles.mirror)")
+                : Optional.empty();
+    }
+
+    @Override
+    public Map<String, String> acceptRepeats(Map<String, String> committed) {
+        return LogPositions.withoutRepeats(committed);
     }
 
     @Override

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *   PATH TAB N         the position in another one
  *   PATH TAB path      the latest real paths of the active file, one per line; they differ if a link was switched
  *   PATH TAB rotated   the setting rotated.files with which the positions were recorded
+ *   PATH TAB repeats   the {@link RepeatedRecords}
  * </pre>
  *
  * The position of the file that was last found at the path ends with {@code active} and the real name of that file.
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class LogPositions {
     private static final String REAL_PATHS = "\tpath";
     private static final String GLOBS = "\trotated";
+    private static final String REPEATS = "\trepeats";
     private static final String ACTIVE = " active ";
 
     private final String name;
@@ -37,6 +39,7 @@ final class LogPositions {
     private final Map<String, @Nullable String> changes = new HashMap<>();
     private @Nullable String activeKey;
     private String activeName = "";
+    private RepeatedRecords repeats = new RepeatedRecords("");
 
     private LogPositions(String name) {
         this.name = name;
@@ -59,6 +62,7 @@ final class LogPositions {
             // Unknown old files in the new directory are skipped, as after a change of rotated.files.
             parsed.properties.remove(name + GLOBS);
         }
+        parsed.repeats = new RepeatedRecords(parsed.properties.getOrDefault(name + REPEATS, ""));
         if (parsed.activeKey == null) {
             // No position is marked if the active file was never read, or if its position was removed.
             parsed.positions.keySet().stream()
@@ -86,11 +90,18 @@ final class LogPositions {
 
     /** Returns true for the key of an offset that is not a position. */
     static boolean isProperty(String key) {
-        return key.endsWith(REAL_PATHS) || key.endsWith(GLOBS);
+        return key.endsWith(REAL_PATHS) || key.endsWith(GLOBS) || key.endsWith(REPEATS);
+    }
+
+    /** Returns the offsets without the {@link RepeatedRecords}. */
+    static Map<String, String> withoutRepeats(Map<String, String> committed) {
+        Map<String, String> kept = new HashMap<>(committed);
+        kept.keySet().removeIf(key -> key.endsWith(REPEATS));
+        return kept;
     }
 
     private void load(String key, String value) throws IOException {
-        if (key.equals(name + REAL_PATHS) || key.equals(name + GLOBS)) {
+        if (isProperty(key)) {
             properties.put(key, value);
             return;
         }
@@ -137,7 +148,12 @@ final class LogPositions {
         copy.changes.putAll(changes);
         copy.activeKey = activeKey;
         copy.activeName = activeName;
+        copy.repeats = new RepeatedRecords(repeats.toString());
         return copy;
+    }
+
+    RepeatedRecords repeats() {
+        return repeats;
     }
 
     List<String> realPaths() {
@@ -198,6 +214,9 @@ final class LogPositions {
 
     /** Passes the offsets that have changed to the next commit. */
     void store(SourceOutput output) {
+        if (!changes.isEmpty()) {
+            set(name + REPEATS, repeats.toString());
+        }
         changes.forEach(output::setOffset);
         changes.clear();
     }

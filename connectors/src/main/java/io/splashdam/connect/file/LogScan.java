@@ -37,6 +37,7 @@ final class LogScan {
     private final RotationTimers timers;
     private final List<PendingFile> pending = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
+    private boolean isRewritten;
 
     LogScan(LogFiles tail, LogSnapshot snapshot, LogPositions committed, RotationTimers timers) throws IOException {
         this.tail = tail;
@@ -94,6 +95,11 @@ final class LogScan {
                 .filter(file -> file.hasContent()
                         || (isActiveEmpty && !file.hasGzipName() && file.equals(all.get(all.size() - 1))))
                 .toList();
+    }
+
+    /** Returns true if this scan has found the active file with other content, and no rotated file with the former content. */
+    boolean isRewritten() {
+        return isRewritten;
     }
 
     LogPositions positions() {
@@ -223,7 +229,7 @@ final class LogScan {
             String previous = positions.activeKey();
             String key = assign(file, identity.activeKey(file, content));
             if (previous != null && !previous.equals(key)) {
-                warnIfRewritten(previous);
+                onReplaced(previous);
             }
             positions.setActive(key);
             select(key, file, tail.isOnce());
@@ -231,11 +237,16 @@ final class LogScan {
     }
 
     /** Warns if the file that was at the path has other content now, and has not become a rotated file. */
-    private void warnIfRewritten(String previous) {
+    private void onReplaced(String previous) {
         TailPosition read = positions.of(previous);
+        if (read.position() == 0) {
+            return;
+        }
         boolean isRotated =
                 snapshot.listing().rotated().stream().anyMatch(file -> previous.equals(identity.keyOf(file)));
-        if (read.position() > 0 && !isRotated) {
+        positions.repeats().onNewFile(isRotated);
+        isRewritten = !isRotated;
+        if (isRewritten) {
             warnings.add(
                     "the file was rewritten after " + read.position() + " bytes had been read, and is read from its"
                             + " beginning, so records can arrive twice. If it is a data file and not a log, use type=files"

@@ -133,7 +133,7 @@ final class TableOffsets {
                 revision == null ? List.of() : List.of(revision),
                 obstacles,
                 listing.describe(),
-                writer::hasWritten,
+                record -> foreign.isReplaced(record, writer),
                 ForeignOffsets.identity(committed));
     }
 

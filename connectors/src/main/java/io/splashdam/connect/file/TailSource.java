@@ -81,6 +81,26 @@ final class TailSource implements Source {
         }
     }
 
+    /** Returns true if records have been read twice, or if the next reading would repeat some. Changes nothing. */
+    static boolean hasRepeats(LogFiles tail, Map<String, String> committed) throws IOException {
+        String name = tail.path().toString();
+        LogPositions positions = LogPositions.parse(name, committed);
+        if (positions.all().isEmpty() || positions.repeats().isFound()) {
+            return positions.repeats().isFound();
+        }
+        try (LogSnapshot snapshot = new LogSnapshot(tail, positions)) {
+            LogScan scan = new LogScan(tail.once(), snapshot, positions, new RotationTimers(0));
+            scan.run(tail.clock().millis());
+            RepeatedRecords repeats = scan.positions().repeats();
+            if (scan.isRewritten()) {
+                TextFile active = scan.pending().get(scan.pending().size() - 1).content();
+                new RecordReader(active, tail.records(), 0, 1, Fingerprint.EMPTY)
+                        .read(repeats.watching(null), name, active.storedBytes(), true);
+            }
+            return repeats.isFound();
+        }
+    }
+
     @Override
     public void setWakeUp(Runnable wakeUp) {
         if (!tail.isOnce()) {
@@ -97,7 +117,7 @@ final class TailSource implements Source {
         beginLoadIfFound(output);
         long left = Math.max(1, maxBytes);
         for (OpenFile open = current; open != null && left > 0; open = current) {
-            left -= read(open, output, left);
+            left -= read(open, positions.repeats().watching(output), left);
             if (!open.isAtEnd || (pending.isEmpty() && !open.isComplete)) {
                 break;
             }

@@ -555,8 +555,9 @@ class LogRotationTest {
             read(source);
         }
         assertThat(out.values).containsExactly("A", "B", "C", "D");
-        // The offsets describe the active file, its predecessor, the real path, and the setting rotated.files.
-        assertThat(out.offsets).hasSize(4);
+        // The offsets describe the active file, its predecessor, the real path, the setting rotated.files, and the
+        // samples.
+        assertThat(out.offsets).hasSize(5);
     }
 
     @Test

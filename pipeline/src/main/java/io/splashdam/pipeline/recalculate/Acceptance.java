@@ -2,6 +2,7 @@ package io.splashdam.pipeline.recalculate;
 
 import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.connector.RepeatingSource;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.Provenance;
 import io.splashdam.pipeline.provenance.Reason;
@@ -35,7 +36,9 @@ final class Acceptance {
         }
         List<Part> sources = review.parts.stream()
                 .filter(part -> part.source() != null
-                        && review.has(part, cause -> cause == Cause.CONFLICT || cause == Cause.NEWER_ROWS))
+                        && review.has(
+                                part,
+                                cause -> cause == Cause.CONFLICT || cause == Cause.NEWER_ROWS || cause == Cause.KEPT))
                 .toList();
         acceptInputs(review, sources);
         review.parts.stream().filter(review::isTargetRemoved).forEach(sink -> acceptRemovedTarget(review, sink));
@@ -67,8 +70,10 @@ final class Acceptance {
 
     private static void acceptInput(Review review, Part part) {
         try {
-            Map<String, String> offsets = Objects.requireNonNull(part.source())
-                    .accept(review.committed(part).offsets());
+            Map<String, String> committed = review.committed(part).offsets();
+            Map<String, String> offsets = part.source() instanceof RepeatingSource repeating
+                    ? repeating.acceptRepeats(committed)
+                    : Objects.requireNonNull(part.source()).accept(committed);
             Request request = review.request;
             SourceOffsets.accept(
                     request.cluster().logClient(),

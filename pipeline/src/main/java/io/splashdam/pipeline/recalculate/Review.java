@@ -3,6 +3,7 @@ package io.splashdam.pipeline.recalculate;
 import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.connector.FieldType;
 import io.splashdam.pipeline.connector.InputReview;
+import io.splashdam.pipeline.connector.RepeatingSource;
 import io.splashdam.pipeline.connector.Replacement;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.connector.SourceConnector;
@@ -211,6 +212,9 @@ final class Review {
             return;
         }
         try {
+            if (source instanceof RepeatingSource repeating) {
+                repeating.repeats(committed(part).offsets()).ifPresent(text -> addFound(part, Cause.KEPT, text));
+            }
             Optional<InputReview> input = source.review(committed(part).offsets());
             if (input.isPresent()) {
                 addFindings(part, input.get());
